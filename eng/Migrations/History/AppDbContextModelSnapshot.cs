@@ -386,6 +386,10 @@ namespace Jarvis.Migrations.History
                         .HasColumnType("INTEGER")
                         .HasColumnName("id");
 
+                    b.Property<bool>("IsChosen")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("is_chosen");
+
                     b.Property<bool>("RequireRecentSignIn")
                         .HasColumnType("INTEGER")
                         .HasColumnName("require_recent_sign_in");
@@ -707,6 +711,10 @@ namespace Jarvis.Migrations.History
                         .IsRequired()
                         .HasColumnType("TEXT")
                         .HasColumnName("name");
+
+                    b.Property<string>("Owner")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("owner");
 
                     b.HasKey("Id");
 

@@ -16,8 +16,12 @@ public sealed class ApprovalKeyword
     /// <summary>Whether a keyword is set and, after too many failed attempts, when the lockout ends.</summary>
     public (bool Set, DateTimeOffset? LockedUntil) State =>
         _context.Store.Write(transaction =>
-            (transaction.Settings.IsKeywordSet, transaction.Settings.KeywordLockedUntil(_context.Clock.Now))
-        );
+        {
+            // The gate's clock stays ahead of a system clock that was set back.
+            var now = _context.Clock.Now;
+            var remaining = transaction.Settings.KeywordLockedUntil(now) - now;
+            return (transaction.Settings.IsKeywordSet, _context.Time.GetUtcNow() + remaining);
+        });
 
     /// <summary>
     /// Clears the keyword at the request of a command run on the server itself. Returns false if none was set.

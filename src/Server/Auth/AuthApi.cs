@@ -110,7 +110,7 @@ internal static class AuthApi
             result,
             "WALL_TOKEN",
             "The link is no longer valid",
-            "This wall token is invalid, expired or deleted. Ask an administrator to create a new one."
+            "This wall token is invalid, expired, suspended or deleted. Ask an administrator to create a new one."
         );
     }
 
@@ -128,6 +128,7 @@ internal static class AuthApi
             user,
             request.Current,
             request.Next,
+            request.KeepAccess is true,
             GetClientInfo(context, cookieService, cookies, user.Name, user.AccountId),
             cancellationToken
         );
@@ -380,6 +381,9 @@ public sealed record PasswordRequest
         )
     ]
     public required string Next { get; init; }
+
+    /// <summary>Keeps your connected apps, which a new password revokes by default.</summary>
+    public bool? KeepAccess { get; init; }
 }
 
 /// <summary>Confirms the user's password before a sensitive action.</summary>

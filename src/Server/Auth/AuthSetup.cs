@@ -1,5 +1,6 @@
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Auth.ApiKeys;
+using Jarvis.Server.Auth.Credentials;
 using Jarvis.Server.Auth.Oidc;
 using Jarvis.Server.Auth.SecondFactors;
 using Jarvis.Server.Auth.Sessions;
@@ -45,7 +46,7 @@ public static class AuthSetup
             .AddSingleton<SignInPolicyStore>()
             .AddSingleton<SessionStore>()
             .AddSingleton<ApiKeyStore>()
-            .AddSingleton<WallTokenStore>()
+            .AddAccountData<WallTokenStore>()
             .AddSingleton<AccessTokenService>()
             .AddSingleton<SessionCookieTokens>()
             .AddSingleton<AuthCookies>()
@@ -54,6 +55,7 @@ public static class AuthSetup
         services
             .AddSingleton<PasswordAuthenticator>()
             .AddSingleton<UserService>()
+            .AddSingleton<CredentialService>()
             .AddSingleton<WallTokenService>()
             .AddSingleton<ApiKeyService>()
             .AddSingleton<ReauthenticationService>();
@@ -62,7 +64,7 @@ public static class AuthSetup
         services.AddSingleton(_ => new OperatorConsole(Console.Out)).AddSingleton<EmergencyCode>();
         services.Configure<PasswordHasherOptions>(o => o.IterationCount = PasswordIterations);
         services.TryAddSingleton<IPasswordHasher<Account>, PasswordHasher<Account>>();
-        services.AddWorker<SessionCleanupWorker>().AddWorker<PasswordResetWatcher>();
+        services.AddWorker<SessionCleanupWorker>().AddWorker<PasswordResetWatcher>().AddWorker<SignInDeadlineWorker>();
         services.AddHealthChecks().AddCheck<AccountsHealthCheck>("accounts");
 
         services.AddSingleton<ReauthenticationProofs>().AddOidc();

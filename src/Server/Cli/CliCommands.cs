@@ -180,6 +180,7 @@ internal static class CliCommands
             [
                 ("--user=", "the account (default admin)"),
                 ("--password-file=", "a file whose first line is the new password"),
+                ("--keep-access", "do not revoke the account's API keys, connected apps and wall links"),
                 DataOption,
             ],
             0,

@@ -1,6 +1,7 @@
 using System.Data.Common;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Auth.Credentials;
 using Jarvis.Server.Platform.Inputs;
 using Jarvis.Server.Platform.Persistence;
 
@@ -46,7 +47,8 @@ internal static class ResetPasswordCommand
                 );
             }
 
-            if (!PasswordReset.Apply(data, user, password, TimeProvider.System))
+            var keepAccess = args.Flags.ContainsKey("--keep-access");
+            if (PasswordReset.Apply(data, user, password, keepAccess, TimeProvider.System) is not { } revoked)
             {
                 return await FailAsync(
                     $"there is no account '{user}'. To create the first account, open the setup link that the "
@@ -57,6 +59,11 @@ internal static class ResetPasswordCommand
             await args.Console.Output.WriteLineAsync(
                 $"Changed the password of {user} and ended the account's sessions."
             );
+            if (revoked.Count > 0)
+            {
+                await args.Console.Output.WriteLineAsync($"Revoked {Credential.Describe(revoked)}.");
+            }
+
             if (user == admin)
             {
                 await UpdatePasswordFilesAsync(configuration, data, password);

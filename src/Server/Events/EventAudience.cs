@@ -1,4 +1,6 @@
 using System.Security.Claims;
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using Jarvis.Server.Platform.Callers;
 
 namespace Jarvis.Server.Events;
@@ -9,7 +11,7 @@ namespace Jarvis.Server.Events;
 /// <param name="IsAdmin">Whether the reader is an administrator.</param>
 public sealed record EventAudience(string? User, bool IsOperator, bool IsAdmin)
 {
-    /// <summary>The families of events that contain sign-ins, client addresses, accounts, credentials or file names.</summary>
+    /// <summary>The families of events that contain sign-ins, client addresses, accounts, credentials, file names or reminders.</summary>
     private static readonly string[] AdminFamilies =
     [
         "auth",
@@ -21,8 +23,10 @@ public sealed record EventAudience(string? User, bool IsOperator, bool IsAdmin)
         "oauth",
         "oidc",
         "password",
+        "reminder",
         "secrets",
         "session",
+        "sso",
         "terminal",
         "user",
         "wall",
@@ -68,6 +72,11 @@ public sealed record EventAudience(string? User, bool IsOperator, bool IsAdmin)
             return null;
         }
 
+        if (!IsOperator && family is "incident")
+        {
+            return row with { Event = row.Event with { Data = HideFixArguments(row.Event.Data) } };
+        }
+
         if (IsOperator || family is not ("approval" or "run" or "safety"))
         {
             return row;
@@ -80,5 +89,21 @@ public sealed record EventAudience(string? User, bool IsOperator, bool IsAdmin)
             Event = row.Event with { Summary = summary, Data = null },
             RequestedAction = ApprovalEventData.ReadAction(row),
         };
+    }
+
+    /// <summary>The arguments of a proposed fix come from a runbook, which only operators can read.</summary>
+    private static JsonElement? HideFixArguments(JsonElement? data)
+    {
+        if (
+            data is not { ValueKind: JsonValueKind.Object } stored
+            || JsonObject.Create(stored) is not { } incident
+            || incident["proposal"] is not JsonObject proposal
+        )
+        {
+            return data;
+        }
+
+        proposal["arguments"] = "{}";
+        return JsonElement.Parse(incident.ToJsonString());
     }
 }

@@ -37,7 +37,7 @@ public sealed record MessengerAccountView(string? BotName, MessengerLinkView? Li
 /// <param name="ChatName">The name that the user had in the chat service when linking.</param>
 /// <param name="LinkedAt">When the link was requested.</param>
 /// <param name="GetsNotifications">Whether a notification channel sends to this chat through the bot.</param>
-/// <param name="IsSuspended">Whether the link gives no access, because the account lacks a required second factor.</param>
+/// <param name="IsSuspended">Whether the link gives no access, because the account lacks a required second factor or is overdue for a single sign-on.</param>
 public sealed record MessengerLinkView(
     string User,
     string ChatId,

@@ -62,7 +62,9 @@ internal sealed class UpdateDispatcher(
             case ButtonPress or IncomingMessage when user.IsSuspended:
                 await bot.SendAsync(
                     update.ChatId,
-                    "Your role requires a second factor. Sign in to the dashboard and add one to use this chat again.",
+                    user.IsSignInOverdue
+                        ? "You have not signed in for a long time. Sign in to the dashboard to use this chat again."
+                        : "Your role requires a second factor. Sign in to the dashboard and add one to use this chat again.",
                     cancellationToken
                 );
                 break;

@@ -142,7 +142,11 @@ internal sealed record Notification
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsForAdmins { get; init; }
 
-    /// <summary>The user who asked for a reminder, and who may see it whatever their scope is.</summary>
+    /// <summary>Viewers cannot see its event, or not all of its text.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsForOperators { get; init; }
+
+    /// <summary>The user whom a personal message is for, and who may see it whatever their scope is.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Owner { get; init; }
 
@@ -169,6 +173,18 @@ internal sealed record Notification
             (NotificationKind.Approval, true, _) => $"Request closed: {Title}",
             _ => Title,
         };
+
+    /// <summary>Applies a user's role, on every route by which a notification reaches one user. Does not apply a scope.</summary>
+    public bool IsVisibleTo(string? user, Role role)
+    {
+        if (role is Role.Admin || (Owner is not null && Owner == user))
+        {
+            return true;
+        }
+
+        var needsOperator = IsForOperators || Kind is NotificationKind.Approval;
+        return Owner is null && !IsForAdmins && (role >= Role.Operator || !needsOperator);
+    }
 
     public static string FormatListItem(string text, string? cluster) =>
         cluster is null ? $"- {text}" : $"- {cluster}: {text}";

@@ -104,8 +104,14 @@ internal static class NotificationsApi
     private static async Task<Ok<IReadOnlyList<DeliveryView>>> ListAsync(
         NotificationOutbox outbox,
         long? before,
+        ClaimsPrincipal user,
         CancellationToken cancellationToken
-    ) => TypedResults.Ok(await outbox.ListAsync(before, PageSize, null, cancellationToken));
+    )
+    {
+        var deliveries = await outbox.ListAsync(before, PageSize, null, cancellationToken);
+        var reader = EventAudience.From(user);
+        return TypedResults.Ok<IReadOnlyList<DeliveryView>>([.. deliveries.Select(d => d.LimitTo(reader))]);
+    }
 
     private static async Task<Results<Ok<NotificationsView>, ProblemHttpResult>> AddAsync(
         ChannelRequest request,

@@ -1,16 +1,21 @@
+using Jarvis.Safety;
 using Jarvis.Server.Events;
+using Jarvis.Server.Notifications.Outbox;
+using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Tools;
 using Microsoft.EntityFrameworkCore;
-using DeletedAccounts = Jarvis.Safety.DeletedAccounts;
 
 namespace Jarvis.Server.Notifications;
 
 /// <summary>A message that a user has scheduled for later.</summary>
 public sealed record Reminder([Unit(UnitKind.Identifier)] long Id, DateTimeOffset At, string Text, string By);
 
-/// <summary>Stores reminders and publishes each as an event when it is due.</summary>
-internal sealed class ReminderStore(AppDb db, EventLog events, TimeProvider time) : IAccountData, IReminderSource
+/// <summary>Stores reminders, and sends each to its owner when it is due.</summary>
+internal sealed class ReminderStore(AppDb db, EventLog events, PersonalMessagePublisher publisher, TimeProvider time)
+    : IAccountData,
+        IReminderSource
 {
     internal const int MaxReminders = 200;
     internal const int MaxRemindersPerUser = 100;
@@ -54,6 +59,12 @@ internal sealed class ReminderStore(AppDb db, EventLog events, TimeProvider time
             cancellationToken
         );
 
+    /// <summary>Returns the caller's reminders, or all reminders for an administrator.</summary>
+    public async Task<List<Reminder>> ListVisibleAsync(Caller caller, CancellationToken cancellationToken) =>
+        [.. (await ListAsync(cancellationToken)).Where(r => caller.Role is Role.Admin || r.By == GetOwner(caller))];
+
+    public static string GetOwner(Caller caller) => caller.Person ?? caller.Actor;
+
     public Task RemoveAsync(long id, CancellationToken cancellationToken) =>
         db.WriteAsync(
             context => context.Set<ReminderEntity>().Where(e => e.Id == id).ExecuteDelete(),
@@ -70,6 +81,11 @@ internal sealed class ReminderStore(AppDb db, EventLog events, TimeProvider time
             .ExecuteUpdate(s => s.SetProperty(e => e.CreatedBy, deletedName));
     }
 
+    public IEnumerable<string> DescribeDeletion(AppDbContext context, string userName) =>
+        context.Set<ReminderEntity>().Count(e => e.CreatedBy == userName) is > 0 and var count
+            ? [$"Keeps {Plural.Format(count, "reminder")}, for the shared notification channels."]
+            : [];
+
     /// <summary>
     /// Publishes the due reminders at least once: a server stop in between causes a duplicate, not a loss.
     /// </summary>
@@ -77,15 +93,32 @@ internal sealed class ReminderStore(AppDb db, EventLog events, TimeProvider time
     {
         foreach (var due in (await ListAsync(cancellationToken)).TakeWhile(r => r.At <= time.GetUtcNow()))
         {
-            await events.AppendAsync(
+            var summary = $"Reminder: {due.Text}";
+            var eventId = await events.AppendAsync(
                 new()
                 {
                     Type = "reminder.due",
                     Severity = Severity.Info,
                     Source = Source.User,
                     Actor = due.By,
-                    Summary = $"Reminder: {due.Text}",
+                    Summary = summary,
                 },
+                cancellationToken
+            );
+            await publisher.PublishAsync(
+                new()
+                {
+                    Thread = $"event {eventId}",
+                    Kind = NotificationKind.Message,
+                    Severity = Severity.Info,
+                    Title = summary,
+                    Path = DashboardLinks.Overview,
+                    At = time.GetUtcNow(),
+                    NeedsNoReminder = true,
+                    Owner = due.By,
+                },
+                conversation: null,
+                mayUseSharedChannels: true,
                 cancellationToken
             );
             await RemoveAsync(due.Id, CancellationToken.None);

@@ -7,7 +7,7 @@ using Jarvis.Server.Platform.Tools;
 namespace Jarvis.Server.Notifications;
 
 /// <summary>
-/// Tools that schedule reminders, which are sent to the notification channels and shown in the activity feed.
+/// Tools for the caller's reminders. Administrators can also list and cancel those of other users.
 /// </summary>
 internal sealed class ReminderTools(ReminderStore reminderStore, TimeProvider time)
 {
@@ -26,6 +26,7 @@ internal sealed class ReminderTools(ReminderStore reminderStore, TimeProvider ti
     [ReadBack("the stored reminders")]
     [Phrase("{own}set a reminder for {at:time}", "set a reminder")]
     [OfferedTo(Audiences.SmallChat)]
+    [Traits(ToolTraits.Personal)]
     public async Task<Reminder> SetReminderAsync(
         [Length(1, 200)] string text,
         Moment at,
@@ -33,12 +34,7 @@ internal sealed class ReminderTools(ReminderStore reminderStore, TimeProvider ti
         CancellationToken cancellationToken = default
     )
     {
-        var reminder = await reminderStore.AddAsync(
-            text,
-            at.At,
-            run.Caller.Person ?? run.Caller.Actor,
-            cancellationToken
-        )
+        var reminder = await reminderStore.AddAsync(text, at.At, ReminderStore.GetOwner(run.Caller), cancellationToken)
             ?? throw new WrongStateException(
                 $"The limit of {ReminderStore.MaxRemindersPerUser} reminders per user, or {ReminderStore.MaxReminders} in total, "
                     + "has been reached. Cancel some first."
@@ -47,7 +43,7 @@ internal sealed class ReminderTools(ReminderStore reminderStore, TimeProvider ti
         return reminder;
     }
 
-    [Tool(Tier.Green, Outside = false), Description("Lists pending reminders, soonest first.")]
+    [Tool(Tier.Green, Outside = false), Description("Lists the user's pending reminders, soonest first.")]
     [Examples(
         "show my reminders",
         "what reminders are pending",
@@ -55,11 +51,11 @@ internal sealed class ReminderTools(ReminderStore reminderStore, TimeProvider ti
         "what are you going to remind me of",
         "upcoming reminders"
     )]
-    public async Task<Rows<Reminder>> ListRemindersAsync(CancellationToken cancellationToken = default) =>
-        new(await reminderStore.ListAsync(cancellationToken), 0, []);
+    public async Task<Rows<Reminder>> ListRemindersAsync(ToolRun run, CancellationToken cancellationToken = default) =>
+        new(await reminderStore.ListVisibleAsync(run.Caller, cancellationToken), 0, []);
 
     [
-        Tool(Tier.Yellow, Outside = false, Plan = nameof(PlanCancelReminderAsync)),
+        Tool(Tier.Yellow, Outside = false, Plan = nameof(PlanCancelReminder)),
         ClusterWide,
         Description("Cancels a reminder.")
     ]
@@ -72,13 +68,15 @@ internal sealed class ReminderTools(ReminderStore reminderStore, TimeProvider ti
     )]
     [ReadBack("the stored reminders")]
     [Phrase("cancel a reminder")]
+    [Traits(ToolTraits.Personal)]
     public async Task<Reminder> CancelReminderAsync(
         [Description("from list_reminders"), ValuesFrom("list_reminders")] long id,
         ToolRun run,
         CancellationToken cancellationToken = default
     )
     {
-        var reminder = await FindAsync(id, cancellationToken);
+        var reminder = (await reminderStore.ListVisibleAsync(run.Caller, cancellationToken)).Find(r => r.Id == id)
+            ?? throw new WrongStateException($"You have no reminder {id}. List the pending reminders to find its ID.");
         await reminderStore.RemoveAsync(id, cancellationToken);
         await VerifyPendingAsync(run, id, expected: false);
         return reminder;
@@ -101,10 +99,6 @@ internal sealed class ReminderTools(ReminderStore reminderStore, TimeProvider ti
                 $"{at} is in the past. The current time is {Timestamps.FormatExact(time.GetUtcNow())}."
             );
 
-    private async Task<Plan> PlanCancelReminderAsync(long id, CancellationToken cancellationToken) =>
-        new() { Summary = $"Cancel the reminder “{(await FindAsync(id, cancellationToken)).Text}”." };
-
-    private async Task<Reminder> FindAsync(long id, CancellationToken cancellationToken) =>
-        (await reminderStore.ListAsync(cancellationToken)).FirstOrDefault(r => r.Id == id)
-        ?? throw new WrongStateException($"There is no reminder {id}. List the pending reminders to find its ID.");
+    /// <summary>A plan has no caller, so it cannot show a reminder, which only its owner may see.</summary>
+    private static Plan PlanCancelReminder(long id) => new() { Summary = $"Cancel reminder {id}." };
 }

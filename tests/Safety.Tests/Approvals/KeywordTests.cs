@@ -111,6 +111,25 @@ public sealed class KeywordTests : IDisposable
     }
 
     [Fact]
+    public async Task A_lockout_lasts_15_minutes_after_the_clock_was_a_year_ahead()
+    {
+        await _rig.SetKeyword();
+        _rig.Time.Skew = TimeSpan.FromDays(365);
+        for (var i = 0; i < 5; i++)
+        {
+            await _rig.Approve(
+                await _rig.RequestApproval("execute_command", UptimeCommand, Rig.Otto),
+                keyword: "wrong word"
+            );
+        }
+
+        _rig.Time.Skew = TimeSpan.Zero;
+        Assert.Equal(_rig.Time.GetUtcNow().AddMinutes(15), _rig.Kernel.Keyword.State.LockedUntil);
+        _rig.Time.Advance(TimeSpan.FromMinutes(15));
+        Assert.Null(_rig.Kernel.Keyword.State.LockedUntil);
+    }
+
+    [Fact]
     public async Task C24_keyword_is_accepted_only_in_the_keyword_field()
     {
         await _rig.SetKeyword();

@@ -10,8 +10,8 @@ public sealed class AppLogAccessTests
     private const string LogLine = "Cannot connect to the database";
 
     [Fact]
-    public void Settings_of_an_earlier_release_keep_logs_open_to_viewers() =>
-        Assert.True(
+    public void Settings_of_an_earlier_release_close_logs_to_viewers() =>
+        Assert.False(
             AppJson.Deserialize<AppDiscoverySettings>("""{"enabled":true,"intervalMinutes":3}""")!.LogsForViewers
         );
 

@@ -25,7 +25,9 @@ public sealed class ConcurrentAccountChangeTests
 
         Assert.Equal(
             UserChangeResult.Success,
-            await server.Services.GetRequiredService<UserService>().RemoveAsync("vera", "admin", aborted.Token)
+            await server
+                .Services.GetRequiredService<UserService>()
+                .RemoveAsync("vera", "admin", takeWallLinks: false, aborted.Token)
         );
 
         Assert.True(aborted.IsCancellationRequested);
@@ -93,7 +95,7 @@ public sealed class ConcurrentAccountChangeTests
         hasher.AfterNextVerification = () =>
             server
                 .Services.GetRequiredService<UserService>()
-                .UpdateAsync("vera", null, "what admin says", null, "admin", Cancellation)
+                .UpdateAsync("vera", null, "what admin says", null, keepAccess: false, "admin", Cancellation)
                 .GetAwaiter()
                 .GetResult();
 

@@ -61,7 +61,9 @@ public sealed class PasswordFileTests : IDisposable
         Assert.True(await IsAcceptedAsync(server, Password));
         Assert.Contains(server.Log.All, line => line.Contains("enclosed in quotes", StringComparison.Ordinal));
 
-        Assert.True(PasswordReset.Apply(new(_folder.Path), "admin", "another password", server.Time));
+        Assert.NotNull(
+            PasswordReset.Apply(new(_folder.Path), "admin", "another password", keepAccess: false, server.Time)
+        );
         Assert.False(await IsAcceptedAsync(server, Password));
     }
 
@@ -80,7 +82,7 @@ public sealed class PasswordFileTests : IDisposable
 
         if (changedTo is not null)
         {
-            Assert.True(PasswordReset.Apply(new(data), "admin", changedTo, TimeProvider.System));
+            Assert.NotNull(PasswordReset.Apply(new(data), "admin", changedTo, keepAccess: false, TimeProvider.System));
         }
 
         await using var after = await TestServer.StartAsync(

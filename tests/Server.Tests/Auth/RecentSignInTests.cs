@@ -4,7 +4,7 @@ using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Tests.Auth.Oidc;
 using Jarvis.Server.Tests.Compatibility.Data;
-using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Auth;
 
@@ -104,7 +104,7 @@ public sealed class RecentSignInTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task Rule_is_on_for_a_new_installation_and_off_after_an_upgrade(bool isUpgrade)
+    public async Task Rule_is_on_for_a_new_installation_and_after_an_upgrade(bool isUpgrade)
     {
         using var folder = new TestFolder();
         if (isUpgrade)
@@ -112,10 +112,11 @@ public sealed class RecentSignInTests
             ReleasedData.Baseline.ExtractDataFolder(folder.File("data"));
         }
 
-        using var db = new AppDb(new(folder.File("data")), TimeProvider.System, NullLogger<AppDb>.Instance);
-        await db.StartingAsync(Cancellation);
+        await using var server = await TestServer.StartAsync(data: folder.File("data"), password: null);
+        var db = server.Services.GetRequiredService<AppDb>();
 
-        Assert.Equal(!isUpgrade, (await new SignInPolicyStore(db).GetAsync(Cancellation)).RequireRecentSignIn);
+        var policy = await server.Services.GetRequiredService<SignInPolicyStore>().GetAsync(Cancellation);
+        Assert.True(policy.RequireRecentSignIn);
         var ids = await db.ReadAsync(context => context.Set<AccountEntity>().Select(e => e.Id).ToList(), Cancellation);
         Assert.Equal(isUpgrade, ids.Count > 1);
         Assert.Distinct(ids);

@@ -1,5 +1,6 @@
 using System.Net;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Persistence;
 using Microsoft.Extensions.DependencyInjection;
 using static Jarvis.Server.Tests.Messaging.TelegramRig;
 using AccountRole = Jarvis.Server.Auth.Accounts.Role;
@@ -47,9 +48,30 @@ public sealed class TelegramScopeTests
     }
 
     [Fact]
-    public async Task The_chat_of_a_deleted_user_gets_nothing_until_it_is_linked_again()
+    public async Task The_chat_of_a_user_whose_single_sign_on_is_overdue_gets_only_the_notice_of_that()
     {
-        await using var rig = await StartWithOlgaAsync(AccountRole.Viewer, null);
+        await using var rig = await StartWithOlgaAsync(AccountRole.Admin, null);
+        await rig
+            .Server.Services.GetRequiredService<AppDb>()
+            .WriteSqlAsync(
+                db => db.Run("UPDATE accounts SET password_hash = '', seen_at = 0 WHERE name = 'olga'"),
+                TestContext.Current.CancellationToken
+            );
+
+        await rig.AskAsync(Olga, "which guests are running", "Sign in to the dashboard");
+        await rig.Lab.FaultAsync("guest-crash", "103");
+        await rig.ReceiveAsync(Admin, "cache (103) stopped unexpectedly");
+        await rig.ReceiveAsync(Olga, "The access of olga is suspended", step: 30);
+
+        Assert.DoesNotContain(ListTexts(rig), text => text.Contains("(103)", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData(AccountRole.Viewer)]
+    [InlineData(AccountRole.Admin)]
+    public async Task The_chat_of_a_deleted_user_gets_nothing_until_it_is_linked_again(AccountRole role)
+    {
+        await using var rig = await StartWithOlgaAsync(role, null);
         Assert.True(
             await rig
                 .Server.Services.GetRequiredService<AccountStore>()

@@ -2203,6 +2203,7 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/api/users/{name}/removal": { readonly parameters: { readonly query?: never; readonly header?: never; readonly path?: never; readonly cookie?: never }; readonly get: { readonly parameters: { readonly query?: never; readonly header?: never; readonly path: { readonly name: string }; readonly cookie?: never }; readonly requestBody?: never; readonly responses: { readonly 200: { headers: { readonly [name: string]: unknown }; content: { readonly "application/json": components["schemas"]["UserRemoval"] } } } }; readonly put?: never; readonly post?: never; readonly delete?: never; readonly patch?: never };
     readonly "/api/users/{name}": {
         readonly parameters: {
             readonly query?: never;
@@ -2215,7 +2216,7 @@ export interface paths {
         readonly post?: never;
         readonly delete: {
             readonly parameters: {
-                readonly query?: never;
+                readonly query?: { readonly takeWallLinks?: boolean };
                 readonly header?: never;
                 readonly path: {
                     readonly name: string;
@@ -15429,6 +15430,7 @@ export interface components {
             readonly lockedUntil: null | string;
         };
         readonly PasswordRequest: {
+            readonly keepAccess?: null | boolean;
             readonly current: string;
             readonly next: string;
         };
@@ -17928,6 +17930,7 @@ export interface components {
             readonly targets: readonly components["schemas"]["NamedTarget"][];
         };
         readonly UpdateUserRequest: {
+            readonly keepAccess?: null | boolean;
             readonly role?: null | string;
             readonly password?: null | string;
             readonly scope?: null | components["schemas"]["AccessScopeInput"];
@@ -18079,7 +18082,9 @@ export interface components {
         };
         readonly Usage: Hubs.Usage;
         /** @description An account as shown to administrators. */
+        readonly UserRemoval: { readonly effects: readonly string[]; readonly wallLinks: readonly string[] };
         readonly UserView: {
+            readonly signInDueAt: null | string;
             /** @description The lowercase account name. */
             readonly name: string;
             /** @description The account's role. */
@@ -18206,6 +18211,8 @@ export interface components {
         };
         /** @description A wall token without its secret. */
         readonly WallTokenView: {
+            readonly owner: null | string;
+            readonly isSuspended: boolean;
             /** Format: uuid */
             readonly id: string;
             readonly name: string;
@@ -19237,3 +19244,4 @@ export interface operations {
         };
     };
 }
+export type UserRemoval = components['schemas']['UserRemoval'];

@@ -4,21 +4,21 @@ using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Apps.Discovery;
 
-/// <summary>
-/// The discovery settings of a cluster. Without a selector, all guests are read. A stored row without
-/// <c>LogsForViewers</c> keeps the access that it was saved with.
-/// </summary>
+/// <summary>The discovery settings of a cluster. Without a selector, all guests are read.</summary>
 internal sealed record AppDiscoverySettings(
     bool Enabled,
     GuestSelector? Selector = null,
     int IntervalMinutes = 3,
     bool CheckImages = true,
-    bool LogsForViewers = true
+    bool LogsForViewers = false
 )
 {
     public const int MaxIntervalMinutes = 60;
 
-    public static AppDiscoverySettings CreateDefault(bool enabled) => new(enabled, LogsForViewers: false);
+    /// <summary>False in the row of an earlier release, where an upgrade may have set <see cref="LogsForViewers"/>.</summary>
+    public bool IsLogAccessChosen { get; init; }
+
+    public static AppDiscoverySettings CreateDefault(bool enabled) => new(enabled);
 
     /// <summary>Apps print passwords in forms that no pattern recognizes.</summary>
     public bool AllowsLogs(Role role) => LogsForViewers || role >= Role.Operator;

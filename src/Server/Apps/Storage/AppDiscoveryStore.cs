@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Data.Common;
 using Jarvis.Server.Apps.Discovery;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Events;
 using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Search;
@@ -10,7 +11,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Jarvis.Server.Apps.Storage;
 
 /// <summary>Stores the discovery settings of each cluster. Discovery is off by default, except in the demo.</summary>
-internal sealed class AppDiscoveryStore(AppDb db, LiveClusters clusters, SimulatedHosts simulated)
+internal sealed class AppDiscoveryStore(AppDb db, LiveClusters clusters, SimulatedHosts simulated, EventLog events)
     : IClusterData,
         IGuestData,
         IIntegrationStatus
@@ -58,11 +59,14 @@ internal sealed class AppDiscoveryStore(AppDb db, LiveClusters clusters, Simulat
             var row in await db.ReadAsync(context => context.Set<AppDiscoveryEntity>().ToList(), cancellationToken)
         )
         {
-            _settings.TryAdd(
-                row.Cluster,
-                AppJson.Deserialize<AppDiscoverySettings>(row.Json)
-                    ?? AppDiscoverySettings.CreateDefault(enabled: false)
-            );
+            var settings = AppJson.Deserialize<AppDiscoverySettings>(row.Json)
+                ?? AppDiscoverySettings.CreateDefault(enabled: false);
+            if (settings is { LogsForViewers: true, IsLogAccessChosen: false })
+            {
+                settings = await UpgradeAsync(row, settings, cancellationToken);
+            }
+
+            _settings.TryAdd(row.Cluster, settings);
         }
 
         _isLoaded = true;
@@ -71,10 +75,35 @@ internal sealed class AppDiscoveryStore(AppDb db, LiveClusters clusters, Simulat
     /// <exception cref="DbException">The settings could not be stored and are unchanged.</exception>
     public async Task SaveAsync(string cluster, AppDiscoverySettings settings, CancellationToken cancellationToken)
     {
-        var row = new AppDiscoveryEntity { Cluster = cluster, Json = AppJson.Serialize(settings) };
+        var json = AppJson.Serialize(settings with { IsLogAccessChosen = true });
+        var row = new AppDiscoveryEntity { Cluster = cluster, Json = json };
         await db.WriteAsync(context => context.Upsert(row), cancellationToken);
         _settings[cluster] = settings;
         Saved?.Invoke();
+    }
+
+    /// <summary>Closes logs that no administrator has opened. Stores a choice, because its event will expire.</summary>
+    private async Task<AppDiscoverySettings> UpgradeAsync(
+        AppDiscoveryEntity row,
+        AppDiscoverySettings settings,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!await LogAccessHistory.WasOpenedByAdminAsync(events, row.Cluster, cancellationToken))
+        {
+            return settings with { LogsForViewers = false };
+        }
+
+        var json = AppJson.Serialize(settings with { IsLogAccessChosen = true });
+        await db.WriteAsync(
+            context =>
+                context
+                    .Set<AppDiscoveryEntity>()
+                    .Where(e => e.Cluster == row.Cluster && e.Json == row.Json)
+                    .ExecuteUpdate(s => s.SetProperty(e => e.Json, json)),
+            cancellationToken
+        );
+        return settings;
     }
 
     public void DeleteRows(AppDbContext context, string key) =>

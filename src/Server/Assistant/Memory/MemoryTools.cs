@@ -36,7 +36,7 @@ internal sealed class MemoryTools(
     [ReadBack("the stored memory")]
     [Title("Save a memory")]
     [Phrase("{own}remember “{text:sentence}”", "save a memory")]
-    [Traits(ToolTraits.Foreground | ToolTraits.NotSchedulable)]
+    [Traits(ToolTraits.Foreground | ToolTraits.NotSchedulable | ToolTraits.Personal)]
     [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
     public async Task<RememberResult> RememberAsync(
         [Length(1, MemoryStore.MaxTextLength)] string text,
@@ -132,7 +132,7 @@ internal sealed class MemoryTools(
         "{undo=true}restore a memory",
         "delete a memory"
     )]
-    [Traits(ToolTraits.Foreground | ToolTraits.NotSchedulable)]
+    [Traits(ToolTraits.Foreground | ToolTraits.NotSchedulable | ToolTraits.Personal)]
     public async Task<ForgetResult> ForgetAsync(
         [Range(1, long.MaxValue)] long id,
         ToolRun run,

@@ -102,7 +102,7 @@ internal sealed partial class StandingReportWorker(
         string conversation
     )
     {
-        var titleEnd = report.IndexOf(". ", StringComparison.Ordinal) is > 0 and var end ? end + 1 : report.Length;
+        var titleEnd = FindTitleEnd(report, request);
         return new()
         {
             Thread = $"standing request {Guid.NewGuid():N}",
@@ -116,6 +116,15 @@ internal sealed partial class StandingReportWorker(
             NeedsNoReminder = true,
             Owner = request.UserName,
         };
+    }
+
+    /// <summary>The title is the first sentence. A period in the user's own text, as in "St. Louis", does not end it.</summary>
+    internal static int FindTitleEnd(string report, StandingRequestEntity request)
+    {
+        var quoted = request.Condition is null ? request.Question?.TrimEnd('.', '?') ?? "" : request.Description;
+        var quoteStart = report.IndexOf(quoted, StringComparison.OrdinalIgnoreCase);
+        var end = report.IndexOf(". ", quoteStart < 0 ? 0 : quoteStart + quoted.Length, StringComparison.Ordinal);
+        return end > 0 ? end + 1 : report.Length;
     }
 
     /// <summary>The links and emphasis of Markdown, which channels would show as typed.</summary>

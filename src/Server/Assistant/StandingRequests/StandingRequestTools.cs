@@ -35,7 +35,7 @@ internal sealed class StandingRequestTools(
     )]
     [ReadBack("the stored requests")]
     [Phrase("set a standing request[ for {guest}]")]
-    [Traits(ToolTraits.Foreground | ToolTraits.NotSchedulable)]
+    [Traits(ToolTraits.Foreground | ToolTraits.NotSchedulable | ToolTraits.Personal)]
     public async Task<StandingRequestResult> SetStandingRequestAsync(
         StandingCondition condition,
         ToolRun run,
@@ -87,7 +87,7 @@ internal sealed class StandingRequestTools(
     )]
     [ReadBack("the stored requests")]
     [Phrase("{own}set a report of “{question}” for {schedule}", "set a scheduled report")]
-    [Traits(ToolTraits.Foreground | ToolTraits.NotSchedulable)]
+    [Traits(ToolTraits.Foreground | ToolTraits.NotSchedulable | ToolTraits.Personal)]
     public async Task<StandingRequestResult> SetScheduledReportAsync(
         [Length(1, MaxQuestionLength), Description("complete in itself: the conversation is not available then")]
             string question,
@@ -132,7 +132,7 @@ internal sealed class StandingRequestTools(
     )]
     [ReadBack("the stored requests")]
     [Phrase("cancel standing request {id}")]
-    [Traits(ToolTraits.Foreground | ToolTraits.NotSchedulable)]
+    [Traits(ToolTraits.Foreground | ToolTraits.NotSchedulable | ToolTraits.Personal)]
     public async Task<string> CancelStandingRequestAsync(
         [Range(1, long.MaxValue), Description("from list_standing_requests"), ValuesFrom("list_standing_requests")]
             long id,

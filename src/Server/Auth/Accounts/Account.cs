@@ -37,6 +37,7 @@ public sealed record Account
 {
     internal const string NamePattern = "[a-z0-9][a-z0-9._-]{0,63}";
     internal const string NameFormatMessage = "1 to 64 characters from a-z 0-9 . _ -, starting with a letter or digit";
+    internal const int MaxDaysWithoutSso = 30;
 
     /// <summary>The permanent ID. A later account with the same name has another one.</summary>
     public Guid Id { get; init; } = Guid.NewGuid();
@@ -58,6 +59,12 @@ public sealed record Account
 
     /// <summary>When a session of this account was last started or renewed, or null if never.</summary>
     public DateTimeOffset? LastSeenAt { get; init; }
+
+    /// <summary>
+    /// When the API keys, connected apps and links of a single sign-on account are suspended, or null for an account with
+    /// a password. Only a sign-in shows that the provider still knows the user.
+    /// </summary>
+    public DateTimeOffset? SignInDueAt => HasPassword ? null : (LastSeenAt ?? CreatedAt).AddDays(MaxDaysWithoutSso);
 
     /// <summary>Returns the name in the form used for storage and comparison.</summary>
     public static string NormalizeName(string name) => name.Trim().ToLowerInvariant();

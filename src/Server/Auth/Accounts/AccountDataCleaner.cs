@@ -16,6 +16,17 @@ public sealed class AccountDataCleaner(IServiceProvider services)
         }
     }
 
+    internal IEnumerable<string> DescribeDeletion(AppDbContext context, string userName) =>
+        AccountData.SelectMany(data => data.DescribeDeletion(context, userName));
+
+    internal async Task OnCredentialsRevokedAsync(string userName)
+    {
+        foreach (var data in AccountData)
+        {
+            await data.OnCredentialsRevokedAsync(userName);
+        }
+    }
+
     /// <summary>Call it after the transaction of <see cref="DeleteRows"/> is committed.</summary>
     internal async Task CompleteAsync(string userName)
     {

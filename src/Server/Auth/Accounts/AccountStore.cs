@@ -1,4 +1,6 @@
 using System.Data.Common;
+using Jarvis.Server.Auth.Credentials;
+using Jarvis.Server.Auth.WallDisplays;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
 using AccessScope = Jarvis.Safety.AccessScope;
@@ -14,8 +16,46 @@ public sealed class AccountStore(AppDb db, AccountDataCleaner cleaner)
     public string? DatabaseError => db.UnavailableReason;
 
     public Task<Account?> FindAccountAsync(string name, CancellationToken cancellationToken) =>
+        db.ReadAsync(context => Find(context, name), cancellationToken);
+
+    internal static Account? Find(AppDbContext context, string name) =>
+        context.Find<AccountEntity>(name) is { } row ? ToAccount(row) : null;
+
+    /// <summary>Whether the account's credentials are suspended. See <see cref="Account.SignInDueAt"/>.</summary>
+    public async Task<bool> IsSignInOverdueAsync(
+        string name,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    ) => (await FindAccountAsync(name, cancellationToken))?.SignInDueAt <= now;
+
+    internal Task<List<Credential>> ListCredentialsAsync(string name, CancellationToken cancellationToken) =>
+        db.ReadAsync(context => CredentialStore.ListAll(context, name), cancellationToken);
+
+    /// <summary>Returns the credentials that were revoked.</summary>
+    internal Task<List<Credential>> RevokeCredentialsAsync(
+        string name,
+        CredentialKinds kinds,
+        CancellationToken cancellationToken
+    ) => db.WriteAsync(context => CredentialStore.RevokeAll(context, name, kinds), cancellationToken);
+
+    /// <summary>Returns what removing the account would change, or null if it does not exist.</summary>
+    public Task<UserRemoval?> DescribeRemovalAsync(string name, CancellationToken cancellationToken) =>
         db.ReadAsync(
-            context => context.Find<AccountEntity>(name) is { } row ? ToAccount(row) : null,
+            context =>
+            {
+                if (context.Find<AccountEntity>(name) is null)
+                {
+                    return null;
+                }
+
+                var credentials = CredentialStore.ListAll(context, name);
+                var revoked = credentials.FindAll(c => c.Kind is not CredentialKinds.WallLinks);
+                string[] revocation = revoked.Count == 0 ? [] : [$"Revokes {Credential.Describe(revoked)}."];
+                return new UserRemoval(
+                    [.. revocation, .. cleaner.DescribeDeletion(context, name)],
+                    [.. credentials.Where(c => c.Kind is CredentialKinds.WallLinks).Select(c => c.Name)]
+                );
+            },
             cancellationToken
         );
 
@@ -143,12 +183,21 @@ public sealed class AccountStore(AppDb db, AccountDataCleaner cleaner)
     /// would remain.
     /// </summary>
     public Task<bool> RemoveAsync(string name, CancellationToken cancellationToken) =>
+        RemoveAsync(name, newWallLinkOwner: null, cancellationToken);
+
+    /// <summary>Like the other overload, and gives the account's wall links to another account instead of revoking them.</summary>
+    public Task<bool> RemoveAsync(string name, string? newWallLinkOwner, CancellationToken cancellationToken) =>
         db.WriteAsync(
             context =>
             {
                 if (context.Find<AccountEntity>(name) is not { } row || IsLastAdmin(context, row))
                 {
                     return false;
+                }
+
+                if (newWallLinkOwner is not null)
+                {
+                    WallTokenStore.Transfer(context, name, newWallLinkOwner);
                 }
 
                 cleaner.DeleteRows(context, name);

@@ -17,22 +17,23 @@ public sealed class EmergencyCode(OperatorConsole console, AdminPasswordFile adm
     internal static readonly TimeSpan MinPrintInterval = TimeSpan.FromMinutes(1);
     private readonly Lock _lock = new();
     private byte[]? _code;
-    private DateTimeOffset? _createdAt;
+    private long? _createdAt;
+
+    private TimeSpan Age => _createdAt is { } timestamp ? time.GetElapsedTime(timestamp) : TimeSpan.MaxValue;
 
     /// <summary>Prints a new code, unless an unused one is still valid or one was printed very recently.</summary>
     public void PrintIfNeeded()
     {
         lock (_lock)
         {
-            var now = time.GetUtcNow();
-            if (_code is not null && now - _createdAt < Lifetime || now - _createdAt < MinPrintInterval)
+            if (Age < (_code is null ? MinPrintInterval : Lifetime))
             {
                 return;
             }
 
             var code = RandomNumberGenerator.GetString(Alphabet, Length);
             _code = Encoding.ASCII.GetBytes(code);
-            _createdAt = now;
+            _createdAt = time.GetTimestamp();
             console.WriteLine(
                 $"""
 
@@ -55,11 +56,7 @@ public sealed class EmergencyCode(OperatorConsole console, AdminPasswordFile adm
         );
         lock (_lock)
         {
-            if (
-                _code is null
-                || time.GetUtcNow() - _createdAt >= Lifetime
-                || !CryptographicOperations.FixedTimeEquals(_code, entered)
-            )
+            if (_code is null || Age >= Lifetime || !CryptographicOperations.FixedTimeEquals(_code, entered))
             {
                 return false;
             }

@@ -14,6 +14,9 @@ public sealed class LoginThrottle(IOptions<AuthOptions> options, TimeProvider ti
     private readonly Dictionary<string, Failures> _failures = new(StringComparer.Ordinal);
     private readonly Lock _lock = new();
 
+    // Delays run on elapsed time, which a change of the system clock does not affect.
+    private readonly long _startedAt = time.GetTimestamp();
+
     private TimeSpan MaxDelay => TimeSpan.FromSeconds(options.Value.LongestWaitSeconds);
 
     /// <summary>
@@ -25,7 +28,7 @@ public sealed class LoginThrottle(IOptions<AuthOptions> options, TimeProvider ti
     {
         lock (_lock)
         {
-            var now = time.GetUtcNow();
+            var now = time.GetElapsedTime(_startedAt);
             var counters = GetCounters(account, client);
             var delay = counters.Max(c =>
                 _failures.TryGetValue(c.Key, out var failures) ? failures.BlockedUntil - now : TimeSpan.Zero
@@ -105,7 +108,7 @@ public sealed class LoginThrottle(IOptions<AuthOptions> options, TimeProvider ti
         }
     }
 
-    private void Increment(Counter counter, DateTimeOffset now)
+    private void Increment(Counter counter, TimeSpan now)
     {
         var previous =
             _failures.TryGetValue(counter.Key, out var existing) && now - existing.LastAt <= MaxDelay * 2
@@ -142,5 +145,5 @@ public sealed class LoginThrottle(IOptions<AuthOptions> options, TimeProvider ti
         }
     }
 
-    private sealed record Failures(int Count, DateTimeOffset LastAt, DateTimeOffset BlockedUntil);
+    private sealed record Failures(int Count, TimeSpan LastAt, TimeSpan BlockedUntil);
 }

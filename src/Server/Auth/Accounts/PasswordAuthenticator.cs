@@ -1,5 +1,6 @@
 using System.Data.Common;
 using System.Threading.RateLimiting;
+using Jarvis.Server.Auth.Credentials;
 using Jarvis.Server.Auth.SecondFactors;
 using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Events;
@@ -14,6 +15,7 @@ public sealed partial class PasswordAuthenticator(
     EmergencyCode emergencyCode,
     EmergencySignInGuard emergencyGuard,
     SessionService sessionService,
+    CredentialService credentials,
     IPasswordHasher<Account> hasher,
     EventLog events,
     TimeProvider time,
@@ -208,6 +210,10 @@ public sealed partial class PasswordAuthenticator(
             return;
         }
 
+        var isReset =
+            existing is not null
+            && !Matches(existing, existing.PasswordHash, password)
+            && !Matches(existing, existing.PasswordHash, fromFile.Utf8Value);
         account.Role = Role.Admin;
         account.Scope = null;
         account.PasswordHash = hasher.HashPassword(account, password);
@@ -216,6 +222,11 @@ public sealed partial class PasswordAuthenticator(
         if (existing is not null)
         {
             await sessionService.EndAllForUserAsync(account.Name, "the password was replaced from the password file");
+        }
+
+        if (isReset)
+        {
+            await credentials.RevokeAsync(account.Name, CredentialKinds.All);
         }
 
         var action = existing is null ? "created" : "updated";
@@ -297,8 +308,7 @@ public sealed partial class PasswordAuthenticator(
 
         // Always hash both passwords, so that timing reveals neither the username nor the password.
         var reference = hasher.HashPassword(DummyAccount, expected.Value);
-        var matches =
-            hasher.VerifyHashedPassword(DummyAccount, reference, password) != PasswordVerificationResult.Failed;
+        var matches = Matches(DummyAccount, reference, password);
         return (matches || expected.MatchesUnwrapped(password)) && name == admin.User
             ? new PasswordCheckResult.Success(name, Role.Admin, Emergency: true)
             : PasswordCheckResult.Invalid(accountExists: name == admin.User);

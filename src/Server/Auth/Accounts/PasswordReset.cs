@@ -1,4 +1,5 @@
 using System.Data.Common;
+using Jarvis.Server.Auth.Credentials;
 using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.AspNetCore.Identity;
@@ -16,9 +17,15 @@ internal static class PasswordReset
     /// <summary>Follows a name in the signal file if the second factors were reset, rather than the password.</summary>
     public const string SecondFactorsSuffix = " second-factors";
 
-    /// <returns>False if the account does not exist, in which case nothing is changed.</returns>
+    /// <returns>The revoked credentials, or null if the account does not exist, in which case nothing is changed.</returns>
     /// <exception cref="DbException">The database is unavailable.</exception>
-    public static bool Apply(DataFolder folder, string user, string password, TimeProvider time)
+    public static IReadOnlyList<Credential>? Apply(
+        DataFolder folder,
+        string user,
+        string password,
+        bool keepAccess,
+        TimeProvider time
+    )
     {
         var hasher = new PasswordHasher<Account>(
             Options.Create(new PasswordHasherOptions { IterationCount = AuthSetup.PasswordIterations })
@@ -35,7 +42,7 @@ internal static class PasswordReset
         using var folderLock = TryLockFolder(folder);
         if (!System.IO.File.Exists(folder.File(AppDb.Name)))
         {
-            return false;
+            return null;
         }
 
         // A running server waits only 5 seconds for the write lock. EF Core's first query builds the model and loads
@@ -45,22 +52,21 @@ internal static class PasswordReset
             && !OfflineAppDb.Read(folder, context => context.Set<AccountEntity>().Any(e => e.Name == user))
         )
         {
-            return false;
+            return null;
         }
 
         // No migration is run, because a server of another version may be using these tables.
         var hash = hasher.HashPassword(account, password);
-        if (!OfflineAppDb.Write(folder, context => SavePassword(context, user, hash, now)))
-        {
-            return false;
-        }
-
-        if (folderLock is null)
+        var kinds = keepAccess ? CredentialKinds.ChatLink : CredentialKinds.All;
+        var revoked = OfflineAppDb.Write(folder, context =>
+            SavePassword(context, user, hash, now) ? CredentialStore.RevokeAll(context, user, kinds) : null
+        );
+        if (revoked is not null && folderLock is null)
         {
             TryNotifyServer(folder, user);
         }
 
-        return true;
+        return revoked;
     }
 
     private static bool SavePassword(AppDbContext context, string user, string hash, DateTimeOffset now)

@@ -1,3 +1,4 @@
+using Jarvis.Server.Auth.Credentials;
 using Jarvis.Server.Auth.SecondFactors;
 using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Events;
@@ -10,6 +11,7 @@ namespace Jarvis.Server.Auth.Accounts;
 internal sealed partial class PasswordResetWatcher(
     DataFolder folder,
     SessionService sessionService,
+    CredentialService credentials,
     IEnumerable<IFactorResetHandler> resetHandlers,
     EventLog events,
     ILogger<PasswordResetWatcher> log,
@@ -53,6 +55,7 @@ internal sealed partial class PasswordResetWatcher(
         if (!line.EndsWith(PasswordReset.SecondFactorsSuffix, StringComparison.Ordinal))
         {
             await sessionService.EndAllForUserAsync(line, "the password was reset");
+            await credentials.CompleteAsync(line);
             return;
         }
 

@@ -52,6 +52,6 @@ internal static class SignInPolicyApi
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record SignInPolicy
 {
-    /// <summary>Whether they need a recent sign-in. Recommended. It is off after an upgrade until it is turned on.</summary>
+    /// <summary>Whether they need a recent sign-in. On by default.</summary>
     public required bool RequireRecentSignIn { get; init; }
 }

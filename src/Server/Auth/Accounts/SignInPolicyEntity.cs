@@ -3,16 +3,16 @@ using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Jarvis.Server.Auth.Accounts;
 
-/// <summary>
-/// The rule on recent sign-ins. The table has at most one row. Without it, the rule is on; the migration adds a row that
-/// turns it off if the database already has accounts.
-/// </summary>
+/// <summary>The rule on recent sign-ins. The table has at most one row. Without it, the rule is on.</summary>
 internal sealed class SignInPolicyEntity
 {
     public const int SingleRowId = 1;
 
     public int Id { get; set; } = SingleRowId;
     public required bool RequireRecentSignIn { get; set; }
+
+    /// <summary>False for the row of an earlier release, which an upgrade may have written instead of an administrator.</summary>
+    public bool IsChosen { get; set; }
 
     internal sealed class Configuration : IEntityTypeConfiguration<SignInPolicyEntity>
     {

@@ -76,6 +76,7 @@ public sealed partial class SignInService(
         CurrentUser user,
         string currentPassword,
         string newPassword,
+        bool keepAccess,
         SignInClient client,
         CancellationToken cancellationToken
     )
@@ -90,7 +91,7 @@ public sealed partial class SignInService(
             case PasswordCheckResult.Success { Hash: { } hash }:
                 throttle.Succeeded(user.Name, client);
                 return
-                    await userService.SetOwnPasswordAsync(user, hash, newPassword, cancellationToken)
+                    await userService.SetOwnPasswordAsync(user, hash, newPassword, keepAccess, cancellationToken)
                     == UserChangeResult.Success
                     ? null
                     : new SignInOutcome.InvalidCredentials();

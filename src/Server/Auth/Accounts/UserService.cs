@@ -1,5 +1,7 @@
 using System.Text.Json.Serialization;
+using Jarvis.Server.Auth.Credentials;
 using Jarvis.Server.Auth.Sessions;
+using Jarvis.Server.Auth.WallDisplays;
 using Jarvis.Server.Events;
 using Microsoft.AspNetCore.Identity;
 using AccessScope = Jarvis.Safety.AccessScope;
@@ -13,6 +15,8 @@ public sealed class UserService(
     AccountStore store,
     AccountDataCleaner cleaner,
     SessionService sessionService,
+    CredentialService credentials,
+    WallTokenService wallTokens,
     IPasswordHasher<Account> hasher,
     EventLog events,
     TimeProvider time
@@ -98,14 +102,18 @@ public sealed class UserService(
         AccessScope? scope,
         string actor,
         CancellationToken cancellationToken
-    ) => UpdateAsync(name, role, password: null, new ScopeChange(scope), actor, cancellationToken);
+    ) => UpdateAsync(name, role, password: null, new ScopeChange(scope), keepAccess: false, actor, cancellationToken);
 
-    /// <summary>Changes the role, the password or the scope, and ends the account's sessions.</summary>
+    /// <summary>
+    /// Changes the role, the password or the scope, and ends the account's sessions. A new password also revokes its API
+    /// keys, connected apps and wall links, unless <paramref name="keepAccess"/> is set.
+    /// </summary>
     public async Task<UserChangeResult> UpdateAsync(
         string name,
         Role? role,
         string? password,
         ScopeChange? scope,
+        bool keepAccess,
         string actor,
         CancellationToken cancellationToken
     )
@@ -178,30 +186,52 @@ public sealed class UserService(
             }
         );
         await sessionService.EndAllForUserAsync(name, "the account's role or password was changed");
+        if (password is not null)
+        {
+            await credentials.RevokeAsync(name, keepAccess ? CredentialKinds.ChatLink : CredentialKinds.All);
+        }
+
         return UserChangeResult.Success;
     }
 
-    public async Task<UserChangeResult> RemoveAsync(string name, string actor, CancellationToken cancellationToken)
+    /// <summary>Returns what removing the account would change, or null if it does not exist.</summary>
+    public async Task<UserRemoval?> DescribeRemovalAsync(string name, CancellationToken cancellationToken)
     {
-        if (!await store.RemoveAsync(name, cancellationToken))
+        await wallTokens.AssignOwnersAsync(cancellationToken);
+        return await store.DescribeRemovalAsync(name, cancellationToken);
+    }
+
+    /// <summary>Removes an account. Its wall links pass to the actor if <paramref name="takeWallLinks"/> is set.</summary>
+    public async Task<UserChangeResult> RemoveAsync(
+        string name,
+        string actor,
+        bool takeWallLinks,
+        CancellationToken cancellationToken
+    )
+    {
+        await wallTokens.AssignOwnersAsync(cancellationToken);
+        if (!await store.RemoveAsync(name, takeWallLinks ? actor : null, cancellationToken))
         {
             return await GetFailureReasonAsync(name, cancellationToken);
         }
 
-        events.PostUserEvent("user.removed", Severity.Warning, actor, $"{actor} removed the account {name}");
+        var takeover = takeWallLinks ? " and took over its wall links" : "";
+        events.PostUserEvent("user.removed", Severity.Warning, actor, $"{actor} removed the account {name}{takeover}");
         await sessionService.EndAllForUserAsync(name, "the account was removed");
         await cleaner.CompleteAsync(name);
+        await wallTokens.EndInvalidSessionsAsync(CancellationToken.None);
         return UserChangeResult.Success;
     }
 
     /// <summary>
-    /// Sets the user's own password and ends their other sessions. Fails if the password has changed since it was
-    /// verified.
+    /// Sets the user's own password, ends their other sessions, and revokes their connected apps unless
+    /// <paramref name="keepAccess"/> is set. Fails if the password has changed since it was verified.
     /// </summary>
     public async Task<UserChangeResult> SetOwnPasswordAsync(
         CurrentUser currentUser,
         string checkedHash,
         string password,
+        bool keepAccess,
         CancellationToken cancellationToken
     )
     {
@@ -233,6 +263,8 @@ public sealed class UserService(
             s => s.User == currentUser.Name && !s.IsWall && s.Id != currentUser.Session,
             "the password was changed"
         );
+        var apps = keepAccess ? CredentialKinds.None : CredentialKinds.ConnectedApps;
+        await credentials.RevokeAsync(currentUser.Name, apps | CredentialKinds.ChatLink);
         return UserChangeResult.Success;
     }
 
@@ -271,6 +303,7 @@ public sealed class UserService(
         {
             Scope = account.Scope,
             Sso = !account.HasPassword,
+            SignInDueAt = account.SignInDueAt,
         };
     }
 }
@@ -284,6 +317,11 @@ public enum UserChangeResult
     LastAdmin,
     ScopedAdmin,
 }
+
+/// <summary>What removing an account changes, besides deleting its sessions, chats, memories and standing requests.</summary>
+/// <param name="Effects">One sentence for each effect.</param>
+/// <param name="WallLinks">The names of the wall links that are revoked, unless the administrator takes them over.</param>
+public sealed record UserRemoval(IReadOnlyList<string> Effects, IReadOnlyList<string> WallLinks);
 
 /// <summary>An account as shown to administrators.</summary>
 /// <param name="Name">The lowercase account name.</param>
@@ -305,6 +343,9 @@ public sealed record UserView(
 {
     /// <summary>Whether the account has no password and signs in only through single sign-on.</summary>
     public bool Sso { get; init; }
+
+    /// <summary>When the API keys, connected apps and links of a single sign-on account are suspended without a sign-in.</summary>
+    public DateTimeOffset? SignInDueAt { get; init; }
 
     /// <summary>The part of the infrastructure that the account can access, or null for all of it.</summary>
     public AccessScope? Scope { get; init; }

@@ -26,8 +26,28 @@ internal static class UsersApi
         );
         users.MapPost("/", AddAsync).RequireRecentSignIn().ProducesProblem(409);
         users.MapPatch("/{name}", UpdateAsync).RequireRecentSignIn().ProducesProblem(404).ProducesProblem(409);
-        users.MapDelete("/{name}", RemoveAsync).RequireRecentSignIn().ProducesProblem(404).ProducesProblem(409);
+        users
+            .MapGet("/{name}/removal", DescribeRemovalAsync)
+            .ProducesProblem(404)
+            .WithSummary("Lists what removing the account would change.");
+        users
+            .MapDelete("/{name}", RemoveAsync)
+            .RequireRecentSignIn()
+            .ProducesProblem(404)
+            .ProducesProblem(409)
+            .WithSummary(
+                "Removes an account. With takeWallLinks=true, its wall links pass to you instead of being revoked."
+            );
     }
+
+    private static async Task<Results<Ok<UserRemoval>, ProblemHttpResult>> DescribeRemovalAsync(
+        string name,
+        UserService userService,
+        CancellationToken cancellationToken
+    ) =>
+        await userService.DescribeRemovalAsync(name, cancellationToken) is { } removal
+            ? TypedResults.Ok(removal)
+            : ToProblem(UserChangeResult.NotFound, name);
 
     private static async Task<Results<Created<UserView>, ProblemHttpResult>> AddAsync(
         CreateUserRequest request,
@@ -92,7 +112,15 @@ internal static class UsersApi
         var scope = request.HasScope ? new ScopeChange(request.Scope) : null;
         Role? role = request.Role is { } text ? ParseRole(text) : null;
         if (
-            await userService.UpdateAsync(name, role, request.Password, scope, currentUser.Name, cancellationToken)
+            await userService.UpdateAsync(
+                name,
+                role,
+                request.Password,
+                scope,
+                request.KeepAccess is true,
+                currentUser.Name,
+                cancellationToken
+            )
             is not UserChangeResult.Success
                 and var result
         )
@@ -107,11 +135,12 @@ internal static class UsersApi
 
     private static async Task<Results<NoContent, ProblemHttpResult>> RemoveAsync(
         string name,
+        bool? takeWallLinks,
         CurrentUser currentUser,
         UserService userService,
         CancellationToken cancellationToken
     ) =>
-        await userService.RemoveAsync(name, currentUser.Name, cancellationToken)
+        await userService.RemoveAsync(name, currentUser.Name, takeWallLinks is true, cancellationToken)
             is not UserChangeResult.Success
                 and var result
             ? ToProblem(result, name)
@@ -187,6 +216,9 @@ public sealed record UpdateUserRequest
         ErrorMessage = AdminPasswordFile.LengthMessage
     )]
     public string? Password { get; init; }
+
+    /// <summary>Keeps the account's API keys, connected apps and wall links, which a new password revokes by default.</summary>
+    public bool? KeepAccess { get; init; }
 
     /// <summary>The new scope. Null grants unrestricted access; omit the field to keep the current scope.</summary>
     public AccessScope? Scope

@@ -18,6 +18,7 @@ public sealed class ApiKeyAuthenticationHandler(
 {
     public new const string Scheme = "ApiKey";
     private const string BearerPrefix = "Bearer ";
+    private ApiKey? _suspendedKey;
 
     internal static bool HasApiKey(HttpRequest request) =>
         request.Headers.Authorization.ToString() is var header
@@ -36,7 +37,9 @@ public sealed class ApiKeyAuthenticationHandler(
         }
 
         var secret = Request.Headers.Authorization.ToString()[BearerPrefix.Length..].Trim();
-        return await keys.FindAsync(secret, Context.RequestAborted) is { } key
+        var found = await keys.VerifyAsync(secret, Context.RequestAborted);
+        _suspendedKey = found is (var suspended, true) ? suspended : null;
+        return found is (var key, false)
             ? AuthenticateResult.Success(new(new(new ApiKeyIdentity(key)), Scheme))
             : AuthenticateResult.Fail("The API key is invalid, expired or revoked.");
     }
@@ -45,7 +48,13 @@ public sealed class ApiKeyAuthenticationHandler(
     {
         Response.StatusCode = StatusCodes.Status401Unauthorized;
         Response.Headers.WWWAuthenticate = "Bearer";
-        return Task.CompletedTask;
+        if (_suspendedKey is not { Owner: var owner })
+        {
+            return Task.CompletedTask;
+        }
+
+        var detail = $"The API key is suspended until its owner, {owner}, signs in to the dashboard again.";
+        return AuthApi.Problem(401, "KEY_SUSPENDED", "The API key is suspended", detail).ExecuteAsync(Context);
     }
 
     // Holds the key as an object, because claims could be mistaken for those of a user.

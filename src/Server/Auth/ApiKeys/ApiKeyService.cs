@@ -3,6 +3,7 @@ using System.Collections.Concurrent;
 using System.Data.Common;
 using System.Security.Cryptography;
 using System.Text;
+using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Events;
 
 namespace Jarvis.Server.Auth.ApiKeys;
@@ -11,7 +12,7 @@ namespace Jarvis.Server.Auth.ApiKeys;
 /// Manages API keys, with which programs act on behalf of a user. A secret is shown once and stored as a hash. The
 /// safety gate interprets a key's permissions.
 /// </summary>
-public sealed class ApiKeyService(ApiKeyStore store, EventLog events, TimeProvider time)
+public sealed class ApiKeyService(ApiKeyStore store, AccountStore accounts, EventLog events, TimeProvider time)
 {
     internal const int MaxKeys = 100;
 
@@ -72,7 +73,14 @@ public sealed class ApiKeyService(ApiKeyStore store, EventLog events, TimeProvid
     /// <summary>
     /// Returns the valid key for a secret, or null. Secrets cannot be guessed, so failed attempts are not throttled.
     /// </summary>
-    public async ValueTask<ApiKey?> FindAsync(string secret, CancellationToken cancellationToken)
+    public async ValueTask<ApiKey?> FindAsync(string secret, CancellationToken cancellationToken) =>
+        await VerifyAsync(secret, cancellationToken) is (var key, false) ? key : null;
+
+    /// <summary>Like <see cref="FindAsync"/>, but also returns a key that is suspended until its owner signs in.</summary>
+    internal async ValueTask<(ApiKey Key, bool IsSuspended)?> VerifyAsync(
+        string secret,
+        CancellationToken cancellationToken
+    )
     {
         if (!secret.StartsWith(Prefix, StringComparison.Ordinal) || secret.Length > 128)
         {
@@ -87,13 +95,21 @@ public sealed class ApiKeyService(ApiKeyStore store, EventLog events, TimeProvid
                 return null;
             }
 
-            if (!_lastUsedUpdates.TryGetValue(key.Id, out var lastUpdate) || now - lastUpdate >= LastUsedUpdateInterval)
+            if (await accounts.IsSignInOverdueAsync(key.Owner, now, cancellationToken))
+            {
+                return (key, true);
+            }
+
+            if (
+                !_lastUsedUpdates.TryGetValue(key.Id, out var lastUpdate)
+                || (now - lastUpdate).Duration() >= LastUsedUpdateInterval
+            )
             {
                 _lastUsedUpdates[key.Id] = now;
                 await TrySetLastUsedAsync(key.Id, now, cancellationToken);
             }
 
-            return key;
+            return (key, false);
         }
         catch (DbException)
         {

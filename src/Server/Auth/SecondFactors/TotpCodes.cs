@@ -11,6 +11,7 @@ internal static class TotpCodes
     private const int StepSeconds = 30;
     private const int SecretBytes = 20;
     private const int MaxDoublings = 10;
+    private const int MaxStepsAhead = 2;
     private static readonly TimeSpan FirstDelay = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan MaxDelay = TimeSpan.FromHours(1);
 
@@ -40,18 +41,31 @@ internal static class TotpCodes
     public static long GetLastValidStep(DateTimeOffset now) => (now.ToUnixTimeSeconds() / StepSeconds) + 1;
 
     /// <summary>
+    /// Returns the step of a used code, or 0 if it was used while the clock was ahead. Such a step would refuse every
+    /// code until the clock reaches it again.
+    /// </summary>
+    public static long IgnoreIfAhead(long usedStep, DateTimeOffset now) =>
+        usedStep > GetLastValidStep(now) + MaxStepsAhead ? 0 : usedStep;
+
+    /// <summary>
     /// Verifies a code and records the attempt in <paramref name="row"/>. Failures count per account, whatever the
     /// address: six digits could otherwise be guessed from many addresses.
     /// </summary>
     public static SecondFactorResult Verify(SecondFactorEntity row, string secret, string code, DateTimeOffset now)
     {
+        // The clock may have been set back since the block began.
+        if (row.TotpBlockedUntil > now + GetDelay(row.TotpFailures))
+        {
+            row.TotpBlockedUntil = now + GetDelay(row.TotpFailures);
+        }
+
         if (row.TotpBlockedUntil is { } blockedUntil && blockedUntil > now)
         {
             return new SecondFactorResult.Throttled(blockedUntil - now);
         }
 
         var step = FindStep(secret, code, now);
-        if (step > row.TotpLastStep)
+        if (step > IgnoreIfAhead(row.TotpLastStep, now))
         {
             row.TotpLastStep = step.Value;
             row.TotpFailures = 0;
@@ -62,8 +76,7 @@ internal static class TotpCodes
         row.TotpFailures++;
         if (row.TotpFailures >= FreeAttempts)
         {
-            var delay = FirstDelay * (1 << Math.Min(row.TotpFailures - FreeAttempts, MaxDoublings));
-            row.TotpBlockedUntil = now + (delay < MaxDelay ? delay : MaxDelay);
+            row.TotpBlockedUntil = now + GetDelay(row.TotpFailures);
         }
 
         return new SecondFactorResult.Refused(
@@ -71,6 +84,12 @@ internal static class TotpCodes
                 ? "The code is incorrect. Check that the clocks of your device and the server are correct."
                 : "The code was already used. Wait for the next code."
         );
+    }
+
+    private static TimeSpan GetDelay(int failures)
+    {
+        var delay = FirstDelay * (1 << Math.Clamp(failures - FreeAttempts, 0, MaxDoublings));
+        return delay < MaxDelay ? delay : MaxDelay;
     }
 
     private static string RemoveSpaces(string code) => string.Concat(code.Where(c => !char.IsWhiteSpace(c)));

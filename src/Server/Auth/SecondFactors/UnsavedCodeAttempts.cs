@@ -13,16 +13,19 @@ public sealed partial class UnsavedCodeAttempts(DataFolder folder, TimeProvider 
 {
     private const string StepPrefix = "step-";
     private readonly ConcurrentDictionary<string, SecondFactorEntity> _rows = new(StringComparer.Ordinal);
+    private readonly long _startedAt = time.GetTimestamp();
 
     /// <summary>The last time step that an earlier process can have accepted.</summary>
-    private readonly long _lastStepBeforeStart = TotpCodes.GetLastValidStep(time.GetUtcNow());
+    private long LastStepBeforeStart => TotpCodes.GetLastValidStep(time.GetUtcNow() - time.GetElapsedTime(_startedAt));
 
     /// <summary>Updates a stored row with the attempts that it lacks.</summary>
     internal void Apply(SecondFactorEntity row)
     {
+        var now = time.GetUtcNow();
+        row.TotpLastStep = TotpCodes.IgnoreIfAhead(row.TotpLastStep, now);
         if (_rows.TryGetValue(row.UserHandle, out var unsaved) && unsaved.TotpSecret == row.TotpSecret)
         {
-            row.TotpLastStep = Math.Max(row.TotpLastStep, unsaved.TotpLastStep);
+            row.TotpLastStep = Math.Max(row.TotpLastStep, TotpCodes.IgnoreIfAhead(unsaved.TotpLastStep, now));
             row.TotpFailures = unsaved.TotpFailures;
             row.TotpBlockedUntil = unsaved.TotpBlockedUntil;
         }
@@ -35,7 +38,7 @@ public sealed partial class UnsavedCodeAttempts(DataFolder folder, TimeProvider 
                 && long.TryParse(code.AsSpan(StepPrefix.Length), CultureInfo.InvariantCulture, out var step)
             )
             {
-                row.TotpLastStep = Math.Max(row.TotpLastStep, step);
+                row.TotpLastStep = Math.Max(row.TotpLastStep, TotpCodes.IgnoreIfAhead(step, now));
             }
             else
             {
@@ -61,7 +64,7 @@ public sealed partial class UnsavedCodeAttempts(DataFolder folder, TimeProvider 
                 row,
                 string.Create(CultureInfo.InvariantCulture, $"{StepPrefix}{row.TotpLastStep}")
             )
-                || row.TotpLastStep > _lastStepBeforeStart,
+                || row.TotpLastStep > LastStepBeforeStart,
             _ => true,
         };
         if (!isRecorded)

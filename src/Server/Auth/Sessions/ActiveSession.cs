@@ -69,6 +69,9 @@ public sealed class ActiveSession : IDisposable
 
     internal StoredSession Row { get; set; }
 
+    /// <summary>The server's uptime at the last refresh. Negative for a refresh before the server started.</summary>
+    internal TimeSpan RotatedAtUptime { get; set; }
+
     internal CurrentUser ToCurrentUser() =>
         new(User, Role, Id, IsWall)
         {

@@ -1,4 +1,5 @@
 using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Auth.WallDisplays;
 using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Workers;
 
@@ -8,10 +9,14 @@ namespace Jarvis.Server.Auth.Sessions;
 internal sealed class SessionCleanupWorker(
     PasswordAuthenticator authenticator,
     SessionService sessionService,
+    AccountStore accounts,
+    WallTokenService wallTokens,
     IHostApplicationLifetime lifetime,
     WorkerSupervisor supervisor
 ) : PeriodicWorker(supervisor, "session cleanup")
 {
+    private bool _hasAssignedOwners;
+
     protected override TimeSpan Period => TimeSpan.FromSeconds(30);
 
     protected override TimeSpan FirstDelay => TimeSpan.Zero;
@@ -27,5 +32,17 @@ internal sealed class SessionCleanupWorker(
     {
         await authenticator.EnsureAdminAsync(cancellationToken);
         await sessionService.EndExpiredAsync(cancellationToken);
+        if (accounts.DatabaseError is not null)
+        {
+            return;
+        }
+
+        if (!_hasAssignedOwners)
+        {
+            _hasAssignedOwners = true;
+            await wallTokens.AssignOwnersAsync(cancellationToken);
+        }
+
+        await wallTokens.EndInvalidSessionsAsync(cancellationToken);
     }
 }

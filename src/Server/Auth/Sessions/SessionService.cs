@@ -27,7 +27,10 @@ public sealed partial class SessionService(
     private readonly ConcurrentDictionary<Guid, string> _recentEndReasons = new();
     private readonly HashSet<Guid> _pendingDeletes = [];
     private readonly SemaphoreSlim _lock = new(1, 1);
+    private readonly long _startedAt = time.GetTimestamp();
     private volatile bool _loaded;
+
+    private TimeSpan Uptime => time.GetElapsedTime(_startedAt);
 
     public TimeSpan AccessTokenLifetime => TimeSpan.FromMinutes(options.Value.AccessMinutes);
 
@@ -41,7 +44,7 @@ public sealed partial class SessionService(
             await LoadAsync(cancellationToken);
         }
 
-        return _active.TryGetValue(id, out var session) && session.ExpiresAt > time.GetUtcNow() ? session : null;
+        return _active.TryGetValue(id, out var session) && !IsExpired(session) ? session : null;
     }
 
     /// <summary>Returns the active session of a valid access token.</summary>
@@ -75,8 +78,7 @@ public sealed partial class SessionService(
             await LoadAsync(cancellationToken);
         }
 
-        var now = time.GetUtcNow();
-        return [.. _active.Values.Where(s => s.ExpiresAt > now)];
+        return [.. _active.Values.Where(s => !IsExpired(s))];
     }
 
     /// <summary>Every refresh raises the generation first, so only a sign-in gets a token of generation 0.</summary>
@@ -155,7 +157,7 @@ public sealed partial class SessionService(
 
             if (
                 generation == row.Generation - 1
-                && now - row.RotatedAt <= TimeSpan.FromSeconds(options.Value.RefreshGraceSeconds)
+                && Uptime - session.RotatedAtUptime <= TimeSpan.FromSeconds(options.Value.RefreshGraceSeconds)
             )
             {
                 return new RefreshResult.Renewed(session);
@@ -177,13 +179,16 @@ public sealed partial class SessionService(
             {
                 Generation = generation + 1,
                 RotatedAt = now,
-                ExpiresAt = session.IsEmergency ? row.ExpiresAt : GetExpiry(row.SsoEndsAt ?? row.Wall?.ExpiresAt, now),
+                ExpiresAt = session.IsEmergency
+                    ? now + GetRemainingTime(session)
+                    : GetExpiry(row.SsoEndsAt ?? row.Wall?.ExpiresAt, now),
             };
             if (session.IsPersisted)
             {
                 await TryStoreAsync(() => store.UpdateSessionAsync(next, cancellationToken));
             }
 
+            session.RotatedAtUptime = Uptime;
             session.Row = next;
             session.MarkSeen(now);
             return new RefreshResult.Renewed(session);
@@ -234,10 +239,7 @@ public sealed partial class SessionService(
             await LoadAsync(cancellationToken);
         }
 
-        await EndLockedAsync(
-            () => [.. _active.Values.Where(s => s.ExpiresAt <= time.GetUtcNow())],
-            "the session expired"
-        );
+        await EndLockedAsync(() => [.. _active.Values.Where(IsExpired)], "the session expired");
         await _lock.WaitAsync(cancellationToken);
         try
         {
@@ -286,7 +288,7 @@ public sealed partial class SessionService(
             var now = time.GetUtcNow();
             var userSessions = _active
                 .Values.Where(s => s.User == user && s.Row.Wall?.Id == wall?.Id)
-                .OrderBy(s => s.Row.RotatedAt)
+                .OrderBy(s => s.RotatedAtUptime)
                 .ToList();
             await EndAsync(
                 [.. userSessions.Take(userSessions.Count - options.Value.SessionsPerAccount + 1)],
@@ -313,6 +315,7 @@ public sealed partial class SessionService(
             {
                 StorageError = StorageFailure.Describe(failure),
                 IsEmergency = !persist,
+                RotatedAtUptime = Uptime,
                 Scope = hasAccount ? GetScope(account) : null,
                 AccountId = account?.Id,
                 AccountCreatedAt = account?.CreatedAt,
@@ -325,6 +328,15 @@ public sealed partial class SessionService(
             _lock.Release();
         }
     }
+
+    // Elapsed time decides, so that a jump of the system clock neither ends a session nor extends it.
+    private TimeSpan GetRemainingTime(ActiveSession session)
+    {
+        var row = session.Row;
+        return row.ExpiresAt - row.RotatedAt - (Uptime - session.RotatedAtUptime);
+    }
+
+    private bool IsExpired(ActiveSession session) => GetRemainingTime(session) <= TimeSpan.Zero;
 
     private DateTimeOffset GetExpiry(DateTimeOffset? limit, DateTimeOffset now) =>
         limit < now + SessionLifetime ? limit.Value : now + SessionLifetime;
@@ -443,8 +455,10 @@ public sealed partial class SessionService(
             foreach (var (row, role) in await store.LoadActiveSessionsAsync(time.GetUtcNow(), cancellationToken))
             {
                 var account = accounts.GetValueOrDefault(row.User);
+                var age = time.GetUtcNow() - row.RotatedAt;
                 var session = new ActiveSession(row, role, isPersisted: true)
                 {
+                    RotatedAtUptime = age > TimeSpan.Zero ? Uptime - age : Uptime,
                     Scope = row.Wall is null ? GetScope(account) : null,
                     AccountId = account?.Id,
                     AccountCreatedAt = account?.CreatedAt,

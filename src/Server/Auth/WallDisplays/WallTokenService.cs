@@ -13,6 +13,7 @@ namespace Jarvis.Server.Auth.WallDisplays;
 /// </summary>
 public sealed class WallTokenService(
     WallTokenStore store,
+    AccountStore accounts,
     SessionService sessionService,
     LoginThrottle throttle,
     EventLog events,
@@ -21,6 +22,7 @@ public sealed class WallTokenService(
 {
     internal const int MaxTokens = 100;
     private const int TokenBytes = 32;
+    private static readonly TimeSpan MaxEventDelay = TimeSpan.FromSeconds(10);
 
     public Task<IReadOnlyList<WallTokenView>> ListAsync(CancellationToken cancellationToken) =>
         store.ListWallTokensAsync(cancellationToken);
@@ -36,7 +38,10 @@ public sealed class WallTokenService(
             now,
             null,
             days is { } validDays ? now.AddDays(validDays) : null
-        );
+        )
+        {
+            Owner = actor,
+        };
         if (!await store.AddWallTokenAsync(row, Hash(token), MaxTokens, cancellationToken))
         {
             return null;
@@ -102,8 +107,77 @@ public sealed class WallTokenService(
         return new SignInOutcome.Success(session);
     }
 
+    /// <summary>Ends the sessions of links that were revoked or suspended.</summary>
+    public async Task EndInvalidSessionsAsync(CancellationToken cancellationToken)
+    {
+        var sessions = await sessionService.ListAsync(cancellationToken);
+        var invalid = sessions.Select(s => s.Row.Wall?.Id).OfType<Guid>().ToHashSet();
+        if (invalid.Count == 0)
+        {
+            return;
+        }
+
+        var tokens = await store.ListWallTokensAsync(cancellationToken);
+        invalid.ExceptWith(tokens.Where(token => !token.IsSuspended).Select(token => token.Id));
+        await sessionService.EndWhereAsync(
+            s => s.Row.Wall is { } wall && invalid.Contains(wall.Id),
+            "the wall link was revoked or suspended"
+        );
+    }
+
+    /// <summary>
+    /// Finds the creators of links that an earlier release stored without an owner, in the event log. Revokes the links
+    /// of deleted accounts. A link whose event has expired stays without an owner.
+    /// </summary>
+    public async Task AssignOwnersAsync(CancellationToken cancellationToken)
+    {
+        var tokens = await store.ListWallTokensAsync(cancellationToken);
+        foreach (var token in tokens.Where(token => token.Owner is null))
+        {
+            if (await FindCreatorAsync(token, cancellationToken) is not { } creator)
+            {
+                continue;
+            }
+
+            // A later account with the same name did not create the link.
+            if ((await accounts.FindAccountAsync(creator, cancellationToken))?.CreatedAt <= token.CreatedAt)
+            {
+                await store.SetOwnerAsync(token.Id, creator, cancellationToken);
+            }
+            else
+            {
+                await RemoveAsync(token.Id, "Jarvis", cancellationToken);
+            }
+        }
+    }
+
+    private async Task<string?> FindCreatorAsync(WallTokenView token, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var page = await events.ReadAsync(
+                new()
+                {
+                    Type = "wall.added",
+                    From = token.CreatedAt,
+                    To = token.CreatedAt + MaxEventDelay,
+                },
+                cancellationToken
+            );
+            // The text of an old event is deleted, but its actor remains.
+            var named = page.Items.LastOrDefault(row =>
+                row.Event.Summary.EndsWith($" token {token.Name}", StringComparison.Ordinal)
+            );
+            return (named ?? page.Items.MinBy(row => row.Id))?.Event.Actor;
+        }
+        catch (EventLogUnavailableException)
+        {
+            return null;
+        }
+    }
+
     private async Task<WallTokenView?> FindAsync(string token, CancellationToken cancellationToken) =>
-        await store.FindWallTokenAsync(Hash(token), cancellationToken) is { } found
+        await store.FindWallTokenAsync(Hash(token), cancellationToken) is { IsSuspended: false } found
         && !(found.ExpiresAt <= time.GetUtcNow())
             ? found
             : null;
@@ -118,7 +192,14 @@ public sealed record WallTokenView(
     DateTimeOffset CreatedAt,
     DateTimeOffset? UsedAt,
     DateTimeOffset? ExpiresAt
-);
+)
+{
+    /// <summary>The account that created the link or took it over, or null if that is unknown.</summary>
+    public string? Owner { get; init; }
+
+    /// <summary>Whether the link gives no access, because its owner has a scope or is overdue for a single sign-on.</summary>
+    public bool IsSuspended { get; init; }
+}
 
 /// <summary>A newly created wall token with its secret, which is shown only once.</summary>
 public sealed record NewWallToken(Guid Id, string Name, string Token);

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
 
@@ -7,7 +8,7 @@ namespace Jarvis.Server.Auth.WallDisplays;
 /// <summary>
 /// Stores wall display tokens. Every method throws <see cref="DbException"/> while the database is unavailable.
 /// </summary>
-public sealed class WallTokenStore(AppDb db)
+public sealed class WallTokenStore(AppDb db, TimeProvider time) : IAccountData
 {
     public Task<IReadOnlyList<WallTokenView>> ListWallTokensAsync(CancellationToken cancellationToken) =>
         db.ReadAsync<IReadOnlyList<WallTokenView>>(
@@ -17,7 +18,7 @@ public sealed class WallTokenStore(AppDb db)
                     .OrderBy(e => e.CreatedAt)
                     .ThenBy(e => e.Name)
                     .ToList()
-                    .ConvertAll(ToView),
+                    .ConvertAll(row => ToView(context, row)),
             cancellationToken
         );
 
@@ -25,7 +26,9 @@ public sealed class WallTokenStore(AppDb db)
     public Task<WallTokenView?> FindWallTokenAsync(byte[] hash, CancellationToken cancellationToken) =>
         db.ReadAsync(
             context =>
-                context.Set<WallTokenEntity>().SingleOrDefault(e => e.Hash == hash) is { } row ? ToView(row) : null,
+                context.Set<WallTokenEntity>().SingleOrDefault(e => e.Hash == hash) is { } row
+                    ? ToView(context, row)
+                    : null,
             cancellationToken
         );
 
@@ -49,6 +52,7 @@ public sealed class WallTokenStore(AppDb db)
                     {
                         Id = token.Id,
                         Name = token.Name,
+                        Owner = token.Owner,
                         Hash = hash,
                         CreatedAt = token.CreatedAt,
                         ExpiresAt = token.ExpiresAt,
@@ -66,6 +70,32 @@ public sealed class WallTokenStore(AppDb db)
             cancellationToken
         );
 
-    private static WallTokenView ToView(WallTokenEntity row) =>
-        new(row.Id, row.Name, row.CreatedAt, row.LastUsedAt, row.ExpiresAt);
+    public Task SetOwnerAsync(Guid id, string owner, CancellationToken cancellationToken) =>
+        db.WriteAsync(
+            context =>
+                context
+                    .Set<WallTokenEntity>()
+                    .Where(e => e.Id == id && e.Owner == null)
+                    .ExecuteUpdate(s => s.SetProperty(e => e.Owner, owner)),
+            cancellationToken
+        );
+
+    internal static void Transfer(AppDbContext context, string owner, string newOwner) =>
+        context
+            .Set<WallTokenEntity>()
+            .Where(e => e.Owner == owner)
+            .ExecuteUpdate(s => s.SetProperty(e => e.Owner, newOwner));
+
+    void IAccountData.DeleteRows(AppDbContext context, string userName) =>
+        context.Set<WallTokenEntity>().Where(e => e.Owner == userName).ExecuteDelete();
+
+    private WallTokenView ToView(AppDbContext context, WallTokenEntity row) =>
+        new(row.Id, row.Name, row.CreatedAt, row.LastUsedAt, row.ExpiresAt)
+        {
+            Owner = row.Owner,
+            IsSuspended = row.Owner is not null && !CanSeeAllClusters(AccountStore.Find(context, row.Owner)),
+        };
+
+    private bool CanSeeAllClusters(Account? owner) =>
+        owner is { Role: >= Role.Viewer, Scope: null } && !(owner.SignInDueAt <= time.GetUtcNow());
 }

@@ -95,8 +95,7 @@ internal sealed class PowerSettingsStore(AppDb db) : IClusterData, IAccountData,
         foreach (var cluster in (await LoadAsync(CancellationToken.None)).Keys)
         {
             await UpdateAsync(cluster, settings =>
-                settings.Plan is { DisabledReason: null } plan
-                && (plan.Owner == userName || plan.Approval.ApprovedBy == userName)
+                FindPlanOfUser(settings, userName) is { } plan
                     ? settings with
                     {
                         Plan = plan with
@@ -117,6 +116,18 @@ internal sealed class PowerSettingsStore(AppDb db) : IClusterData, IAccountData,
         List<int[]> stages = [.. shutdown.Stages!.Select(stage => stage.Except([vmid]).ToArray()).Where(stage => stage.Length > 0)];
         return shutdown with { Stages = stages.Count == 0 ? null : stages };
     }
+
+    IEnumerable<string> IAccountData.DescribeDeletion(AppDbContext context, string userName) =>
+        from document in context.Set<PowerSettingsEntity>().Select(e => e.Document).ToList()
+        let settings = JsonSerializer.Deserialize(document, PowerSettingsJson.Default.PowerSettings)!
+        where FindPlanOfUser(settings, userName) is not null
+        select $"Disables the power plan of {settings.Cluster}. A power cut shuts nothing down until you set it up again.";
+
+    private static StoredPowerPlan? FindPlanOfUser(PowerSettings settings, string userName) =>
+        settings.Plan is { DisabledReason: null } plan
+        && (plan.Owner == userName || plan.Approval.ApprovedBy == userName)
+            ? plan
+            : null;
 
     private static PowerSettings Get(ConcurrentDictionary<string, PowerSettings> cache, string cluster) =>
         cache.GetValueOrDefault(cluster) ?? new(cluster, new());

@@ -267,13 +267,11 @@ internal sealed class ScheduleService(
     {
         var approval = schedule.GetApproval();
         var timing = schedule.TryGetTiming();
-        // Commands on hosts are not shown to viewers anywhere else either.
-        var hidesArguments = approval.Tier is Tier.Orange && caller.Role < Role.Operator;
         return new()
         {
             Id = schedule.Id,
             Tool = schedule.Tool,
-            Args = JsonElement.Parse(hidesArguments ? "{}" : approval.Arguments),
+            Args = ScheduleArguments.Show(schedule.Tool, approval.Tier, approval.Arguments, schedule.Owner, caller),
             Schedule = schedule.Schedule,
             TimeZone = schedule.TimeZone,
             NextRunAt = schedule.NextRunAt,

@@ -189,7 +189,7 @@ internal sealed class VisitorAlertDebouncer(TimeProvider time)
 
     private bool IsInCooldown(string camera, bool isRecognized, CameraRules rules) =>
         _lastAlerts.TryGetValue(camera, out var last)
-        && time.GetUtcNow() - last.At < TimeSpan.FromMinutes(rules.PauseMinutes)
+        && (time.GetUtcNow() - last.At).Duration() < TimeSpan.FromMinutes(rules.PauseMinutes)
         && (isRecognized || !last.Known);
 
     private Visit GetOrAddVisit(FrigateDetection detection)

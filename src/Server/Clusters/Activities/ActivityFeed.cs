@@ -2,6 +2,7 @@ using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
+using AccountStore = Jarvis.Server.Auth.Accounts.AccountStore;
 using TaskState = Jarvis.Server.Clusters.State.TaskState;
 
 namespace Jarvis.Server.Clusters.Activities;
@@ -9,6 +10,7 @@ namespace Jarvis.Server.Clusters.Activities;
 /// <summary>Reads the event log as one row per action.</summary>
 internal sealed class ActivityFeed(
     EventLog events,
+    AccountStore accounts,
     ActionHistory history,
     ActionRecordReader reader,
     ActivityRowFactory rowFactory,
@@ -20,6 +22,17 @@ internal sealed class ActivityFeed(
 
     /// <summary>How long before a page's first event the action or task behind it may have ended.</summary>
     private static readonly TimeSpan MaxDelay = TimeSpan.FromMinutes(1);
+
+    /// <summary>Returns the audience of a tool's caller. An API key sees no events of its owner's account.</summary>
+    public async Task<EventAudience> GetAudienceAsync(Caller caller, CancellationToken cancellationToken)
+    {
+        var user = caller is Caller.Operator or Caller.Model ? caller.Person : null;
+        var account = user is null ? null : await accounts.TryFindAccountAsync(user, cancellationToken);
+        return new(user, IsOperator: caller.Role >= Role.Operator, IsAdmin: caller.Role == Role.Admin)
+        {
+            UserSince = account?.CreatedAt ?? DateTimeOffset.UnixEpoch,
+        };
+    }
 
     /// <exception cref="EventLogUnavailableException">The event log cannot be read.</exception>
     public async Task<ActivityPage> ReadAsync(

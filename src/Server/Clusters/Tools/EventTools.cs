@@ -56,11 +56,7 @@ internal sealed class EventTools(
             resolver.GetClusters(key);
         }
 
-        EventAudience audience = new(
-            run.Caller is Caller.Operator or Caller.Model ? run.Caller.Person : null,
-            IsOperator: run.Caller.Role >= Role.Operator,
-            IsAdmin: run.Caller.Role == Role.Admin
-        );
+        var audience = await feed.GetAudienceAsync(run.Caller, cancellationToken);
         EventQuery query = new()
         {
             Type = type,

@@ -64,19 +64,26 @@ internal static class ApprovalsApi
     private static IReadOnlyList<ApprovalView> List(
         SafetyKernel kernel,
         FixApprovals fixes,
+        CurrentUser user,
         bool all = false,
         int limit = 100
     ) =>
         [
             .. kernel
                 .Approvals.List(!all, limit)
+                .Where(approval => IsVisible(approval, user))
                 .Select(ApprovalView.From)
                 .Concat(fixes.List())
                 .OrderByDescending(approval => approval.RequestedAt)
                 .Take(Math.Clamp(limit, 1, MaxListed)),
         ];
 
-    private static Results<Ok<ApprovalView>, ProblemHttpResult> Get(string id, SafetyKernel kernel, FixApprovals fixes)
+    private static Results<Ok<ApprovalView>, ProblemHttpResult> Get(
+        string id,
+        SafetyKernel kernel,
+        FixApprovals fixes,
+        CurrentUser user
+    )
     {
         var fix = fixes.Find(id);
         if (fix is { ApprovalId: null })
@@ -84,10 +91,15 @@ internal static class ApprovalsApi
             return TypedResults.Ok(fixes.CreateView(fix));
         }
 
-        return (kernel.Approvals.Find(fix?.ApprovalId ?? id) ?? fixes.FindLatestRequest(id)) is { } approval
+        return
+            (kernel.Approvals.Find(fix?.ApprovalId ?? id) ?? fixes.FindLatestRequest(id)) is { } approval
+            && IsVisible(approval, user)
             ? TypedResults.Ok(ApprovalView.From(approval))
             : ApiError.NotFound("APPROVAL_UNKNOWN", "The approval request was not found.").ToProblem();
     }
+
+    private static bool IsVisible(Approval approval, CurrentUser user) =>
+        PersonalCalls.IsVisible(approval.Tool, approval.Person, user.Name, CallerFactory.ToSafetyRole(user.Role));
 
     private static async Task<Results<Ok<PasskeyChallenge>, ProblemHttpResult>> CreatePasskeyChallengeAsync(
         string id,

@@ -16,12 +16,12 @@ internal static class FileExportApi
     public static void MapFileExportApi(this IEndpointRouteBuilder app) =>
         app.MapPost("/api/files/export", ExportAsync)
             .WithTags("Files")
-            .RequireAuthorization("viewer")
+            .RequireAuthorization("operator")
             .Produces<Stream>(200, contentType: "application/octet-stream")
             .ProducesProblem(400)
             .ProducesProblem(403)
             .ProducesProblem(409)
-            .WithSummary("Downloads a file from a node.");
+            .WithSummary("Downloads a file from a node, without redaction.");
 
     private static async Task<Results<EmptyHttpResult, ProblemHttpResult>> ExportAsync(
         ExportRequest request,

@@ -208,12 +208,17 @@ internal static class ToolsApi
         ApiKeyCallerFactory callerFactory,
         KeyTurns turns,
         RunTasks runTasks,
+        ActionRecordReader actions,
         CancellationToken cancellationToken
     )
     {
         if (
             await GetCallerAsync(http, kernel, callerFactory, false, cancellationToken) is not { } caller
             || kernel.Invoker.Find(auditId, caller) is not { } outcome
+            || (
+                actions.Read(auditId) is { } run
+                && !PersonalCalls.IsVisible(run.Tool, run.User, caller.Person, caller.Role)
+            )
         )
         {
             return RunNotFound();

@@ -48,9 +48,10 @@ internal sealed class OAuthClientStore(AppDb db)
             context =>
             {
                 var now = client.CreatedAt;
-                var windowStart = now - RegistrationWindow;
+                // A registration can be in the future if the clock was set back.
+                bool IsRecent(OAuthClientEntity other) => (now - other.CreatedAt).Duration() < RegistrationWindow;
                 var clients = context.Set<OAuthClientEntity>().Where(e => e.CreatedBy == null).ToList();
-                var recent = clients.Count(e => e.Address == client.Address && e.CreatedAt > windowStart);
+                var recent = clients.Count(e => e.Address == client.Address && IsRecent(e));
                 if (recent >= MaxRegistrationsPerAddress)
                 {
                     return false;
@@ -65,7 +66,7 @@ internal sealed class OAuthClientStore(AppDb db)
                 if (unused.Count >= MaxUnusedClients)
                 {
                     var evicted = unused
-                        .Where(e => e.CreatedAt <= windowStart)
+                        .Where(e => !IsRecent(e))
                         .OrderBy(e => e.WasAuthorized)
                         .ThenBy(e => e.CreatedAt)
                         .FirstOrDefault();

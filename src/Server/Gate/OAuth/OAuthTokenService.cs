@@ -1,10 +1,16 @@
 using System.Data.Common;
+using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Auth.ApiKeys;
 
 namespace Jarvis.Server.Gate.OAuth;
 
 /// <summary>Issues, rotates and validates the tokens of OAuth grants.</summary>
-internal sealed class OAuthTokenService(OAuthGrantStore grants, OAuthRevocationService revocations, TimeProvider time)
+internal sealed class OAuthTokenService(
+    OAuthGrantStore grants,
+    AccountStore accounts,
+    OAuthRevocationService revocations,
+    TimeProvider time
+)
 {
     private static readonly TimeSpan AccessTokenLifetime = TimeSpan.FromHours(1);
     private static readonly TimeSpan RefreshTokenLifetime = TimeSpan.FromDays(90);
@@ -60,6 +66,11 @@ internal sealed class OAuthTokenService(OAuthGrantStore grants, OAuthRevocationS
             var now = time.GetUtcNow();
             var grant = await grants.FindByAccessTokenAsync(OAuthSecrets.Hash(accessToken), cancellationToken);
             if (grant?.AccessTokenExpiresAt is not { } expiresAt || expiresAt <= now)
+            {
+                return null;
+            }
+
+            if (await accounts.IsSignInOverdueAsync(grant.Owner, now, cancellationToken))
             {
                 return null;
             }
@@ -131,9 +142,17 @@ internal sealed class OAuthTokenService(OAuthGrantStore grants, OAuthRevocationS
         }
 
         var grant = await grants.FindByRefreshFamilyAsync(OAuthSecrets.Hash(family), cancellationToken);
-        return grant?.ClientId == client.Id
-            ? await IssueAsync(grant, family, OAuthSecrets.Hash(token), cancellationToken)
-            : InvalidGrant;
+        if (grant?.ClientId != client.Id)
+        {
+            return InvalidGrant;
+        }
+
+        if (await accounts.IsSignInOverdueAsync(grant.Owner, time.GetUtcNow(), cancellationToken))
+        {
+            return InvalidGrant with { Description = "The app is suspended until its user signs in to Jarvis again." };
+        }
+
+        return await IssueAsync(grant, family, OAuthSecrets.Hash(token), cancellationToken);
     }
 
     // A code or refresh token that is used twice may have been stolen, and either party could be the thief.

@@ -101,6 +101,7 @@ internal sealed class FileTools(
     public async Task<FileText> ReadFileAsync(
         NodeName node,
         RemotePath path,
+        ToolRun run,
         [Description("byte offset"), Range(0, 1_000_000_000_000_000)] long from = 0,
         [Description("bytes"), Range(16, MaxReadBytes)] int most = 32 * 1024,
         ClusterKey? cluster = null,
@@ -108,8 +109,16 @@ internal sealed class FileTools(
     )
     {
         var shell = shellService.GetShell(node, cluster);
-        var part = await files.ReadAsync(shell.Host, path.Value, from, most, cancellationToken);
-        var bytes = part.Bytes.Span;
+        var lead = (int)Math.Min(from, ChunkRedaction.ContextBytes);
+        var length = lead + most + ChunkRedaction.ContextBytes;
+        var part = await files.ReadAsync(shell.Host, path.Value, from - lead, length, cancellationToken);
+        var window = part.Bytes.Span;
+        if (window.Length < lead)
+        {
+            throw new WrongStateException($"{part.File.Path} on {shell.Node} has only {FormatSize(part.File.Size)}.");
+        }
+
+        var bytes = window[lead..Math.Min(lead + most, window.Length)];
         if (bytes.Contains((byte)0))
         {
             throw new ReadFailedException(
@@ -133,7 +142,7 @@ internal sealed class FileTools(
             part.File.Size,
             from,
             next < part.File.Size ? next : null,
-            Encoding.UTF8.GetString(bytes)
+            ChunkRedaction.Redact(window, lead, bytes.Length, run.Redact)
         );
     }
 
@@ -174,7 +183,7 @@ internal sealed class FileTools(
     }
 
     [
-        Tool(Tier.Green, Outside = true, TimeoutSeconds = 3600),
+        Tool(Tier.Green, Outside = true, MinRole = Role.Operator, TimeoutSeconds = 3600),
         Description("Sends a whole file from a node to the user's browser. Other clients must use read_file.")
     ]
     [Examples(

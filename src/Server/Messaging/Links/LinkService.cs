@@ -70,14 +70,15 @@ internal sealed class LinkService(
         var pending = new PendingCode(
             RandomNumberGenerator.GetString(Alphabet, CodeLength),
             user.AccountId,
-            time.GetUtcNow()
+            await links.GetLinkTimeAsync(user.Name, cancellationToken),
+            time.GetTimestamp()
         );
         _codes[user.Name] = pending;
         var botName = (await store.GetSettingsAsync(cancellationToken)).BotName;
         return new MessengerLinkCode(
             pending.Code,
             bot.Messenger.CreateStartLink(botName, pending.Code),
-            pending.CreatedAt + CodeLifetime
+            time.GetUtcNow() + CodeLifetime
         );
     }
 
@@ -117,7 +118,7 @@ internal sealed class LinkService(
             UserName = userName,
             ChatId = message.ChatId,
             ChatName = PlainText.Shown(message.SenderName, MaxNameLength),
-            LinkedAt = pending.CreatedAt,
+            LinkedAt = pending.LinkTime,
         };
         if (!await links.AddAsync(link, pending.AccountId, cancellationToken))
         {
@@ -162,12 +163,12 @@ internal sealed class LinkService(
                 && _codes.TryRemove(entry)
             )
             {
-                return time.GetUtcNow() - entry.Value.CreatedAt <= CodeLifetime ? (entry.Key, entry.Value) : null;
+                return time.GetElapsedTime(entry.Value.Timestamp) <= CodeLifetime ? (entry.Key, entry.Value) : null;
             }
         }
 
         return null;
     }
 
-    internal sealed record PendingCode(string Code, Guid? AccountId, DateTimeOffset CreatedAt);
+    internal sealed record PendingCode(string Code, Guid? AccountId, DateTimeOffset LinkTime, long Timestamp);
 }

@@ -56,19 +56,32 @@ internal sealed class LinkedChatPolicy(IServiceProvider services, MessengerLinkS
             ? messenger.GetChatId(values)
             : null;
 
+    private bool MayDecide(LinkedUser user, string approvalId) =>
+        user.Role >= Role.Operator
+        && (
+            Kernel.Approvals.Find(approvalId) is { } approval
+                ? PersonalCalls.IsVisible(approval.Tool, approval.Person, user.Name, user.Role)
+                : user.Scope is null
+        );
+
     private Notification? Filter(LinkedUser user, Notification notification, bool hasEarlierMessage)
     {
         using var scope = AmbientScope.Enter(user.Scope);
         // The guest may have been deleted since, and the message must not stay open.
         var endsEarlierMessage = hasEarlierMessage && notification.IsResolved;
+        if (user.IsSignInOverdue)
+        {
+            var isAboutSuspension = notification.Kind is NotificationKind.Problem && notification.Owner == user.Name;
+            return isAboutSuspension ? notification : null;
+        }
+
         if (notification.Kind is NotificationKind.Approval)
         {
             var id = notification.Thread[ApprovalNotifier.ThreadPrefix.Length..];
-            var mayDecide = user.Role >= Role.Operator && (user.Scope is null || Kernel.Approvals.Find(id) is not null);
-            return mayDecide || endsEarlierMessage ? notification : null;
+            return endsEarlierMessage || MayDecide(user, id) ? notification : null;
         }
 
-        if (notification.IsForAdmins && user.Role < Role.Admin)
+        if (!notification.IsVisibleTo(user.Name, user.Role))
         {
             return null;
         }

@@ -9,10 +9,16 @@ internal sealed record LinkedUser(MessengerLinkEntity Link, Guid AccountId, Role
 
     public string ChatId => Link.ChatId;
 
-    /// <summary>The role requires a second factor that the account does not have. Until then, the link gives no access.</summary>
-    public bool IsSuspended { get; init; }
+    /// <summary>The role requires a second factor that the account does not have.</summary>
+    public bool LacksSecondFactor { get; init; }
 
-    public bool SeesEverything => Role is Role.Admin && Scope is null;
+    /// <summary>The account uses single sign-on, and has not signed in for too long.</summary>
+    public bool IsSignInOverdue { get; init; }
+
+    /// <summary>Whether the link gives no access for now.</summary>
+    public bool IsSuspended => LacksSecondFactor || IsSignInOverdue;
+
+    public bool SeesEverything => Role is Role.Admin && Scope is null && !IsSignInOverdue;
 
     public bool IsOperator => Role >= Role.Operator && !IsSuspended;
 

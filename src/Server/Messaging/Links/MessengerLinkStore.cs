@@ -3,12 +3,11 @@ using Jarvis.Server.Auth.SecondFactors;
 using Jarvis.Server.Gate;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
-using AccessScope = Jarvis.Safety.AccessScope;
 
 namespace Jarvis.Server.Messaging.Links;
 
 /// <summary>Stores the links of accounts. Only valid links give access.</summary>
-internal sealed class MessengerLinkStore(AppDb db, EnrollmentRequirement enrollment) : IAccountData
+internal sealed class MessengerLinkStore(AppDb db, EnrollmentRequirement enrollment, TimeProvider time) : IAccountData
 {
     /// <summary>Precedes the chat's ID in the row that a deleted account leaves. No account can have such a name.</summary>
     private const string DeletedPrefix = "deleted:";
@@ -46,20 +45,20 @@ internal sealed class MessengerLinkStore(AppDb db, EnrollmentRequirement enrollm
         db.ReadAsync(
             context =>
                 context.Set<MessengerLinkEntity>().SingleOrDefault(e => e.ChatId == chatId) is { } link
-                && context.Find<AccountEntity>(link.UserName) is { } account
+                && AccountStore.Find(context, link.UserName) is { } account
                     ? ToUser(link, account)
                     : null,
             cancellationToken
         );
 
-    /// <summary>Whether the chat belonged to a deleted account that could not see everything.</summary>
+    /// <summary>Whether the chat belonged to a deleted account.</summary>
     public Task<bool> IsOwnerDeletedAsync(string chatId, CancellationToken cancellationToken) =>
         db.ReadAsync(
             context => context.Find<MessengerLinkEntity>(DeletedPrefix + chatId) is not null,
             cancellationToken
         );
 
-    /// <summary>Keeps the ID of a limited user's chat. Otherwise their channel would get everything from now on.</summary>
+    /// <summary>Keeps the ID of the user's chat. Otherwise their channel would get everything from now on.</summary>
     void IAccountData.DeleteRows(AppDbContext context, string userName)
     {
         if (context.Find<MessengerLinkEntity>(userName) is not { } link)
@@ -68,7 +67,7 @@ internal sealed class MessengerLinkStore(AppDb db, EnrollmentRequirement enrollm
         }
 
         context.Set<MessengerLinkEntity>().Where(e => e.UserName == userName).ExecuteDelete();
-        if (context.Find<AccountEntity>(userName) is { } account && !ToUser(link, account).SeesEverything)
+        if (context.Find<AccountEntity>(userName) is not null)
         {
             context.Insert(
                 new MessengerLinkEntity
@@ -80,6 +79,19 @@ internal sealed class MessengerLinkStore(AppDb db, EnrollmentRequirement enrollm
                 }
             );
         }
+    }
+
+    IEnumerable<string> IAccountData.DescribeDeletion(AppDbContext context, string userName) =>
+        context.Find<MessengerLinkEntity>(userName) is { } link
+            ? [$"Stops all notifications to the Telegram chat {link.ChatId}, until another account links it."]
+            : [];
+
+    /// <summary>Returns the time to store for a link that is requested now. The clock may have been set back.</summary>
+    public async Task<DateTimeOffset> GetLinkTimeAsync(string userName, CancellationToken cancellationToken)
+    {
+        var account = await db.ReadAsync(context => AccountStore.Find(context, userName), cancellationToken);
+        var now = time.GetUtcNow();
+        return account?.PasswordChangedAt > now ? account.PasswordChangedAt : now;
     }
 
     /// <summary>Replaces the earlier links of the account and the chat. Returns false if the account cannot be linked.</summary>
@@ -104,18 +116,17 @@ internal sealed class MessengerLinkStore(AppDb db, EnrollmentRequirement enrollm
 
     /// <summary>Ends the link, but keeps the chat's ID. Otherwise a user could lift the limits on their notifications.</summary>
     public Task<bool> EndAsync(string userName, CancellationToken cancellationToken) =>
-        db.WriteAsync(
-            context =>
-                context
-                    .Set<MessengerLinkEntity>()
-                    .Where(e => e.UserName == userName && e.LinkedAt != DateTimeOffset.UnixEpoch)
-                    .ExecuteUpdate(s =>
-                        s.SetProperty(e => e.LinkedAt, DateTimeOffset.UnixEpoch)
-                            .SetProperty(e => e.ChatName, "")
-                            .SetProperty(e => e.ConversationId, (string?)null)
-                    ) > 0,
-            cancellationToken
-        );
+        db.WriteAsync(context => End(context, userName), cancellationToken);
+
+    public static bool End(AppDbContext context, string userName) =>
+        context
+            .Set<MessengerLinkEntity>()
+            .Where(e => e.UserName == userName && e.LinkedAt != DateTimeOffset.UnixEpoch)
+            .ExecuteUpdate(s =>
+                s.SetProperty(e => e.LinkedAt, DateTimeOffset.UnixEpoch)
+                    .SetProperty(e => e.ChatName, "")
+                    .SetProperty(e => e.ConversationId, (string?)null)
+            ) > 0;
 
     /// <summary>Switches to a new conversation, or to none.</summary>
     public Task SetConversationAsync(string userName, string? conversationId, CancellationToken cancellationToken) =>
@@ -158,18 +169,21 @@ internal sealed class MessengerLinkStore(AppDb db, EnrollmentRequirement enrollm
     private async Task<LinkedUser> ApplySuspensionAsync(LinkedUser user, CancellationToken cancellationToken) =>
         user with
         {
-            IsSuspended = await enrollment.AppliesToAccountAsync(user.Name, cancellationToken),
+            LacksSecondFactor = await enrollment.AppliesToAccountAsync(user.Name, cancellationToken),
         };
 
     // Like a session, a link ends with the password. A voice device is an operator for the gate, but cannot chat.
-    private static LinkedUser? Resolve(AppDbContext context, MessengerLinkEntity? link) =>
+    private LinkedUser? Resolve(AppDbContext context, MessengerLinkEntity? link) =>
         link is not null
         && link.LinkedAt != DateTimeOffset.UnixEpoch
-        && context.Find<AccountEntity>(link.UserName) is { Role: >= Role.Viewer } account
+        && AccountStore.Find(context, link.UserName) is { Role: >= Role.Viewer } account
         && account.PasswordChangedAt <= link.LinkedAt
             ? ToUser(link, account)
             : null;
 
-    private static LinkedUser ToUser(MessengerLinkEntity link, AccountEntity account) =>
-        new(link, account.Id, CallerFactory.ToSafetyRole(account.Role), AccessScope.FromJson(account.Scope));
+    private LinkedUser ToUser(MessengerLinkEntity link, Account account) =>
+        new(link, account.Id, CallerFactory.ToSafetyRole(account.Role), account.Scope)
+        {
+            IsSignInOverdue = account.SignInDueAt <= time.GetUtcNow(),
+        };
 }

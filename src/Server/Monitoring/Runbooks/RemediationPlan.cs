@@ -28,9 +28,12 @@ internal abstract record RemediationPlan
         /// <summary>Such as "step 2 of 3 of NAME". Set by a runbook that cannot describe its call itself.</summary>
         public string? Position { get; init; }
 
-        /// <summary>Returns the description, which is the tool's own sentence if there is a <see cref="Position"/>.</summary>
+        /// <summary>
+        /// Returns the description, which is the tool's own sentence if there is a <see cref="Position"/>. Viewers read it,
+        /// so it is never that of an ORANGE call, which can quote a command.
+        /// </summary>
         public string Describe(ShownPlan? plan) =>
-            Position is null || plan is not { HasOwnSummary: true }
+            Position is null || plan is not { HasOwnSummary: true, Tier: < Tier.Orange }
                 ? Description
                 : $"{PlainText.Shown(plan.Summary.TrimEnd('.'), MaxSummaryLength)} ({Position})";
     }

@@ -45,7 +45,21 @@ public sealed record DeliveryView(
     DateTimeOffset At,
     DateTimeOffset? DueAt,
     [property: JsonPropertyName("said")] string? Response
-);
+)
+{
+    internal Notification? Notification { get; init; }
+
+    /// <summary>Hides a message that the reader may not see.</summary>
+    internal DeliveryView LimitTo(EventAudience reader) =>
+        Notification?.IsVisibleTo(reader.User, reader.IsAdmin ? Safety.Role.Admin : Safety.Role.Operator) is true
+            ? this
+            : this with
+            {
+                Title = "Private message",
+                Path = null,
+                Response = null,
+            };
+}
 
 /// <summary>
 /// The durable queue and history of deliveries. A message is retried until the service accepts it, for up to a day.
@@ -526,7 +540,10 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
             row.EndedAt ?? row.CreatedAt,
             row.State is DeliveryState.Waiting ? row.DueAt : null,
             row.Response
-        );
+        )
+        {
+            Notification = notification,
+        };
     }
 
     private static Notification Deserialize(string json) =>

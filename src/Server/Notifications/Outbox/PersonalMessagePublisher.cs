@@ -11,12 +11,12 @@ internal sealed class PersonalMessagePublisher(
 {
     /// <summary>Queues the message for the channels of its owner, or else for the routes of the shared channels.</summary>
     /// <param name="notification">A message with an <see cref="Notification.Owner"/>.</param>
-    /// <param name="conversation">The conversation that already has the message.</param>
+    /// <param name="conversation">The conversation that already has the message, if any.</param>
     /// <param name="mayUseSharedChannels">Whether the owner may send to channels that belong to no user.</param>
     /// <param name="cancellationToken">Cancels the queuing, not the delivery.</param>
     public async Task PublishAsync(
         Notification notification,
-        string conversation,
+        string? conversation,
         bool mayUseSharedChannels,
         CancellationToken cancellationToken
     )
@@ -30,7 +30,7 @@ internal sealed class PersonalMessagePublisher(
         var own = channels.FindAll(channel => channel.Owner?.User == notification.Owner);
         if (own.Count > 0)
         {
-            own.RemoveAll(channel => channel.Owner!.RelayedConversation == conversation);
+            own.RemoveAll(channel => conversation is not null && channel.Owner!.RelayedConversation == conversation);
             await consumer.EnqueueAsync(a => own.ForEach(c => a.Enqueue(notification, c.Id)), null, cancellationToken);
         }
         else if (mayUseSharedChannels)

@@ -17,15 +17,6 @@ internal sealed class DigestNotifier() : EventNotifier("digest")
     }
 }
 
-internal sealed class ReminderNotifier() : EventNotifier("reminder")
-{
-    public override Notification? Create(EventRow row) =>
-        CreateSingle(row, NotificationKind.Message, DashboardLinks.Overview) with
-        {
-            Owner = row.Event.Actor,
-        };
-}
-
 /// <summary>Reports problems of the event log itself.</summary>
 internal sealed class EventLogNotifier() : EventNotifier("events")
 {

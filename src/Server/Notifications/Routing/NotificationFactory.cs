@@ -20,6 +20,8 @@ internal static class NotificationFactory
             ? notification with
             {
                 IsForAdmins = Operators.Filter(row) is null,
+                IsForOperators =
+                    EventAudience.Everyone.Filter(row) is null || NoticeEventData.Read(row.Event) is not null,
             }
             : null;
 }

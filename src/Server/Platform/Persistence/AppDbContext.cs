@@ -88,6 +88,16 @@ public sealed class AppDbContext : DbContext
     internal bool HasTable<TEntity>() =>
         ((SqliteConnection)Database.GetDbConnection()).HasTable(Model.FindEntityType(typeof(TEntity))!.GetTableName()!);
 
+    internal bool HasColumn<TEntity>(string column)
+    {
+        using var command = ((SqliteConnection)Database.GetDbConnection()).Command(
+            "SELECT 1 FROM pragma_table_info($0) WHERE name = $1",
+            Model.FindEntityType(typeof(TEntity))!.GetTableName(),
+            column
+        );
+        return command.ExecuteScalar() is not null;
+    }
+
     protected override void ConfigureConventions(ModelConfigurationBuilder configurationBuilder)
     {
         configurationBuilder.Properties<DateTimeOffset>().HaveConversion<UnixMillisecondsConverter>();

@@ -65,6 +65,9 @@ internal enum ToolTraits
 
     /// <summary>Can fix findings that do not propose it, so the findings of its cluster are checked again after a run.</summary>
     RechecksFindings = 1 << 16,
+
+    /// <summary>Concerns only its caller, so other operators see neither its requests nor its results.</summary>
+    Personal = 1 << 24,
 }
 
 /// <summary>The places that offer only some tools.</summary>

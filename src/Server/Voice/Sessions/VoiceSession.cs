@@ -354,7 +354,11 @@ internal sealed class VoiceSession : IAsyncDisposable
 
     private void OnAlert(Notification notification)
     {
-        if (_speaksAlerts && _output.Preferences.Alerts && _announcements.TryAddAlert(notification))
+        // A device is a shared speaker, which gets the personal messages that go to shared channels.
+        var mayHear =
+            notification.IsVisibleTo(_user.Caller.User, _user.Caller.Role)
+            || (!_user.HasScreen && notification.Owner is not null);
+        if (_speaksAlerts && mayHear && _output.Preferences.Alerts && _announcements.TryAddAlert(notification))
         {
             RequestQueueCheck();
         }

@@ -65,6 +65,29 @@ public sealed class TotpCodesTests
     }
 
     [Fact]
+    public void A_code_that_was_used_while_the_clock_was_ahead_does_not_refuse_current_codes()
+    {
+        Assert.IsType<SecondFactorResult.Verified>(
+            TotpCodes.Verify(_row, Secret, "005924", DateTimeOffset.FromUnixTimeSeconds(1234567890))
+        );
+
+        Assert.IsType<SecondFactorResult.Verified>(Verify(CurrentCode));
+        Assert.IsType<SecondFactorResult.Refused>(Verify(CurrentCode));
+    }
+
+    [Fact]
+    public void Setting_the_clock_back_does_not_extend_a_block()
+    {
+        for (var i = 0; i < TotpCodes.FreeAttempts; i++)
+        {
+            TotpCodes.Verify(_row, Secret, "000000", Now.AddHours(2));
+        }
+
+        Assert.Equal(new SecondFactorResult.Throttled(TimeSpan.FromSeconds(30)), Verify(CurrentCode));
+        Assert.IsType<SecondFactorResult.Verified>(TotpCodes.Verify(_row, Secret, CurrentCode, Now.AddSeconds(30)));
+    }
+
+    [Fact]
     public void Delay_doubles_up_to_one_hour()
     {
         var now = Now;

@@ -156,7 +156,7 @@ public sealed class OAuthGrantTests
         var caller = await validator.ResolveClientAsync(tokens["access_token"]!, Cancellation);
         Assert.Equal((Jarvis.Safety.Role.Viewer, web), (caller!.Role, caller.Access));
 
-        await users.RemoveAsync("otto", "admin", Cancellation);
+        await users.RemoveAsync("otto", "admin", takeWallLinks: false, Cancellation);
         await AddUserAsync(server, "otto", Role.Operator);
         Assert.False(await client.IsAcceptedAsync(tokens));
         Assert.Equal("invalid_grant", (await client.RefreshAsync(tokens))["error"]);

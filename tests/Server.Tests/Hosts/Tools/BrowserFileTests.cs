@@ -140,6 +140,37 @@ public sealed class BrowserFileTests
         );
     }
 
+    [Fact]
+    public async Task A_viewer_gets_the_password_in_a_file_neither_by_a_download_nor_by_an_offset()
+    {
+        await using var rig = await HostRig.StartAsync();
+        var server = rig.Tools.Cluster.Server;
+        var path = $"{CreateFolder(rig)}/app.conf";
+        await File.WriteAllTextAsync(path, "password: hunter2-hunter2\nport: 8080\n", ToolRig.Cancellation);
+        await server.AddAccountAsync("vera", Jarvis.Server.Auth.Accounts.Role.Viewer, TestServer.Password);
+        var viewer = (await server.SignInAsync("vera")).Access;
+
+        using var download = await server.SendAsync(
+            HttpMethod.Post,
+            "/api/files/export",
+            new { node = "pve1", path },
+            viewer
+        );
+        var rest = await rig.Tools.ReadAsync(
+            "read_file",
+            new
+            {
+                node = "pve1",
+                path,
+                from = 10,
+            },
+            viewer
+        );
+
+        Assert.Equal(HttpStatusCode.Forbidden, download.StatusCode);
+        Assert.Equal("[redacted]\nport: 8080\n", rest.GetProperty("text").GetString());
+    }
+
     private static string CreateFolder(HostRig rig) =>
         Directory.CreateDirectory(Path.Combine(rig.Host.StubFolder, "browser")).FullName;
 

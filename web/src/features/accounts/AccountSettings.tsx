@@ -1,5 +1,6 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
+import { Checkbox } from '../../components/forms/Checkbox.tsx'
 import { Field } from '../../components/forms/Field.tsx'
 import { Form } from '../../components/forms/Form.tsx'
 import { NewPasswordField } from '../../components/forms/NewPasswordField.tsx'
@@ -48,8 +49,9 @@ function PasswordForm({ user }: { user: string }) {
   const queryClient = useQueryClient()
   const [currentPassword, setCurrentPassword] = useState('')
   const [newPassword, setNewPassword] = useState('')
+  const [keepAccess, setKeepAccess] = useState(false)
   const change = useMutation({
-    mutationFn: () => changePassword(currentPassword, newPassword),
+    mutationFn: () => changePassword(currentPassword, newPassword, keepAccess),
     onSuccess: () => {
       setCurrentPassword('')
       setNewPassword('')
@@ -76,6 +78,12 @@ function PasswordForm({ user }: { user: string }) {
         required
       />
       <NewPasswordField label="New password" user={user} value={newPassword} onChange={setNewPassword} />
+      <Checkbox
+        label="Keep my connected apps"
+        hint="Otherwise they are revoked, and must be connected again."
+        checked={keepAccess}
+        onChange={setKeepAccess}
+      />
       {change.isSuccess && (
         <p role="status">
           <StatusIcon shape="disc" tone="good" /> Password changed. Your other sessions were signed out.

@@ -4,6 +4,7 @@ import type {
   Role,
   SessionView,
   SignInPolicy,
+  UserRemoval,
   UserView,
   WallTokenView,
 } from '../../contract/rest.gen.ts'
@@ -17,8 +18,8 @@ export const revokeSession = (id: string): Promise<void> =>
 
 export const revokeOtherSessions = (): Promise<void> => api.delete('/api/auth/sessions')
 
-export const changePassword = (current: string, next: string): Promise<void> =>
-  api.post('/api/auth/password', { body: { current, next } })
+export const changePassword = (current: string, next: string, keepAccess: boolean): Promise<void> =>
+  api.post('/api/auth/password', { body: { current, next, keepAccess } })
 
 /** Re-authenticates before an action that requires a recent password check. */
 export const confirmPassword = (password: string): Promise<void> =>
@@ -41,12 +42,18 @@ export const createUser = (
 
 export const updateUser = (
   name: string,
-  change: { role?: Role; password?: string; scope?: AccessScope | null },
+  change: { role?: Role; password?: string; keepAccess?: boolean; scope?: AccessScope | null },
 ): Promise<UserView> =>
   confirmingApi('change this account').patch('/api/users/{name}', { path: { name }, body: change })
 
-export const deleteUser = (name: string): Promise<void> =>
-  confirmingApi('remove this account').delete('/api/users/{name}', { path: { name } })
+export const getUserRemoval = (name: string): Promise<UserRemoval> =>
+  api.get('/api/users/{name}/removal', { path: { name } })
+
+export const deleteUser = (name: string, takeWallLinks: boolean): Promise<void> =>
+  confirmingApi('remove this account').delete('/api/users/{name}', {
+    path: { name },
+    query: { takeWallLinks },
+  })
 
 export const getWallTokens = (): Promise<readonly WallTokenView[]> => api.get('/api/wall')
 

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { SignInResponse } from '../../contract/rest.gen.ts'
 import { useConnectionStore } from '../../lib/api/connectionStore.ts'
 import { ApiError } from '../../lib/api/http.ts'
-import { initSession, restoreSession } from './session.ts'
+import { initSession, restoreSession, signInWallDisplay } from './session.ts'
 import { useSessionStore } from './store.ts'
 import { useWallStore } from './wallStore.ts'
 
@@ -48,6 +48,16 @@ it('signs a wall display in with its link', async () => {
   await initSession(hooks)
   expect(api.signInWithWallToken).toHaveBeenCalledExactlyOnceWith('link-token')
   expect(useSessionStore.getState()).toMatchObject({ status: 'signedIn', wall: true, role: 'viewer' })
+})
+
+it('keeps the session of a user who opens a wall link, until they choose to replace it', async () => {
+  api.refresh.mockResolvedValue({ ...signedIn, user: 'ada', role: 'admin', wall: false })
+  api.signInWithWallToken.mockResolvedValue(signedIn)
+  await initSession(hooks)
+  expect(api.signInWithWallToken).not.toHaveBeenCalled()
+  expect(useSessionStore.getState()).toMatchObject({ status: 'signedIn', user: 'ada', wall: false })
+  await signInWallDisplay('link-token', true)
+  expect(useSessionStore.getState()).toMatchObject({ status: 'signedIn', wall: true })
 })
 
 it('retries a wall display’s sign-in while the server is unreachable', async () => {

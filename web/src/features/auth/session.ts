@@ -211,12 +211,18 @@ export async function restoreSession(): Promise<void> {
 const isLinkRejected = (error: unknown): error is ApiError =>
   error instanceof ApiError && error.status >= 400 && error.status < 429
 
+/** All tabs share one session, so a signed-in user keeps theirs unless `replacesUser` is set. */
+async function openWallLink(token: string, replacesUser: boolean): Promise<SignInResponse> {
+  const current = replacesUser ? null : await refreshAccessToken()
+  return current && !current.wall ? current : signInWithWallToken(token)
+}
+
 /** Signs a wall display in with its link. The display is unattended, so this retries. */
-async function signInWallDisplay(token: string): Promise<void> {
+export async function signInWallDisplay(token: string, replacesUser = false): Promise<void> {
   const signal = startAttempt()
   while (!signal.aborted) {
     try {
-      const response = await signInWithWallToken(token)
+      const response = await openWallLink(token, replacesUser)
       if (!signal.aborted) {
         await completeSignIn(response)
       }

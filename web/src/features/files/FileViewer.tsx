@@ -22,16 +22,16 @@ export function FileViewer({ file, info }: { readonly file: FileLocation; readon
   })
   return (
     <>
-      <div className="inline">
-        <button type="button" className="btn" onClick={() => void download.start(file)}>
-          Download file
-        </button>
-        {isOperator && (
+      {isOperator && (
+        <div className="inline">
+          <button type="button" className="btn" onClick={() => void download.start(file)}>
+            Download file
+          </button>
           <button type="button" className="btn btn-danger" onClick={() => void deletePath(file)}>
             Delete file
           </button>
-        )}
-      </div>
+        </div>
+      )}
       <DownloadProgress download={download} />
       <DescriptionList
         rows={[

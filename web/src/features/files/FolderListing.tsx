@@ -108,7 +108,7 @@ function UploadButton({ directory }: Props) {
 
 function createColumns(
   directory: FileLocation,
-  canDelete: boolean,
+  isOperator: boolean,
   download: FileDownload['start'],
 ): readonly Column<DirectoryEntry>[] {
   const locate = ({ name }: DirectoryEntry) => getChildLocation(directory, name)
@@ -152,7 +152,7 @@ function createColumns(
       align: 'right',
       cell: (entry) => (
         <>
-          {entry.kind === 'file' && (
+          {isOperator && entry.kind === 'file' && (
             <button
               type="button"
               className="btn btn-bare btn-small btn-icon"
@@ -163,7 +163,7 @@ function createColumns(
               <Download size={14} />
             </button>
           )}
-          {canDelete && entry.kind !== 'other' && (
+          {isOperator && entry.kind !== 'other' && (
             <button
               type="button"
               className="btn btn-bare btn-small btn-icon"

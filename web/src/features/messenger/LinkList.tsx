@@ -40,7 +40,8 @@ export function LinkList() {
                     </span>
                     {link.isSuspended && (
                       <span className="row-description">
-                        Messages and buttons do nothing until the user adds a second factor.
+                        Messages and buttons do nothing until the user signs in, with a second factor if their
+                        role requires one.
                       </span>
                     )}
                     {!link.getsNotifications && (

@@ -107,7 +107,7 @@ it('marks only the links that are suspended', async () => {
   })
   renderWithProviders(<MessengerSettings />)
   const row = (await screen.findByText('Suspended')).closest('li')
-  expect(row?.textContent).toMatch(/^bob.*adds a second factor/)
+  expect(row?.textContent).toMatch(/^bob.*signs in, with a second factor/)
 })
 
 it('shows a one-time code, or the reason why there is none', async () => {

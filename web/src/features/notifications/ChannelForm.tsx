@@ -31,6 +31,11 @@ export function ChannelForm({ view, before, onlyKind, onDone, onCancel }: Props)
   const [deletedSecrets, setDeletedSecrets] = useState<readonly string[]>([])
   const { title = '', fields = [] } = view.kinds.find((option) => option.kind === kind) ?? {}
   const isPush = kind === PUSH_KIND
+  // Types share field IDs, and the secret URL of one would appear unmasked as the address of another.
+  const changeKind = (next: string) => {
+    setKind(next)
+    setValues({})
+  }
   const save = useMutation({
     mutationFn: async () => {
       const entered = fields.flatMap(({ id }) => (values[id] ? [[id, values[id]] as const] : []))
@@ -59,7 +64,7 @@ export function ChannelForm({ view, before, onlyKind, onDone, onCancel }: Props)
           label="Type"
           value={kind}
           options={view.kinds.map((option) => [option.kind, option.title] as const)}
-          onChange={setKind}
+          onChange={changeKind}
         />
       )}
       <Field

@@ -7,6 +7,7 @@ import { useConnectionStore } from '../../lib/api/connectionStore.ts'
 import { navigate, usePathname } from '../../lib/routing/navigation.ts'
 import { useVersionStore } from '../../lib/version/versionStore.ts'
 import { useSessionStore } from '../auth/store.ts'
+import { useWallStore } from '../auth/wallStore.ts'
 import { clusterFromView } from '../clusters/clusterState.ts'
 import { markClusterUpdated, setCluster, useClusterStore } from '../clusters/store.ts'
 import { useGateStore } from '../safety/store.ts'
@@ -53,6 +54,23 @@ it('Escape returns a user to the dashboard, but not a wall display', () => {
   expect(path()).toBe('/wall')
   fireEvent.keyDown(document, { key: 'Escape' })
   expect(path()).toBe('/')
+})
+
+it('tells a user who opened a link that they are still signed in', () => {
+  useSessionStore.setState({ user: 'ada', wall: false })
+  useWallStore.setState({ token: 'link-token' })
+  renderWithProviders(<WallPage />)
+  expect(screen.getByText('This browser is still signed in as ada')).toBeTruthy()
+  fireEvent.click(screen.getByRole('link', { name: 'Open dashboard' }))
+  expect(useWallStore.getState().token).toBeNull()
+})
+
+it('lets a wall display sign out', async () => {
+  mockFetch({ 'POST /api/auth/logout': { status: 204 } })
+  renderWithProviders(<WallPage />)
+  fireEvent.click(screen.getByRole('button', { name: 'Sign out' }))
+  fireEvent.click(await screen.findByRole('button', { name: 'Sign out display' }))
+  expect(await screen.findByRole('link', { name: 'Sign in with an account' })).toBeTruthy()
 })
 
 it('explains that the display’s access has ended', () => {

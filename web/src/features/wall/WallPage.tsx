@@ -23,6 +23,7 @@ import { formatProblemCount } from '../problems/problemDisplay.ts'
 import { useProblems } from '../problems/useProblems.ts'
 import { SlideView } from './SlideView.tsx'
 import { useSlides } from './useSlides.ts'
+import { SignOutDisplayButton, UnusedLinkNotice } from './WallSession.tsx'
 import './wall.css'
 
 const SLIDE_DURATION_MS = 15_000
@@ -103,7 +104,9 @@ function Display() {
             ))}
           </ul>
           <Clock />
+          <SignOutDisplayButton />
         </header>
+        <UnusedLinkNotice />
         <BreakGlassBanner />
       </div>
       <Summary cluster={current} />

@@ -7,6 +7,7 @@ import { Select } from '../../components/forms/Select.tsx'
 import { Panel } from '../../components/layout/Panel.tsx'
 import { RemoveDialog } from '../../components/overlays/RemoveDialog.tsx'
 import { RowButton } from '../../components/RowButton.tsx'
+import { Badge } from '../../components/status/Badge.tsx'
 import { EmptyState } from '../../components/status/EmptyState.tsx'
 import { QueryBoundary } from '../../components/status/QueryBoundary.tsx'
 import type { NewWallToken, WallTokenView } from '../../contract/rest.gen.ts'
@@ -40,10 +41,16 @@ export default function WallSettings() {
                   <li key={token.id}>
                     <div className="row-main">
                       <b>{token.name}</b>
+                      {token.isSuspended && <Badge tone="warn">Suspended</Badge>}
                       <span className="row-description">
-                        Created {formatTimestamp(token.createdAt)} ·{' '}
+                        Owner: {token.owner ?? 'unknown'} · Created {formatTimestamp(token.createdAt)} ·{' '}
                         {formatTokenLifetime(token, tokens.dataUpdatedAt)}
                       </span>
+                      {token.isSuspended && (
+                        <span className="row-description">
+                          Its owner can no longer see all clusters, or must sign in again.
+                        </span>
+                      )}
                     </div>
                     <RowButton
                       label="Revoke"

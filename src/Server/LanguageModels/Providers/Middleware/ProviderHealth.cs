@@ -9,11 +9,14 @@ internal sealed class ProviderHealth(TimeProvider time)
 {
     private static readonly TimeSpan Cooldown = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan MaxCooldown = TimeSpan.FromMinutes(5);
-    private readonly ConcurrentDictionary<string, (DateTimeOffset Until, string Error)> _cooldowns = new();
+    private readonly ConcurrentDictionary<string, (TimeSpan Until, string Error)> _cooldowns = new();
+    private readonly long _startedAt = time.GetTimestamp();
+
+    private TimeSpan Uptime => time.GetElapsedTime(_startedAt);
 
     /// <summary>Returns the provider's recent error, or null if the provider may be called.</summary>
     public string? GetUnavailableReason(string provider) =>
-        _cooldowns.TryGetValue(provider, out var cooldown) && time.GetUtcNow() < cooldown.Until ? cooldown.Error : null;
+        _cooldowns.TryGetValue(provider, out var cooldown) && Uptime < cooldown.Until ? cooldown.Error : null;
 
     public void RecordSuccess(string provider) => _cooldowns.TryRemove(provider, out _);
 
@@ -25,6 +28,6 @@ internal sealed class ProviderHealth(TimeProvider time)
         }
 
         var cooldown = e.RetryAfter > Cooldown ? e.RetryAfter.Value : Cooldown;
-        _cooldowns[e.Provider] = (time.GetUtcNow() + (cooldown < MaxCooldown ? cooldown : MaxCooldown), e.Message);
+        _cooldowns[e.Provider] = (Uptime + (cooldown < MaxCooldown ? cooldown : MaxCooldown), e.Message);
     }
 }

@@ -1,5 +1,6 @@
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
+import { Checkbox } from '../../../components/forms/Checkbox.tsx'
 import { Form } from '../../../components/forms/Form.tsx'
 import { NewPasswordField } from '../../../components/forms/NewPasswordField.tsx'
 import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
@@ -13,7 +14,11 @@ interface Props {
 
 export function ResetPasswordDialog({ user, onClose, onDone }: Props) {
   const [password, setPassword] = useState('')
-  const reset = useMutation({ mutationFn: () => updateUser(user, { password }), onSuccess: onDone })
+  const [keepAccess, setKeepAccess] = useState(false)
+  const reset = useMutation({
+    mutationFn: () => updateUser(user, { password, keepAccess }),
+    onSuccess: onDone,
+  })
   return (
     <TitledDialog title={`Reset password of ${user}`} onClose={onClose}>
       <Form
@@ -26,6 +31,12 @@ export function ResetPasswordDialog({ user, onClose, onDone }: Props) {
       >
         <p>All sessions of {user} will end immediately.</p>
         <NewPasswordField user={user} value={password} onChange={setPassword} />
+        <Checkbox
+          label="Keep API keys, connected apps and wall links"
+          hint="Otherwise they are revoked, because anyone who knew the old password could have created them."
+          checked={keepAccess}
+          onChange={setKeepAccess}
+        />
       </Form>
     </TitledDialog>
   )

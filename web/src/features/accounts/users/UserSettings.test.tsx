@@ -27,6 +27,47 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
+function renderWithBob(responses: Parameters<typeof mockFetch>[0]) {
+  const bob = { name: 'bob', role: 'operator', passwordAt: '2026-01-31T10:00:00Z', seenAt: null, sessions: 0 }
+  const requests = mockFetch({
+    'GET /api/auth/factor-policy': { status: 200, body: factorPolicy },
+    'GET /api/auth/sign-in-policy': { status: 200, body: { requireRecentSignIn: true } },
+    'GET /api/auth/sessions?all=true': { status: 200, body: [] },
+    'GET /api/users': { status: 200, body: [bob] },
+    ...responses,
+  })
+  renderWithProviders(<UserSettings />)
+  return () => requests.filter(({ method }) => method !== 'GET')
+}
+
+const dialogHasClosed = () => vi.waitFor(() => expect(screen.queryByRole('dialog')).toBeNull())
+
+it('changes a role only when the dialog is confirmed', async () => {
+  const getWrites = renderWithBob({ 'PATCH /api/users/bob': { status: 200, body: {} } })
+  fireEvent.click(await screen.findByRole('button', { name: 'Change role of bob' }))
+  fireEvent.click(await screen.findByRole('radio', { name: /Admin/ }))
+  expect(getWrites()).toEqual([])
+  fireEvent.click(screen.getByRole('button', { name: 'Save role' }))
+  await dialogHasClosed()
+  expect(getWrites()).toMatchObject([{ body: { role: 'admin' } }])
+})
+
+it('shows the effects of a removal, and can take over the wall links', async () => {
+  const getWrites = renderWithBob({
+    'GET /api/users/bob/removal': {
+      status: 200,
+      body: { effects: ['Revokes 1 API key (ci).'], wallLinks: ['Kitchen'] },
+    },
+    'DELETE /api/users/bob?takeWallLinks=true': { status: 204 },
+  })
+  fireEvent.click(await screen.findByRole('button', { name: 'Remove bob' }))
+  expect(await screen.findByText('Revokes 1 API key (ci).')).toBeTruthy()
+  fireEvent.click(screen.getByRole('checkbox', { name: 'Take over 1 wall link: Kitchen' }))
+  fireEvent.click(screen.getByRole('button', { name: 'Remove user' }))
+  await dialogHasClosed()
+  expect(getWrites()).toHaveLength(1)
+})
+
 it('lists all sessions and can end each except the current one', async () => {
   const requests = mockFetch({
     'GET /api/auth/factor-policy': { status: 200, body: factorPolicy },

@@ -1,27 +1,25 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { describeScope } from '../../../components/forms/ScopeFields.tsx'
-import { Select } from '../../../components/forms/Select.tsx'
 import { Panel } from '../../../components/layout/Panel.tsx'
-import { RemoveDialog } from '../../../components/overlays/RemoveDialog.tsx'
 import { RowButton } from '../../../components/RowButton.tsx'
 import { Badge } from '../../../components/status/Badge.tsx'
-import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
 import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
-import type { Role, UserView } from '../../../contract/rest.gen.ts'
-import { formatCount, formatTimestamp } from '../../../lib/format.ts'
-import { deleteUser, getUsers, updateUser } from '../../auth/api.ts'
+import type { UserView } from '../../../contract/rest.gen.ts'
+import { capitalize, formatCount, formatTimestamp } from '../../../lib/format.ts'
+import { getUsers } from '../../auth/api.ts'
 import { FactorPolicyPanel } from '../../auth/second-factors/FactorPolicyPanel.tsx'
 import { useDraft } from '../../auth/useDraft.ts'
 import { SessionPanel } from '../SessionPanel.tsx'
 import { AddUserDialog } from './AddUserDialog.tsx'
+import { ChangeRoleDialog } from './ChangeRoleDialog.tsx'
 import { EditScopeDialog } from './EditScopeDialog.tsx'
+import { RemoveUserDialog } from './RemoveUserDialog.tsx'
 import { ResetPasswordDialog } from './ResetPasswordDialog.tsx'
-import { roleOptions } from './roles.ts'
 import { SignInPolicyPanel } from './SignInPolicyPanel.tsx'
 
 type UserDialog =
   | { readonly kind: 'add' }
-  | { readonly kind: 'reset' | 'scope' | 'remove'; readonly user: UserView }
+  | { readonly kind: 'reset' | 'role' | 'scope' | 'remove'; readonly user: UserView }
 
 export default function UserSettings() {
   const queryClient = useQueryClient()
@@ -32,10 +30,6 @@ export default function UserSettings() {
     void queryClient.invalidateQueries({ queryKey: ['sessions'] })
     void queryClient.invalidateQueries({ queryKey: ['second-factor-policy'] })
   }
-  const changeRole = useMutation({
-    mutationFn: ({ name, role }: { name: string; role: Role }) => updateUser(name, { role }),
-    onSettled: refresh,
-  })
   const close = () => setDialog(null)
   const closeAndRefresh = () => {
     close()
@@ -55,18 +49,11 @@ export default function UserSettings() {
           {(list) => (
             <ul className="rows" aria-label="Users">
               {list.map((user) => (
-                <UserRow
-                  key={user.name}
-                  user={user}
-                  busy={changeRole.isPending}
-                  onOpenDialog={setDialog}
-                  onRoleChange={(role) => changeRole.mutate({ name: user.name, role })}
-                />
+                <UserRow key={user.name} user={user} now={users.dataUpdatedAt} onOpenDialog={setDialog} />
               ))}
             </ul>
           )}
         </QueryBoundary>
-        <ErrorMessage error={changeRole.error} />
       </Panel>
       <SignInPolicyPanel />
       <FactorPolicyPanel />
@@ -79,20 +66,10 @@ export default function UserSettings() {
         <EditScopeDialog user={dialog.user} onClose={close} onDone={closeAndRefresh} />
       )}
       {dialog?.kind === 'remove' && (
-        <RemoveDialog
-          title={`Remove ${dialog.user.name}?`}
-          confirmLabel="Remove user"
-          remove={() => deleteUser(dialog.user.name)}
-          onDone={closeAndRefresh}
-          onClose={close}
-        >
-          <p>
-            The account will be deleted
-            {dialog.user.sessions > 0 && `, and its ${formatCount(dialog.user.sessions, 'session')} will end`}
-            . Its API keys and chats will be deleted, its approval requests withdrawn and its schedules
-            paused. Its audit entries are kept.
-          </p>
-        </RemoveDialog>
+        <RemoveUserDialog user={dialog.user.name} onClose={close} onDone={closeAndRefresh} />
+      )}
+      {dialog?.kind === 'role' && (
+        <ChangeRoleDialog user={dialog.user} onClose={close} onDone={closeAndRefresh} />
       )}
     </>
   )
@@ -100,17 +77,15 @@ export default function UserSettings() {
 
 interface UserRowProps {
   readonly user: UserView
-  readonly busy: boolean
+  readonly now: number
   readonly onOpenDialog: (dialog: UserDialog) => void
-  readonly onRoleChange: (role: Role) => void
 }
 
-/** Such an account has no password, and its role follows the group mappings. */
-
-const UserRow = ({ user, busy, onOpenDialog, onRoleChange }: UserRowProps) => (
+const UserRow = ({ user, now, onOpenDialog }: UserRowProps) => (
   <li>
     <div className="row-main">
       <b>{user.name}</b>
+      <Badge>{capitalize(user.role)}</Badge>
       {user.you && <Badge tone="accent">You</Badge>}
       <span className="row-description">
         {user.seenAt === null ? 'Never signed in' : `Last active ${formatTimestamp(user.seenAt)}`} ·{' '}
@@ -118,35 +93,39 @@ const UserRow = ({ user, busy, onOpenDialog, onRoleChange }: UserRowProps) => (
         {user.sso ? 'Single sign-on' : `Password set ${formatTimestamp(user.passwordAt)}`}
       </span>
       {user.scope && <span className="row-description">Scope: {describeScope(user.scope)}</span>}
+      {user.signInDueAt && (
+        <span className="row-description">
+          {Date.parse(user.signInDueAt) > now
+            ? `Keys, apps and links need a sign-in by ${formatTimestamp(user.signInDueAt)}`
+            : 'Keys, apps and links are suspended until the next sign-in'}
+        </span>
+      )}
     </div>
     <div className="row-buttons">
-      <Select
-        label={`Role of ${user.name}`}
-        hideLabel
-        value={user.role}
-        options={roleOptions}
-        disabled={busy || user.you || user.sso}
-        onChange={(role) => onRoleChange(role as Role)}
+      <RowButton
+        label="Change role"
+        subject={`of ${user.name}`}
+        disabled={user.you || user.sso}
+        onClick={() => onOpenDialog({ kind: 'role', user })}
       />
       {user.role !== 'admin' && (
         <RowButton
           label="Edit scope"
           subject={`of ${user.name}`}
-          disabled={busy}
           onClick={() => onOpenDialog({ kind: 'scope', user })}
         />
       )}
       <RowButton
         label="Reset password"
         subject={`of ${user.name}`}
-        disabled={busy || user.sso}
+        disabled={user.sso}
         onClick={() => onOpenDialog({ kind: 'reset', user })}
       />
       <RowButton
         label="Remove"
         subject={user.name}
         danger
-        disabled={busy || user.you}
+        disabled={user.you}
         onClick={() => onOpenDialog({ kind: 'remove', user })}
       />
     </div>

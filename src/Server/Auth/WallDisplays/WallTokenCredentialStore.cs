@@ -1,0 +1,17 @@
+using Jarvis.Server.Auth.Credentials;
+using Jarvis.Server.Platform.Persistence;
+using Microsoft.EntityFrameworkCore;
+
+namespace Jarvis.Server.Auth.WallDisplays;
+
+/// <summary>The wall links of an account.</summary>
+internal sealed class WallTokenCredentialStore() : CredentialStore(CredentialKinds.WallLinks, "wall link")
+{
+    protected override bool Exists(AppDbContext context) => context.HasColumn<WallTokenEntity>("owner");
+
+    protected override IEnumerable<string> ListNames(AppDbContext context, string user) =>
+        context.Set<WallTokenEntity>().Where(e => e.Owner == user).Select(e => e.Name).ToList();
+
+    protected override void Revoke(AppDbContext context, string user) =>
+        context.Set<WallTokenEntity>().Where(e => e.Owner == user).ExecuteDelete();
+}

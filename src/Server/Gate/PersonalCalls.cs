@@ -1,0 +1,11 @@
+using Jarvis.Safety;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Gate;
+
+/// <summary>The requests and results of reminders, standing requests and memories quote what only their owner may see.</summary>
+internal static class PersonalCalls
+{
+    public static bool IsVisible(string tool, string? requester, string? reader, Role role) =>
+        !ToolFacts.Get(tool).Has(ToolTraits.Personal) || requester is null || requester == reader || role is Role.Admin;
+}

@@ -1,0 +1,7 @@
+ALTER TABLE "wall_tokens" ADD "owner" TEXT NULL;
+
+ALTER TABLE "sign_in_policy" ADD "is_chosen" INTEGER NOT NULL DEFAULT 0;
+
+INSERT INTO "__EFMigrationsHistory" ("MigrationId", "ProductVersion")
+VALUES ('20270105044500_AccessOwners', '10.0.15');
+

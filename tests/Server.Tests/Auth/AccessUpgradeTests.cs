@@ -1,0 +1,97 @@
+using System.Text.Json;
+using Jarvis.Server.Apps.Storage;
+using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Auth.WallDisplays;
+using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Persistence;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Jarvis.Server.Tests.Auth;
+
+/// <summary>The rows of release 0.3.0 get the safe value, unless the event log shows an administrator's choice.</summary>
+public sealed class AccessUpgradeTests
+{
+    private const string Unknown = """{"enabled":true}""";
+    private const string Open = """{"enabled":true,"logsForViewers":true}""";
+    private const string Closed = """{"enabled":true,"logsForViewers":false}""";
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_recent_sign_in_rule_is_off_only_if_an_administrator_turned_it_off(bool wasChosen)
+    {
+        await using var server = await TestServer.StartAsync();
+        await RunSqlAsync(server, "INSERT INTO sign_in_policy (id, require_recent_sign_in) VALUES (1, 0)");
+        if (wasChosen)
+        {
+            await AppendAsync(server, "auth.policy-changed", "{}");
+        }
+
+        var policy = await server.Services.GetRequiredService<SignInPolicyStore>().GetAsync(Cancellation);
+
+        Assert.Equal(!wasChosen, policy.RequireRecentSignIn);
+    }
+
+    [Theory]
+    [InlineData(false, Unknown, Open)]
+    [InlineData(false, Unknown, Open, Open)]
+    [InlineData(true, Unknown, Closed, Open)]
+    [InlineData(true, Open)]
+    [InlineData(false)]
+    public async Task App_logs_stay_open_only_if_an_administrator_opened_them(bool isOpen, params string[] saves)
+    {
+        await using var server = await TestServer.StartAsync();
+        await RunSqlAsync(server, $"INSERT INTO app_discovery (cluster, settings) VALUES ('lab', '{Open}')");
+        foreach (var save in saves)
+        {
+            await AppendAsync(server, "app.settings", save);
+        }
+
+        var store = ActivatorUtilities.CreateInstance<AppDiscoveryStore>(server.Services);
+        await store.LoadAsync(Cancellation);
+
+        Assert.Equal(isOpen, store.Get("lab").LogsForViewers);
+    }
+
+    [Fact]
+    public async Task Wall_links_get_their_creator_and_those_of_a_deleted_account_are_revoked()
+    {
+        await using var server = await TestServer.StartAsync();
+        var tokens = server.Services.GetRequiredService<WallTokenService>();
+        await server.Time.WaitUntilIdleAsync();
+        await tokens.AddAsync("Kitchen", null, "admin", Cancellation);
+        await tokens.AddAsync("Office", null, "ada", Cancellation);
+        await tokens.AddAsync("Garage", null, "bob", Cancellation);
+        await RunSqlAsync(server, "UPDATE wall_tokens SET owner = NULL");
+        await AppendAsync(server, "test.marker", "{}");
+        server.Time.Advance(TimeSpan.FromSeconds(1));
+        await server.AddAccountAsync("bob", Role.Admin, TestServer.Password);
+
+        await tokens.AssignOwnersAsync(Cancellation);
+
+        var link = Assert.Single(await tokens.ListAsync(Cancellation));
+        Assert.Equal(("Kitchen", "admin"), (link.Name, link.Owner));
+    }
+
+    private static Task RunSqlAsync(TestServer server, string sql) =>
+        server.Services.GetRequiredService<AppDb>().WriteSqlAsync(db => db.Run(sql), Cancellation);
+
+    private static async Task AppendAsync(TestServer server, string type, string data) =>
+        await server
+            .Services.GetRequiredService<EventLog>()
+            .AppendAsync(
+                new()
+                {
+                    Type = type,
+                    Severity = Severity.Info,
+                    Source = Source.User,
+                    Actor = "admin",
+                    Cluster = "lab",
+                    Summary = "admin saved the settings",
+                    Data = JsonElement.Parse(data),
+                },
+                Cancellation
+            );
+}
