@@ -163,6 +163,10 @@ public sealed partial class ProxmoxClient
     public Task<IReadOnlyList<PoolRow>> GetPoolsAsync(CancellationToken cancellationToken) =>
         ReadAsync<IReadOnlyList<PoolRow>>(ApiPath.Create("/pools"), options.StorageAge, cancellationToken);
 
+    /// <summary>Returns the pools, bypassing the cache and requests in flight.</summary>
+    public Task<IReadOnlyList<PoolRow>> GetPoolsNowAsync(CancellationToken cancellationToken) =>
+        ReadUncachedAsync<IReadOnlyList<PoolRow>>(ApiPath.Create("/pools"), cancellationToken);
+
     public Task<PoolRow> GetPoolAsync(string pool, CancellationToken cancellationToken) =>
         ReadAsync<PoolRow>(ApiPath.Create("/pools/{pool}", pool), options.StorageAge, cancellationToken);
 

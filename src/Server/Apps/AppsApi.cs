@@ -10,6 +10,7 @@ using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.References;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -47,6 +48,7 @@ internal static class AppsApi
             .RequireAuthorization("admin")
             .WithSummary("Returns the discovery settings of all clusters, and the script that discovery runs.");
         apps.MapPut("/settings", SaveSettingsAsync)
+            .CheckReferences<AppReferences>()
             .RequireAuthorization("admin")
             .ProducesProblem(400)
             .WithSummary("Turns app discovery on or off for a cluster.");

@@ -1,7 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using System.Data.Common;
 using System.Text.Json;
-using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Secrets;
@@ -28,7 +27,6 @@ internal sealed record BrokerSettings(Uri Address, string? User, string? Fingerp
 /// Rules for visitor notifications and for sending images outside the local network. The properties have setters
 /// because init-only properties would lose their defaults when omitted from JSON.
 /// </summary>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed partial record CameraRules
 {
     internal const int MaxCameras = 200;

@@ -5,6 +5,7 @@ using Jarvis.Server.Cameras.Frigate;
 using Jarvis.Server.Cameras.Streaming;
 using Jarvis.Server.Platform.Editing;
 using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.References;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -51,6 +52,7 @@ internal static class CamerasApi
             .WithSummary("Disconnects from Frigate and deletes its stored passwords.");
         settings
             .MapPut("/rules", UpdateRulesAsync)
+            .CheckReferences<CameraReferences>()
             .WithSummary("Sets the rules for visitor notifications and for sending images outside the local network.");
     }
 

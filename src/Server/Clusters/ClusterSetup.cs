@@ -17,6 +17,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Demo;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.References;
 using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.Options;
 
@@ -54,6 +55,7 @@ internal static class ClusterSetup
             .AddSingleton<IRecordVisibility, RecordVisibility>()
             .AddSingleton<ScopeMatcher>()
             .AddSingleton<IScopeMatcher, ScopeMatcher>()
+            .AddSingleton<ReferenceService>()
             .AddSingleton<ClusterStore>()
             .AddSingleton<TokenFiles>()
             .AddSingleton<ClusterConnectionTester>();
@@ -117,6 +119,7 @@ internal static class ClusterSetup
     {
         app.MapClusterApi();
         app.MapClusterRegistryApi();
+        app.MapReferencesApi();
         app.MapLookupApi();
         app.MapJournalApi();
         app.MapGuestDetailApi();

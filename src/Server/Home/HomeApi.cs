@@ -5,6 +5,7 @@ using System.Text.Json.Serialization;
 using Jarvis.Server.Home.HomeAssistant;
 using Jarvis.Server.Home.Presence;
 using Jarvis.Server.Platform.Editing;
+using Jarvis.Server.Platform.References;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -70,6 +71,7 @@ internal static class HomeApi
             .WithSummary("Disconnects from Home Assistant and deletes the stored token.");
         write
             .MapPut("/settings", UpdateSettingsAsync)
+            .CheckReferences<HomeReferences>()
             .ProducesProblem(409)
             .WithSummary("Sets the exposed entities, the temperature limits and the residents.");
     }

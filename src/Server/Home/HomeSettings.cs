@@ -1,12 +1,10 @@
 using System.ComponentModel.DataAnnotations;
-using System.Text.Json.Serialization;
 
 namespace Jarvis.Server.Home;
 
 /// <summary>
 /// The exposed entities, their limits and the residents. Properties omitted from JSON keep their defaults.
 /// </summary>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record HomeSettings
 {
     /// <summary>The exposed Home Assistant entities. All others are neither shown nor controlled.</summary>
@@ -29,7 +27,6 @@ public sealed record HomeSettings
 }
 
 /// <summary>An exposed entity with the name that an administrator gave it.</summary>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record ExposedEntity(
     [property: Required, StringLength(255, MinimumLength = 3)] string Id,
     [property: Required, StringLength(60, MinimumLength = 1)] string Name
@@ -39,7 +36,6 @@ public sealed record ExposedEntity(
 }
 
 /// <summary>Settings for presence detection.</summary>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record PresenceSettings
 {
     public bool On { get; set; } = true;
@@ -60,7 +56,6 @@ public sealed record PresenceSettings
 }
 
 /// <summary>A resident and the sources of their presence.</summary>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record Resident
 {
     [Required, StringLength(40, MinimumLength = 1)]

@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace Jarvis.Server.Messaging;
 
 /// <summary>The settings of the two-way chat. <c>Error</c> is why Jarvis receives no messages.</summary>
@@ -16,7 +14,6 @@ public sealed record MessengerSettingsView(
 public sealed record MessengerChannelView(long Id, string Name);
 
 /// <summary>Turns the two-way chat on or off. The chat service can read all of its messages.</summary>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record MessengerSettingsRequest
 {
     public required bool Enabled { get; init; }

@@ -74,6 +74,20 @@ internal sealed class MessengerSettingsService(
         return null;
     }
 
+    /// <summary>Turns the chat off if its channel was removed.</summary>
+    public async Task TurnOffWithoutChannelAsync()
+    {
+        using var editing = await _lock.AcquireAsync(CancellationToken.None);
+        var settings = await store.GetSettingsAsync(CancellationToken.None);
+        var existing = await channels.ReadAsync(CancellationToken.None);
+        if (settings.ChannelId is not null && existing.All(channel => channel.Id != settings.ChannelId))
+        {
+            (settings.Enabled, settings.AllowRedApprovals, settings.ChannelId) = (false, false, null);
+            await store.SaveSettingsAsync(settings, CancellationToken.None);
+            await connection.NotifySettingsChangedAsync();
+        }
+    }
+
     private async Task<ApiError?> SelectBotAsync(
         MessengerSettingsEntity settings,
         long? channelId,

@@ -6,6 +6,7 @@ using Jarvis.Server.Notifications.Outbox;
 using Jarvis.Server.Platform.Editing;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Inputs;
+using Jarvis.Server.Platform.References;
 
 namespace Jarvis.Server.Notifications;
 
@@ -19,6 +20,7 @@ internal sealed class NotificationConfigService(
     ChannelSecrets secrets,
     PushKeys pushKeys,
     Heartbeat heartbeat,
+    ReferenceService references,
     EventLog events,
     TimeProvider time
 )
@@ -126,6 +128,7 @@ internal sealed class NotificationConfigService(
         }
 
         await outbox.RemoveChannelAsync(id, CancellationToken.None);
+        await references.ReleaseAsync(ReferenceKind.Channel, channel.Name);
         events.PostUserEvent(
             "notification.channel-removed",
             Severity.Info,
@@ -197,6 +200,13 @@ internal sealed class NotificationConfigService(
         await store.SaveAsync(settings, cancellationToken);
         events.PostUserEvent("notification.settings", Severity.Info, actor, "Updated the notification settings.");
         return await GetViewAsync(CancellationToken.None);
+    }
+
+    public async Task ChangeRoutesAsync(Func<IReadOnlyList<NotificationRoute>, IReadOnlyList<NotificationRoute>> change)
+    {
+        using var editing = await _lock.AcquireAsync(CancellationToken.None);
+        var settings = await store.ReadSettingsAsync(CancellationToken.None);
+        await store.SaveAsync(settings with { Routes = change(settings.Routes) }, CancellationToken.None);
     }
 
     public async Task<ApiResult<NotificationsView>> SetHeartbeatAsync(
@@ -398,7 +408,7 @@ internal sealed class NotificationConfigService(
                 return $"Set a start and a different end time for the quiet hours of {PlainText.Shown(route.Name, 60)}, or leave both empty.";
             }
 
-            if (route.Channels.FirstOrDefault(id => channels.All(c => c.Id != id)) is var missing and not 0)
+            if (route.Channels.Except(channels.Select(c => c.Id)).ToList() is [var missing, ..])
             {
                 return $"The route {PlainText.Shown(route.Name, 60)} refers to channel {missing}, which does not exist.";
             }

@@ -13,7 +13,7 @@ namespace Jarvis.Server.Notifications;
 /// </summary>
 internal sealed class NotificationTools(MessagePublisher sender)
 {
-    [Tool(Tier.Yellow, Outside = false, Sends = true, Plan = nameof(PlanNotify)), ClusterWide]
+    [Tool(Tier.Yellow, Outside = false, Sends = true, Plan = nameof(PlanNotifyAsync)), ClusterWide]
     [Description(
         "Sends a short message through all configured notification channels (email, chat, phone), or "
             + "a named one. Returns which accepted it; the others are retried for a day."
@@ -46,13 +46,7 @@ internal sealed class NotificationTools(MessagePublisher sender)
             );
         }
 
-        if (channel is not null && !channels.Contains(channel, StringComparer.OrdinalIgnoreCase))
-        {
-            throw new ReadFailedException(
-                $"There is no channel {PlainText.Shown(channel, 40)}. Available: {string.Join(", ", channels)}."
-            );
-        }
-
+        await RequireChannelAsync(channel, cancellationToken);
         var deliveries = await sender.PublishAsync(
             text,
             run.Caller.Person ?? run.Caller.Actor,
@@ -67,8 +61,27 @@ internal sealed class NotificationTools(MessagePublisher sender)
         return new([.. deliveries.Select(p => new NotifyResultRow(p.Channel, p.State is DeliveryState.Sent))], 0, []);
     }
 
-    private static Plan PlanNotify(string text, string? channel) =>
-        new() { Summary = $"Send a notification {(channel is null ? "to all channels" : $"to {channel}")}: {text}" };
+    private async Task<Plan> PlanNotifyAsync(string text, string? channel, CancellationToken cancellationToken)
+    {
+        await RequireChannelAsync(channel, cancellationToken);
+        return new()
+        {
+            Summary = $"Send a notification {(channel is null ? "to all channels" : $"to {channel}")}: {text}",
+        };
+    }
+
+    private async Task RequireChannelAsync(string? channel, CancellationToken cancellationToken)
+    {
+        var channels = await sender.GetChannelNamesAsync(cancellationToken);
+        if (channel is not null && !channels.Contains(channel, StringComparer.OrdinalIgnoreCase))
+        {
+            var available = channels.Count == 0 ? "none" : string.Join(", ", channels);
+            throw new WrongStateException(
+                $"There is no channel {PlainText.Shown(channel, 40)}. Available: {available}.",
+                "channel"
+            );
+        }
+    }
 }
 
 public sealed record NotifyResultRow(string Channel, [property: JsonPropertyName("taken")] bool Accepted);

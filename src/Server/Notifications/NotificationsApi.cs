@@ -7,6 +7,7 @@ using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Notifications.Outbox;
 using Jarvis.Server.Platform.Editing;
 using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.References;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -92,7 +93,10 @@ internal static class NotificationsApi
             .ProducesProblem(404)
             .ProducesProblem(422)
             .WithSummary("Sends a test message and returns the service's response.");
-        write.MapPut("/settings", SaveSettingsAsync).WithSummary("Sets the notification routes and schedule.");
+        write
+            .MapPut("/settings", SaveSettingsAsync)
+            .CheckReferences<NotificationReferences>()
+            .WithSummary("Sets the notification routes and schedule.");
         write.MapPut("/heartbeat", SetHeartbeatAsync).WithSummary("Sets the heartbeat URL.");
     }
 

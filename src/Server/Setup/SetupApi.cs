@@ -1,5 +1,4 @@
 using System.ComponentModel.DataAnnotations;
-using System.Text.Json.Serialization;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Auth.Sessions;
@@ -102,7 +101,6 @@ internal static class SetupApi
         );
 }
 
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record CreateFirstAdminRequest
 {
     [Required, StringLength(128, MinimumLength = 1)]

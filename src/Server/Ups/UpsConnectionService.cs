@@ -3,6 +3,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Editing;
 using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.References;
 using Jarvis.Server.Ups.Nut;
 
 namespace Jarvis.Server.Ups;
@@ -13,6 +14,7 @@ internal sealed class UpsConnectionService(
     UpsConnectionTester tester,
     UpsMonitor monitor,
     LiveClusters clusters,
+    ReferenceService references,
     EventLog events
 )
 {
@@ -85,6 +87,7 @@ internal sealed class UpsConnectionService(
         }
 
         await registry.RemoveAsync(key, cancellationToken);
+        await references.ReleaseAsync(ReferenceKind.Ups, key);
         events.PostUserEvent("ups.removed", Severity.Info, actor, $"{actor} removed the UPS {removed.Name}.");
         await monitor.PollAsync(cancellationToken);
         return null;
@@ -114,7 +117,7 @@ internal sealed class UpsConnectionService(
             string.IsNullOrEmpty(request.Cluster) ? null : request.Cluster,
             [.. (request.Nodes ?? []).Distinct(StringComparer.Ordinal)]
         );
-        if (Validate(connection) is { } error)
+        if (Validate(connection, current) is { } error)
         {
             return ApiError.BadRequest("UPS_SETTINGS", error);
         }
@@ -140,7 +143,7 @@ internal sealed class UpsConnectionService(
         return connection.Name is "" ? connection with { Name = connection.UpsName } : connection;
     }
 
-    private string? Validate(UpsConnection connection)
+    private string? Validate(UpsConnection connection, UpsConnection? current)
     {
         if (connection.Name.Length > NutAddress.MaxUpsNameLength || connection.Name.Any(char.IsControl))
         {
@@ -154,7 +157,9 @@ internal sealed class UpsConnectionService(
 
         if (clusters.Find(connection.Cluster) is not { } cluster)
         {
-            return $"There is no cluster with the key '{connection.Cluster}'.";
+            return connection.Cluster == current?.Cluster
+                ? null
+                : $"There is no cluster with the key '{connection.Cluster}'.";
         }
 
         var unknown = connection.Nodes.Except(cluster.Current.View.Nodes.Select(node => node.Name)).ToList();

@@ -39,7 +39,7 @@ internal sealed class WatcherSettingsReader(
                 Version: "",
                 copies,
                 [.. stored.Select(CopyChannel)],
-                await ReadNotificationSettingsAsync(cancellationToken),
+                await ReadNotificationSettingsAsync(stored, cancellationToken),
                 stored.Any(channel => sender.GetImplementation(channel) is BrowserPushChannel) ? ReadPushKeys() : null,
                 await thresholds.ReadAsync(cancellationToken),
                 [.. (await rules.GetWindowsAsync(cancellationToken)).Where(window => !(window.Until <= now))]
@@ -64,10 +64,15 @@ internal sealed class WatcherSettingsReader(
             .ToListAsync(cancellationToken);
 
     /// <summary>Quiet hours default to the time zone of this machine, and the watcher's may differ.</summary>
-    private async Task<NotificationSettings> ReadNotificationSettingsAsync(CancellationToken cancellationToken)
+    private async Task<NotificationSettings> ReadNotificationSettingsAsync(
+        List<StoredChannel> copied,
+        CancellationToken cancellationToken
+    )
     {
         var settings = await channels.ReadSettingsAsync(cancellationToken);
-        return settings with { TimeZone = NotificationRouter.GetTimeZone(settings).Id };
+        // On the watcher, a route without any of its channels would send to all.
+        var routes = settings.Routes.Where(r => r.Channels.Count == 0 || copied.Exists(c => r.Channels.Contains(c.Id)));
+        return settings with { TimeZone = NotificationRouter.GetTimeZone(settings).Id, Routes = [.. routes] };
     }
 
     private async Task<List<WatcherCluster>> ReadClustersAsync(

@@ -58,7 +58,6 @@ public sealed record WatcherSetupView(
 
 public sealed record WatchableCluster(string Key, string Name);
 
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record WatcherPairingRequest
 {
     /// <summary>The watcher's display name. Pairing under an existing name replaces that watcher.</summary>

@@ -38,8 +38,9 @@ internal static class WatchersApi
         admin.MapDelete("/{id:guid}", Remove).ProducesProblem(404);
 
         api.MapGet(WatchProtocol.AuthorityPath, GetAuthority).AllowAnonymous().ProducesProblem(404);
-        api.MapPost(WatchProtocol.PairPath, PairAsync).AllowAnonymous().ProducesProblem(403);
-        api.MapPost(WatchProtocol.CheckInPath, CheckInAsync).AllowAnonymous().ProducesProblem(403);
+        // A watcher of a later version can send more fields.
+        api.MapPost(WatchProtocol.PairPath, PairAsync).AllowAnonymous().WithOwnWriteRules().ProducesProblem(403);
+        api.MapPost(WatchProtocol.CheckInPath, CheckInAsync).AllowAnonymous().WithOwnWriteRules().ProducesProblem(403);
     }
 
     private static async Task<Ok<WatcherSetupView>> GetSetupAsync(

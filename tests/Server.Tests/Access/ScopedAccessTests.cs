@@ -261,16 +261,13 @@ public sealed partial class ScopedAccessTests(ScopeFixture fixture) : IClassFixt
     [InlineData("/api/keys", """{"name":"typo","role":"viewer","ceiling":"green",""")]
     public async Task A_scope_that_matches_nothing_is_saved_with_a_warning(string path, string fields)
     {
-        var body = JsonElement.Parse(fields + """ "scope":{"pools":["Prod"]}}""");
+        var body = JsonElement.Parse(fields + """ "scope":{"nodes":["PVE1"]}}""");
 
         var (status, text) = await SendAsync(HttpMethod.Post, path, null, body);
 
         Assert.Equal(HttpStatusCode.Created, status);
         Assert.Equal(
-            [
-                "No guest is in the pool 'Prod'. Names are case-sensitive: did you mean 'prod'?",
-                "The scope matches no guest.",
-            ],
+            ["There is no node 'PVE1'. Names are case-sensitive: did you mean 'pve1'?", "The scope matches no guest."],
             JsonElement.Parse(text).GetProperty("warnings").EnumerateArray().Select(warning => warning.GetString())
         );
     }

@@ -109,7 +109,7 @@ public sealed class PolicyTests(SharedServers shared) : IClassFixture<SharedServ
             Assert.Equal("pve1", view.GetProperty("configuredProtected")[0].GetProperty("id").GetString());
             Assert.Equal(30, view.GetProperty("policy").GetProperty("writesPerHour").GetInt32());
             var policy = JsonNode.Parse(view.GetProperty("policy").GetRawText())!.AsObject();
-            policy["protected"] = GuestRules("104");
+            policy["protected"] = new JsonArray(new JsonObject { ["kind"] = "guest", ["id"] = "104" });
             policy["writesPerHour"] = 7;
             using var set = await server.SendAsync(HttpMethod.Put, "/api/policy", policy, admin);
             Assert.Equal(HttpStatusCode.OK, set.StatusCode);

@@ -45,7 +45,9 @@ public sealed class NotificationToolsTests
         Assert.Equal("The backup disk is changed", $"{Assert.Single(working.Requests).Body!["title"]}");
         Assert.Contains(
             "Available: Phone, Broken",
-            await rig.GetErrorAsync("notify", new { text = "hello", channel = "evil@example.com" }),
+            (await rig.CallAsync("notify", new { text = "hello", channel = "evil@example.com" }))
+                .Answer.GetProperty("detail")
+                .GetString(),
             StringComparison.Ordinal
         );
     }

@@ -3,6 +3,15 @@
 import type * as Hubs from './hubs.gen.ts'
 
 export interface paths {
+    readonly "/api/references": {
+        readonly parameters: { readonly query?: never; readonly header?: never; readonly path?: never; readonly cookie?: never };
+        readonly get: {
+            readonly parameters: { readonly query: { readonly kind: string; readonly id: readonly string[] }; readonly header?: never; readonly path?: never; readonly cookie?: never };
+            readonly requestBody?: never;
+            readonly responses: { readonly 200: { headers: { readonly [name: string]: unknown }; content: { readonly "application/json": readonly { readonly setting: string; readonly effect: string }[] } } };
+        };
+        readonly put?: never; readonly post?: never; readonly delete?: never; readonly options?: never; readonly head?: never; readonly patch?: never; readonly trace?: never;
+    };
     readonly "/api/health/live": {
         readonly parameters: {
             readonly query?: never;

@@ -17,6 +17,7 @@ const isLongRun = Boolean(process.env.JARVIS_LONG)
 test.describe.configure({ timeout: isLongRun ? 1_200_000 : 600_000 })
 
 let lab: Simulator
+let second: Simulator
 let server: Server
 let emptyServer: Server
 
@@ -26,7 +27,8 @@ test.beforeAll(async () => {
   server = await Server.start([{ key: 'home', name: 'Home lab', simulator: lab }], clock.settings)
   emptyServer = await Server.startWithoutAccount()
   await server.api('/api/users', { name: 'vera', role: 'viewer', password: admin.password })
-  const { endpoints, fingerprints, token } = lab.ready
+  second = await Simulator.start('--scenario', 'homelab', ...clock.flags)
+  const { endpoints, fingerprints, token } = second.ready
   await server.api('/api/clusters', {
     key: 'second',
     name: 'Second',
@@ -40,6 +42,7 @@ test.afterAll(async () => {
   await server?.stop()
   await emptyServer?.stop()
   await lab?.stop()
+  await second?.stop()
 })
 
 async function checkPage(page: Page, address: string, name: string) {

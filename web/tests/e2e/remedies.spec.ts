@@ -56,7 +56,8 @@ test('a full file system shows its largest folders, and Add space ends the probl
   await page.getByRole('button', { name: 'Add space to /' }).click()
   await dialog(page).getByLabel('Space to add (GiB)').fill('32')
   await expect(dialog(page).getByRole('region', { name: 'Plan' })).toContainText('64 → 96 GiB')
-  await dialogButton(page, 'Add space').click()
+  // A double click grows the disk once.
+  await dialogButton(page, 'Add space').dblclick()
 
   await expectActionResult(page, 'Added space to db (102)')
   expect(await getDisk('/nodes/pve2/qemu/102')).toContain('size=96G')

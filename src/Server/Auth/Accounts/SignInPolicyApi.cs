@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Jarvis.Server.Events;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
@@ -49,7 +48,6 @@ internal static class SignInPolicyApi
 }
 
 /// <summary>The rule for requests that grant or change access that outlives the session.</summary>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record SignInPolicy
 {
     /// <summary>Whether they need a recent sign-in. On by default.</summary>

@@ -1,8 +1,8 @@
 using System.ComponentModel.DataAnnotations;
-using System.Text.Json.Serialization;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Configuration;
 using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.References;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 using AccessScope = Jarvis.Safety.AccessScope;
@@ -24,8 +24,13 @@ internal static class UsersApi
             async (CurrentUser currentUser, UserService userService, CancellationToken cancellationToken) =>
                 TypedResults.Ok(await userService.ListAsync(currentUser, cancellationToken))
         );
-        users.MapPost("/", AddAsync).RequireRecentSignIn().ProducesProblem(409);
-        users.MapPatch("/{name}", UpdateAsync).RequireRecentSignIn().ProducesProblem(404).ProducesProblem(409);
+        users.MapPost("/", AddAsync).RequireRecentSignIn().CheckReferences<AccountReferences>().ProducesProblem(409);
+        users
+            .MapPatch("/{name}", UpdateAsync)
+            .RequireRecentSignIn()
+            .CheckReferences<AccountReferences>()
+            .ProducesProblem(404)
+            .ProducesProblem(409);
         users
             .MapGet("/{name}/removal", DescribeRemovalAsync)
             .ProducesProblem(404)
@@ -178,7 +183,6 @@ internal static class UsersApi
         };
 }
 
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record CreateUserRequest
 {
     internal const string RolePattern = "device|viewer|operator|admin";
@@ -204,7 +208,6 @@ public sealed record CreateUserRequest
     public AccessScope? Scope { get; init; }
 }
 
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record UpdateUserRequest
 {
     [Pattern(CreateUserRequest.RolePattern, ErrorMessage = CreateUserRequest.RoleMessage)]

@@ -13,7 +13,6 @@ public sealed record OidcStatus(string? Name);
 public sealed record OidcAuthorization(string Url, string State);
 
 /// <summary>The query parameters with which the provider redirected the browser.</summary>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record OidcCallbackRequest
 {
     [Required, StringLength(256)]
@@ -50,7 +49,6 @@ public sealed record OidcSettingsView(OidcSettings? Settings, bool HasClientSecr
     public IReadOnlyList<string>? Warnings { get; init; }
 }
 
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record OidcSettingsRequest
 {
     [Required]

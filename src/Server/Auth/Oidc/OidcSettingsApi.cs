@@ -3,6 +3,7 @@ using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Inputs;
+using Jarvis.Server.Platform.References;
 using Jarvis.Server.Platform.Secrets;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
@@ -25,6 +26,7 @@ internal static class OidcSettingsApi
         oidc.MapGet("", GetAsync).WithSummary("Returns the single sign-on settings.");
         oidc.MapPut("", SaveAsync)
             .RequireRecentSignIn()
+            .CheckReferences<OidcReferences>()
             .ProducesProblem(400)
             .WithSummary("Saves the single sign-on settings and applies the mappings to existing accounts.");
         oidc.MapDelete("", RemoveAsync)

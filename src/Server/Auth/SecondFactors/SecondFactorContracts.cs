@@ -1,5 +1,4 @@
 using System.ComponentModel.DataAnnotations;
-using System.Text.Json.Serialization;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Platform.Configuration;
 
@@ -99,7 +98,6 @@ public sealed record SecondFactorPolicyView(
     IReadOnlyList<string> EnrolledUsers
 );
 
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record SecondFactorPolicyRequest
 {
     [Required]

@@ -1,5 +1,4 @@
 using System.ComponentModel.DataAnnotations;
-using System.Text.Json.Serialization;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Platform.Configuration;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -55,7 +54,6 @@ internal static class WallTokensApi
             );
 }
 
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record CreateWallTokenRequest
 {
     [

@@ -56,7 +56,6 @@ public sealed record PowerReadiness
     public required IReadOnlyList<string> Warnings { get; init; }
 }
 
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record PowerPlanModeRequest([property: JsonRequired] PowerPlanMode Mode);
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]

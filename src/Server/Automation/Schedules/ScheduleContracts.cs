@@ -93,7 +93,6 @@ public enum ScheduleRunStatus
     Unknown,
 }
 
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record ScheduleUpdateRequest([property: JsonRequired] bool Paused);
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]

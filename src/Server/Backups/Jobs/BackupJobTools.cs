@@ -8,6 +8,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Pickers;
+using Jarvis.Server.Platform.References;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Backups.Jobs;
@@ -19,7 +20,12 @@ public sealed record BackupJobChangeReport(string Cluster, string Job)
 }
 
 /// <summary>Tools that list, create and edit the datacenter's backup jobs.</summary>
-internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService jobs, PrivilegeCheck privileges)
+internal sealed class BackupJobTools(
+    TargetResolver resolver,
+    BackupJobService jobs,
+    PrivilegeCheck privileges,
+    ReferenceService references
+)
 {
     public const int MaxIdLength = 100;
     private const int MaxGuests = 5_000;
@@ -345,6 +351,21 @@ internal sealed class BackupJobTools(TargetResolver resolver, BackupJobService j
         CancellationToken cancellationToken
     )
     {
+        if (
+            after["pool"] is { } pool
+            && pool != before["pool"]
+            && await references.IsMissingAsync(
+                new(ReferenceKind.Pool, pool) { Clusters = [cluster.Key] },
+                cancellationToken
+            )
+        )
+        {
+            throw new WrongStateException(
+                $"{cluster.Entry.Name} has no pool {pool}. Check its spelling and case, or create it in Proxmox.",
+                "pool"
+            );
+        }
+
         var plan = BackupJobPlans.ForChange(summary, before, after, cluster.Current.View);
         string?[] storages = [before["storage"], after["storage"]];
         PrivilegeRequirement[] requirements =

@@ -1,5 +1,4 @@
 using System.ComponentModel.DataAnnotations;
-using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Platform.Inputs;
@@ -137,7 +136,6 @@ public sealed record PbsProbeResponse(
     IReadOnlyList<string> SetupCommands
 );
 
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record PbsServerRequest
 {
     /// <summary>Defaults to the host name.</summary>

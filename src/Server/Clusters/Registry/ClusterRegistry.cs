@@ -2,6 +2,8 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Demo;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Inputs;
+using Jarvis.Server.Platform.References;
 
 namespace Jarvis.Server.Clusters.Registry;
 
@@ -14,6 +16,8 @@ internal sealed class ClusterRegistry(
     ConnectionChangeVerifier changeVerifier,
     TokenFiles tokens,
     ClusterCleanup cleanup,
+    ClusterClients clients,
+    ReferenceService references,
     EventLog events
 )
 {
@@ -41,6 +45,15 @@ internal sealed class ClusterRegistry(
                 if (tested.Value is not { } connection)
                 {
                     return tested.Error!;
+                }
+
+                if (live.All.FirstOrDefault(other => IsSameCluster(other, connection)) is { } existing)
+                {
+                    return ApiError.Conflict(
+                        "CLUSTER_CONNECTED",
+                        $"This cluster is already connected as {existing.Entry.Name}. "
+                            + "To change its address or token, edit it under Settings → Clusters."
+                    );
                 }
 
                 var cluster = new StoredCluster
@@ -181,6 +194,7 @@ internal sealed class ClusterRegistry(
 
                 activator.Unregister(cluster);
                 await cleanup.DeleteAsync(key, data);
+                await references.ReleaseAsync(ReferenceKind.Cluster, key);
                 if (stored.Scenario is not null)
                 {
                     await activator.StopDemoAsync();
@@ -223,6 +237,26 @@ internal sealed class ClusterRegistry(
         }
 
         return null;
+    }
+
+    /// <summary>
+    /// Different clusters can share a wildcard certificate, so their own CAs decide if both are known. A node that has
+    /// left a cluster keeps its CA, so a node name must match too.
+    /// </summary>
+    private bool IsSameCluster(LiveCluster cluster, TestedConnection tested)
+    {
+        if (clients.Find(cluster) is not { Options: var options, Client: var client })
+        {
+            return false;
+        }
+
+        var known = options.Fingerprints.Concat(client.LearnedFingerprints).Select(CertificateFingerprint.Normalize);
+        var sharesCertificate =
+            client.LearnedCaPem is not null && tested.CaPem is not null
+                ? client.LearnedCaPem == tested.CaPem
+                : known.Intersect(tested.Fingerprints.Select(CertificateFingerprint.Normalize)).Any();
+        var nodes = cluster.Current.View.Nodes.Where(node => !node.Missing).Select(node => node.Name).ToList();
+        return sharesCertificate && (nodes.Count == 0 || tested.Response.Nodes.Any(node => nodes.Contains(node.Name)));
     }
 
     private async Task<ApiResult<LiveCluster>> CompleteAddAsync(

@@ -7,6 +7,7 @@ using Jarvis.Server.Auth.ApiKeys;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Configuration;
+using Jarvis.Server.Platform.References;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 using ApiKey = Jarvis.Server.Auth.ApiKeys.ApiKey;
@@ -34,6 +35,7 @@ internal static class ApiKeysApi
         keys.MapGet("", ListAsync).WithSummary("Lists all API keys, without their secrets.");
         keys.MapPost("", AddAsync)
             .RequireRecentSignIn()
+            .CheckReferences<KeyReferences>()
             .ProducesProblem(400)
             .ProducesProblem(409)
             .WithSummary("Creates an API key. Its secret is returned only in this response.");
@@ -240,7 +242,6 @@ public sealed record NewApiKey(ApiKeyView Key, string Secret)
     public override string ToString() => nameof(NewApiKey);
 }
 
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record ApiKeyRequest
 {
     [

@@ -96,7 +96,6 @@ public sealed record BreakGlassView(
     [property: JsonPropertyName("yours")] bool IsOwnSession
 );
 
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record BreakGlassRequest
 {
     /// <summary>The current user's password.</summary>

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Jarvis.Server.Platform.Http;
 
 namespace Jarvis.Server.Gate.Endpoints;
 
@@ -58,9 +59,11 @@ internal sealed record ExecuteRequest(
                     case "seen" when reader.TokenType is JsonTokenType.String:
                         request = request with { PlanDigest = reader.GetString() };
                         break;
+                    case "tool" or "args" or "confirmed" or "dryRun" or "seen":
+                        return $"{name} has the wrong type. The request body accepts tool (string), args (object), "
+                            + "confirmed and dryRun (boolean), and seen (string, from the dry run).";
                     default:
-                        return "The request body accepts only tool (string), args (object), confirmed and dryRun (boolean), "
-                            + "and seen (string, from the dry run).";
+                        return BodyFields.DescribeUnknown(name);
                 }
             }
 

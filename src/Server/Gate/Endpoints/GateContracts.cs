@@ -268,7 +268,6 @@ public sealed record DecisionRequest
 /// <summary>The state of the kill switch, and the user who last changed it.</summary>
 public sealed record KillSwitchView(bool Active, string? By, DateTimeOffset? At);
 
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record KillSwitchRequest
 {
     public required bool Active { get; init; }

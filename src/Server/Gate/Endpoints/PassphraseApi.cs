@@ -1,5 +1,4 @@
 using System.ComponentModel.DataAnnotations;
-using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
@@ -87,7 +86,6 @@ public sealed class PassphraseStatusService(SafetyKernel kernel)
 /// <summary>Whether the approval passphrase is set and, after too many failed attempts, when the lockout ends.</summary>
 public sealed record PassphraseView(bool Set, DateTimeOffset? LockedUntil);
 
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record PassphraseRequest
 {
     /// <summary>The current user's password.</summary>

@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Platform.References;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -22,6 +23,7 @@ internal static class PolicyApi
         policy.MapGet("", Get).RequireAuthorization(Policies.Operator).WithSummary("Returns the active safety policy.");
         policy
             .MapPut("", SetAsync)
+            .CheckReferences<PolicyReferences>()
             .RequireAuthorization(Policies.Admin)
             .WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes))
             .ProducesProblem(400)

@@ -19,7 +19,6 @@ namespace Jarvis.Server.Gate.Endpoints;
 internal static class ToolsApi
 {
     private const int MaxBodyBytes = 4 * 1024 * 1024;
-    private const int MaxIdempotencyKeyLength = 100;
     private const int MaxOutputChunkLength = 64 * 1024;
 
     public static void MapToolsApi(this IEndpointRouteBuilder app)
@@ -35,6 +34,8 @@ internal static class ToolsApi
             .AllowScoped()
             .AllowApiKeys()
             .WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes))
+            // The gate audits a malformed call, and stores the idempotency key with the run, which outlives a restart.
+            .WithOwnWriteRules()
             .Accepts<ExecuteBody>("application/json")
             .ProducesProblem(400)
             .ProducesProblem(403)
@@ -89,12 +90,8 @@ internal static class ToolsApi
         using var body = new MemoryStream();
         await http.Request.Body.CopyToAsync(body, cancellationToken);
         var error = ExecuteRequest.Parse(body.ToArray(), out var request);
-        var idempotencyKey = http.Request.Headers["Idempotency-Key"].ToString();
-        if (idempotencyKey.Length > MaxIdempotencyKeyLength)
-        {
-            error ??= $"Idempotency-Key must have at most {MaxIdempotencyKeyLength} characters.";
-        }
-
+        var (idempotencyKey, keyError) = IdempotencyMiddleware.ReadKey(http.Request);
+        error ??= keyError;
         if (await GetCallerAsync(http, kernel, callerFactory, request.Confirmed, cancellationToken) is not { } caller)
         {
             return KeyOwnerDeleted();
@@ -102,7 +99,7 @@ internal static class ToolsApi
 
         var turn = new Turn(Turn.RestChannel, caller is Caller.Operator user ? user.Session : caller.Actor)
         {
-            IdempotencyKey = idempotencyKey.Length > 0 ? idempotencyKey : null,
+            IdempotencyKey = idempotencyKey,
             AnswerAtOnce = PrefersAsyncResponse(http.Request),
             Seen = request.PlanDigest,
         };

@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Role = Jarvis.Server.Auth.Accounts.Role;
 
@@ -19,7 +18,6 @@ public sealed record OAuthConsentView(
 );
 
 /// <summary>The permissions that a user gives to an app.</summary>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record OAuthConsentRequest
 {
     /// <summary>Viewer or operator, and not above the user's role.</summary>
@@ -91,7 +89,6 @@ public sealed record OAuthClientView(
 }
 
 /// <summary>A client for an app that cannot register itself.</summary>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record OAuthClientRequest
 {
     public required string Name { get; init; }

@@ -3,6 +3,7 @@ using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Gate.Endpoints;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.References;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -27,6 +28,7 @@ internal static class OAuthManagementApi
         consent
             .MapPost("", ApproveAsync)
             .RequireRecentSignIn()
+            .CheckReferences<KeyReferences>()
             .ProducesProblem(400)
             .ProducesProblem(409)
             .WithSummary("Approves the OAuth authorization request in the query string with the given permissions.");

@@ -1,5 +1,4 @@
 using System.ComponentModel.DataAnnotations;
-using System.Text.Json.Serialization;
 
 namespace Jarvis.Server.Hosts.Ssh;
 
@@ -43,7 +42,6 @@ public sealed record SshClusterView
 public sealed record SshNodeAvailability(string Cluster, string Node, bool NeedsSetup);
 
 /// <summary>A missing field keeps its value.</summary>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record SshSetupRequest
 {
     [Range(1, 65_535, ErrorMessage = "The port must be from 1 to 65535.")]

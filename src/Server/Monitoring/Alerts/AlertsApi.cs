@@ -12,6 +12,7 @@ using Jarvis.Server.Monitoring.Storage;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.References;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -35,7 +36,7 @@ public sealed record HealthPage(IReadOnlyList<HealthDetails> Items);
 
 /// <summary>How long to suppress notifications. Null ends the silence. The reason is shown with the problem.</summary>
 public sealed record SilenceRequest(
-    [property: Range(1, 43_200)] int? Minutes,
+    [property: JsonRequired, Range(1, 43_200)] int? Minutes,
     [property: MaxLength(ProblemActions.MaxReasonLength)] string? Reason = null
 )
 {
@@ -122,6 +123,7 @@ internal static class AlertsApi
         monitor
             .MapPut("/settings", ChangeSettingsAsync)
             .RequireAuthorization("admin")
+            .CheckReferences<MonitoringReferences>()
             .ProducesProblem(400)
             .WithSummary("Sets the global and per-target alert thresholds. Omitted thresholds use their defaults.");
         monitor

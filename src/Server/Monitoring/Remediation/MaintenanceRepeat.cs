@@ -1,10 +1,8 @@
-using System.Text.Json.Serialization;
 using Jarvis.Server.Platform.Scheduling;
 
 namespace Jarvis.Server.Monitoring.Remediation;
 
 /// <summary>Makes a maintenance window active for a duration from each occurrence of a schedule.</summary>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record MaintenanceRepeat(string Schedule, string TimeZone, int DurationMinutes)
 {
     private const int MaxDurationMinutes = 7 * 24 * 60;

@@ -52,7 +52,6 @@ public sealed record MonitoredCluster(
 /// <summary>
 /// Sets the autonomy level of a cluster, or an override for a runbook or a tag. A null level removes the override.
 /// </summary>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record AutonomyRequest(
     [property: Range(0, 4)] int? Level,
     [property: MaxLength(64)] string? Cluster = null,
@@ -61,9 +60,9 @@ public sealed record AutonomyRequest(
 );
 
 /// <summary>
-/// A new maintenance window. Without a start it begins now, and without an end it lasts until a user ends it.
+/// A new maintenance window. Without a start it begins now, and without an end it needs a target, and lasts until a user
+/// ends it.
 /// </summary>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record WindowRequest(
     [property: MaxLength(64)] string? Cluster,
     [property: MaxLength(300)] string? Target,
@@ -237,6 +236,16 @@ internal static partial class MonitorApi
         if (lookup.Value is not { } cluster)
         {
             return lookup.Error!.ToProblem();
+        }
+
+        if (request is { Target: null, Until: null, Repeat: null })
+        {
+            return ApiError
+                .BadRequest(
+                    "WINDOW_TARGET",
+                    $"A maintenance window needs 'until' or a 'target'. For the whole cluster, use '{ResourceRef.Cluster}'."
+                )
+                .ToProblem();
         }
 
         var now = time.GetUtcNow();

@@ -49,7 +49,6 @@ public sealed record RunbookRun(
 );
 
 /// <summary>Enables or disables a runbook in a cluster.</summary>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record RunbookRequest(bool Enabled, [property: MaxLength(64)] string? Cluster = null);
 
 /// <summary>The target of a manually started runbook.</summary>

@@ -18,7 +18,6 @@ namespace Jarvis.Server.Monitoring.ServiceChecks;
 /// <param name="FailureThreshold">The number of consecutive failures that raises an alert.</param>
 /// <param name="Enabled">False pauses the check.</param>
 /// <param name="FollowRedirects">HTTP: whether up to 5 redirects are followed, so that the last response is checked.</param>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record ServiceCheckSettings(
     string Name,
     ServiceCheckKind Kind,
@@ -40,7 +39,6 @@ public sealed record ServiceCheckSettings(
     internal bool RunsInGuest() => Kind is ServiceCheckKind.Systemd or ServiceCheckKind.Docker;
 }
 
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record CreateServiceCheckRequest(int Vmid, ServiceCheckSettings Settings, string? Cluster = null);
 
 /// <summary>A check and its latest result. Only administrators get <c>Settings</c>, because a URL can hold a token.</summary>

@@ -45,10 +45,21 @@ internal sealed class ChannelStore(AppDb db, TimeProvider time)
     public static IReadOnlyList<StoredChannel> ReadChannels(AppDbContext context) =>
         context.Set<ChannelEntity>().OrderBy(e => e.Id).ToList().ConvertAll(ToChannel);
 
-    public static NotificationSettings ReadSettings(AppDbContext context) =>
-        context.Set<NotificationSettingsEntity>().SingleOrDefault() is { } row
-            ? JsonSerializer.Deserialize(row.Json, NotificationsJson.Default.NotificationSettings)!
-            : new();
+    /// <summary>Leaves out removed channels. A route that has lost all of its channels sends to all that remain.</summary>
+    public static NotificationSettings ReadSettings(AppDbContext context)
+    {
+        if (context.Set<NotificationSettingsEntity>().SingleOrDefault() is not { } row)
+        {
+            return new();
+        }
+
+        var settings = JsonSerializer.Deserialize(row.Json, NotificationsJson.Default.NotificationSettings)!;
+        var ids = context.Set<ChannelEntity>().Select(e => e.Id).ToList();
+        return settings with
+        {
+            Routes = [.. settings.Routes.Select(r => r with { Channels = [.. r.Channels.Where(ids.Contains)] })],
+        };
+    }
 
     public Task SaveAsync(NotificationSettings settings, CancellationToken cancellationToken) =>
         db.WriteAsync(

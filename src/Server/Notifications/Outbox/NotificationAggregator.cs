@@ -14,6 +14,7 @@ internal sealed class NotificationAggregator(
     AppDbContext context,
     IReadOnlyList<KeyValuePair<long, MessageUpdateMode>> channels,
     Func<Notification, IReadOnlyList<string>> getTags,
+    Func<string, bool> isCluster,
     DateTimeOffset now
 )
 {
@@ -166,7 +167,8 @@ internal sealed class NotificationAggregator(
                 [.. channels.Select(c => c.Key)],
                 notification,
                 getTags(notification),
-                now
+                now,
+                isCluster
             )
         )
         {

@@ -56,7 +56,13 @@ internal sealed partial class NotificationEventConsumer(
         await outbox.WriteAsync(
             context =>
             {
-                var aggregator = new NotificationAggregator(context, channels, GetGuestTags, time.GetUtcNow());
+                var aggregator = new NotificationAggregator(
+                    context,
+                    channels,
+                    GetGuestTags,
+                    key => clusters.Find(key) is not null,
+                    time.GetUtcNow()
+                );
                 addNotifications(aggregator);
                 toSpeak = aggregator.ToSpeak;
             },

@@ -19,17 +19,27 @@ internal static class NotificationRouter
     /// <param name="notification">The notification to route.</param>
     /// <param name="tags">The tags of the affected guest.</param>
     /// <param name="now">The current time, for quiet hours.</param>
+    /// <param name="isCluster">Whether a cluster with a key exists. Null assumes that all do.</param>
     public static IReadOnlyList<DeliveryPath> GetPaths(
         NotificationSettings settings,
         IReadOnlyList<long> channels,
         Notification notification,
         IReadOnlyList<string> tags,
-        DateTimeOffset now
+        DateTimeOffset now,
+        Func<string, bool>? isCluster = null
     )
     {
+        var routes = FindRoutes(settings.Routes, notification, tags);
+        if (routes.Count == 0 && isCluster is not null)
+        {
+            // A route with an unknown cluster may have been meant for this one, so it takes what no route wants.
+            var broken = settings.Routes.Where(r => r.Clusters.Any(key => key != DemoSimulator.Key && !isCluster(key)));
+            routes = FindRoutes(broken.Select(route => route with { Clusters = [] }), notification, tags);
+        }
+
         var zone = GetTimeZone(settings);
         List<DeliveryPath> paths = [];
-        foreach (var route in settings.Routes.Where(r => Matches(r, notification, tags) && IsWanted(r, notification)))
+        foreach (var route in routes)
         {
             IReadOnlyList<long> routeChannels =
                 route.Channels.Count == 0 ? channels : [.. route.Channels.Where(channels.Contains)];
@@ -94,6 +104,12 @@ internal static class NotificationRouter
             ? zone
             : TimeZoneInfo.Local;
 
+    private static List<NotificationRoute> FindRoutes(
+        IEnumerable<NotificationRoute> routes,
+        Notification notification,
+        IReadOnlyList<string> tags
+    ) => [.. routes.Where(route => Matches(route, notification, tags) && IsWanted(route, notification))];
+
     /// <summary>The demo reaches a channel only through a route that names its cluster, or with a requested message.</summary>
     private static bool IsWanted(NotificationRoute route, Notification notification) =>
         !IsFromDemo(notification)
@@ -115,7 +131,7 @@ internal static class NotificationRouter
         }
         && (
             route.Clusters.Count == 0
-            || notification.Cluster is null
+            || notification.Cluster is null or ['_', ..]
             || route.Clusters.Contains(IsFromDemo(notification) ? DemoSimulator.Key : notification.Cluster)
         )
         && (

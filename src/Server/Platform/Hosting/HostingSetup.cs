@@ -178,7 +178,6 @@ public static class HostingSetup
         app.UseRateLimits();
         app.UseAuthorization();
         app.UseCompression();
-        app.UseMiddleware<EnumListMiddleware>();
         return app;
     }
 

@@ -1,6 +1,5 @@
 using System.ComponentModel;
 using System.Text.Json;
-using System.Text.Json.Serialization.Metadata;
 using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Http.Metadata;
 
@@ -32,7 +31,8 @@ internal static partial class InvalidValues
         var type = endpoint?.Metadata.GetMetadata<IAcceptsMetadata>()?.RequestType;
         foreach (Match segment in PathSegment().Matches(path))
         {
-            type = type is null ? null : FindMemberType(options.GetTypeInfo(type), segment.Groups["name"].Value);
+            var name = segment.Groups["name"].Value;
+            type = type is null ? null : BodyFields.FindMember(options.GetTypeInfo(type), name)?.Type;
         }
 
         return DescribeType(type, options) is { } expected ? $"{path.TrimStart('$', '.')} must be {expected}." : null;
@@ -68,42 +68,11 @@ internal static partial class InvalidValues
         return null;
     }
 
-    /// <summary>Returns the error message for the first field that has a list in place of one enum value, or null.</summary>
-    public static string? DescribeEnumList(JsonElement value, Type? type, string path, JsonSerializerOptions options)
-    {
-        if (type is null || !options.TryGetTypeInfo(Nullable.GetUnderlyingType(type) ?? type, out var info))
-        {
-            return null;
-        }
-
-        var messages = value.ValueKind switch
-        {
-            JsonValueKind.Object => value
-                .EnumerateObject()
-                .Select(field =>
-                    DescribeEnumList(field.Value, FindMemberType(info, field.Name), $"{path}.{field.Name}", options)
-                ),
-            JsonValueKind.Array => value
-                .EnumerateArray()
-                .Select((item, index) => DescribeEnumList(item, info.ElementType, $"{path}[{index}]", options)),
-            JsonValueKind.String when info.Type.IsEnum && value.ToString().Contains(',', StringComparison.Ordinal) =>
-            [
-                $"{path.TrimStart('.')} must be {DescribeType(type, options)}.",
-            ],
-            _ => [],
-        };
-        return messages.FirstOrDefault(message => message is not null);
-    }
-
     private static bool IsFromQuery(IParameterBindingMetadata parameter, Endpoint? endpoint) =>
         (endpoint as RouteEndpoint)?.RoutePattern.GetParameter(parameter.Name) is null
         && !parameter.ParameterInfo.GetCustomAttributes(inherit: true).OfType<IFromHeaderMetadata>().Any();
 
-    private static Type? FindMemberType(JsonTypeInfo parent, string name) =>
-        parent.ElementType
-        ?? parent.Properties.FirstOrDefault(p => p.Name.Equals(name, StringComparison.OrdinalIgnoreCase))?.PropertyType;
-
-    private static string? DescribeType(Type? declared, JsonSerializerOptions options)
+    public static string? DescribeType(Type? declared, JsonSerializerOptions options)
     {
         var type = declared is null ? null : Nullable.GetUnderlyingType(declared) ?? declared;
         return type switch

@@ -55,13 +55,6 @@ internal static class ProblemResponses
         var failure = context.Features.Get<IExceptionHandlerFeature>();
         return failure?.Error switch
         {
-            BadHttpRequestException { InnerException: JsonException json }
-                when UnknownFields.Describe(json) is { } detail => WriteAsync(
-                context,
-                StatusCodes.Status400BadRequest,
-                "UNKNOWN_FIELD",
-                detail
-            ),
             BadHttpRequestException { InnerException: JsonException json } => WriteAsync(
                 context,
                 StatusCodes.Status400BadRequest,

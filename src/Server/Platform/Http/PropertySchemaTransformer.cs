@@ -57,7 +57,7 @@ internal sealed class PropertySchemaTransformer : IOpenApiSchemaTransformer
         property is { IsRequired: false, AssociatedParameter.IsNullable: true }
         && !GetAttributes(property).OfType<RequiredAttribute>().Any();
 
-    private static bool IsWrittenConditionally(JsonPropertyInfo property) =>
+    public static bool IsWrittenConditionally(JsonPropertyInfo property) =>
         property.Get is null
         || GetAttributes(property)
             .OfType<JsonIgnoreAttribute>()

@@ -208,10 +208,8 @@ public sealed class DoctorTests : IDisposable
     {
         await using var rig = await ClusterRig.StartAsync();
         var host = await rig.SimulateAsync(1);
-        foreach (var key in (string[])["well", "idle"])
-        {
-            await rig.AddAsync(key, host);
-        }
+        await rig.AddAsync("well", host);
+        await rig.AddAsync("idle", await rig.SimulateAsync(2));
 
         using var paused = await rig.RequestAsync(HttpMethod.Patch, "/api/clusters/idle", new { paused = true });
         var data = rig.Server.Services.GetRequiredService<DataFolder>();

@@ -446,7 +446,7 @@ public sealed class ClusterRegistryTests
                 Simulators = rig.Simulators,
                 Signed = await server.SignInAsync(),
             };
-            await before.AddAsync("more", host);
+            await before.AddAsync("more", await rig.SimulateAsync(2));
             await PatchAsync(before, "lab", new { paused = true });
         }
 

@@ -19,6 +19,7 @@ public sealed class AuditCheckTests
         "old-snapshot",
         "oversized",
         "starved",
+        "broken-reference",
         "no-watcher",
         "jarvis-update",
         "jarvis-update-unknown",

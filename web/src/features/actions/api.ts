@@ -19,24 +19,22 @@ export const getTools = (): Promise<readonly ToolView[]> => api.get('/api/tools'
 
 /** A dry run: returns the plan and the gate's verdict, and changes nothing. */
 export const planToolCall = ({ tool, args }: ToolCallRequest): Promise<ToolCallResponse> =>
-  api.post('/api/tools/execute', { body: { tool, args, dryRun: true }, timeoutMs: TIMEOUT_MS })
+  api.post('/api/tools/execute', { body: { tool, args, dryRun: true }, timeoutMs: TIMEOUT_MS, isRead: true })
 
 interface ExecuteOptions {
   /** The user has seen the plan for these arguments. */
   readonly confirmed: boolean
   /** The digest of that plan's targets. The gate refuses the call if they have changed since. */
   readonly planDigest: string | null
-  readonly idempotencyKey: string
 }
 
 export const executeToolCall = (
   { tool, args }: ToolCallRequest,
-  { confirmed, planDigest, idempotencyKey }: ExecuteOptions,
+  { confirmed, planDigest }: ExecuteOptions,
 ): Promise<ToolCallResponse> =>
   api.post('/api/tools/execute', {
     body: { tool, args, confirmed, ...(planDigest === null ? {} : { seen: planDigest }) },
     timeoutMs: TIMEOUT_MS,
-    idempotencyKey,
     respondAsync: true,
   })
 

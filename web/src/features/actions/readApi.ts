@@ -7,7 +7,11 @@ const TIMEOUT_MS = 30_000
 
 /** Runs a read-only tool and returns its result. */
 export async function callReadOnlyTool<T>(tool: string, args: Readonly<Record<string, unknown>>): Promise<T> {
-  let response = await api.post('/api/tools/execute', { body: { tool, args }, timeoutMs: TIMEOUT_MS })
+  let response = await api.post('/api/tools/execute', {
+    body: { tool, args },
+    timeoutMs: TIMEOUT_MS,
+    isRead: true,
+  })
   while (response.outcome === 'running' && response.auditId !== null) {
     response = await getRun(response.auditId)
   }

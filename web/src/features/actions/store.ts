@@ -21,7 +21,7 @@ export interface ToolRequest {
   readonly warnings?: readonly string[]
 }
 
-/** A tool call made in this browser. Its id is also its idempotency key. */
+/** A tool call made in this browser. */
 export interface ToolRun {
   readonly id: string
   readonly title: string

@@ -95,6 +95,7 @@ export default function ModelSettings() {
             <RemoveDialog
               title={`Remove ${dialog.model.name}?`}
               confirmLabel="Remove model"
+              target={{ kind: 'model', id: dialog.model.name }}
               remove={() => deleteModel(dialog.model.name)}
               onDone={closeAndRefresh}
               onClose={close}

@@ -90,6 +90,7 @@ export function ChannelList({ view, isAdmin, only }: Props) {
         <RemoveDialog
           title={`Remove ${dialog.channel.name}?`}
           confirmLabel="Remove channel"
+          target={{ kind: 'channel', id: dialog.channel.name }}
           remove={() => deleteChannel(dialog.channel.id)}
           onDone={finish}
           onClose={close}

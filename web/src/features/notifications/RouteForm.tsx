@@ -4,6 +4,7 @@ import { Field } from '../../components/forms/Field.tsx'
 import { Form } from '../../components/forms/Form.tsx'
 import { Select } from '../../components/forms/Select.tsx'
 import type { NotificationRoute, NotificationsView } from '../../contract/rest.gen.ts'
+import { useClusterListStore } from '../clusters/clusterListStore.ts'
 import { toTimeOfDay } from './timeOfDay.ts'
 
 interface Props {
@@ -25,7 +26,8 @@ const parseList = (text: string) => text.split(/[\s,;]+/).filter(Boolean)
 
 export function RouteForm({ view, initialRoute, busy, error, onSave, onCancel }: Props) {
   const [route, setRoute] = useState(initialRoute)
-  const [clusters, setClusters] = useState(initialRoute.clusters.join(', '))
+  const clusters = useClusterListStore(({ list }) => list) ?? []
+  const removedKeys = initialRoute.clusters.filter((key) => clusters.every((cluster) => cluster.key !== key))
   const [tags, setTags] = useState(initialRoute.tags.join(', '))
   const updateRoute = (change: Partial<NotificationRoute>) =>
     setRoute((current) => ({ ...current, ...change }))
@@ -33,13 +35,17 @@ export function RouteForm({ view, initialRoute, busy, error, onSave, onCancel }:
     updateRoute({
       channels: checked ? [...route.channels, id] : route.channels.filter((channelId) => channelId !== id),
     })
+  const toggleCluster = (key: string, checked: boolean) =>
+    updateRoute({
+      clusters: checked ? [...route.clusters, key] : route.clusters.filter((other) => other !== key),
+    })
   return (
     <Form
       submitLabel="Save"
       busyLabel="Saving…"
       busy={busy}
       error={error}
-      onSubmit={() => onSave({ ...route, clusters: parseList(clusters), tags: parseList(tags) })}
+      onSubmit={() => onSave({ ...route, tags: parseList(tags) })}
       onCancel={onCancel}
     >
       <Field
@@ -66,22 +72,27 @@ export function RouteForm({ view, initialRoute, busy, error, onSave, onCancel }:
           onChange={(checked) => updateRoute({ [id]: checked })}
         />
       ))}
-      <div className="field-row">
-        <Field
-          label="Cluster IDs"
-          value={clusters}
-          onChange={(event) => setClusters(event.target.value)}
-          placeholder="All clusters"
-          hint="Comma-separated"
-        />
-        <Field
-          label="Guest tags"
-          value={tags}
-          onChange={(event) => setTags(event.target.value)}
-          placeholder="Any tag"
-          hint="Comma-separated"
-        />
-      </div>
+      <fieldset className="route-channels">
+        <legend>Clusters</legend>
+        <p className="entry-hint">Select none for all clusters.</p>
+        {[...clusters, ...removedKeys.map((key) => ({ key, name: `${key} (does not exist)` }))].map(
+          ({ key, name }) => (
+            <Checkbox
+              key={key}
+              label={name}
+              checked={route.clusters.includes(key)}
+              onChange={(checked) => toggleCluster(key, checked)}
+            />
+          ),
+        )}
+      </fieldset>
+      <Field
+        label="Guest tags"
+        value={tags}
+        onChange={(event) => setTags(event.target.value)}
+        placeholder="Any tag"
+        hint="Comma-separated"
+      />
       <fieldset className="route-channels">
         <legend>Channels</legend>
         <p className="entry-hint">Channels are used in the order you select them. Select none to use all.</p>

@@ -6,7 +6,6 @@ import { Page } from '../../components/layout/Page.tsx'
 import { Panel } from '../../components/layout/Panel.tsx'
 import type { ToolView } from '../../contract/rest.gen.ts'
 import { formatDuration } from '../../lib/format.ts'
-import { randomId } from '../../lib/randomId.ts'
 import { ActionError } from '../actions/ActionError.tsx'
 import { executeToolCall, planToolCall } from '../actions/api.ts'
 import { formatToolName } from '../actions/formatTool.ts'
@@ -94,7 +93,7 @@ function ToolForm({ tool }: { readonly tool: ToolView }) {
     mutationFn: (mode: 'dryRun' | 'read') =>
       mode === 'dryRun'
         ? planToolCall(request)
-        : executeToolCall(request, { confirmed: false, planDigest: null, idempotencyKey: randomId() }),
+        : executeToolCall(request, { confirmed: false, planDigest: null }),
   })
   const response = call.data
   const dryRunButton = (

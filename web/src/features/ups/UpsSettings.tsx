@@ -84,6 +84,7 @@ export default function UpsSettings() {
         <RemoveDialog
           title={`Remove ${removing.name}?`}
           confirmLabel="Remove UPS"
+          target={{ kind: 'ups', id: removing.key }}
           remove={() => removeUps(removing.key)}
           onDone={() => {
             setRemoving(null)

@@ -1,6 +1,7 @@
 import createClient, { defaultBodySerializer, type FetchOptions, type RequestBodyOption } from 'openapi-fetch'
 import type { paths } from '../../contract/rest.gen.ts'
 import { DEFAULT_TIMEOUT_MS, sendRequest } from './http.ts'
+import { sendOnce } from './idempotency.ts'
 
 type Method = 'get' | 'post' | 'put' | 'patch' | 'delete'
 
@@ -11,8 +12,8 @@ interface TransportOptions extends Pick<FetchOptions<unknown>, 'pathSerializer' 
   /** Cancels the request. It replaces the timeout. */
   readonly signal?: AbortSignal
   readonly timeoutMs?: number
-  /** Sent as `Idempotency-Key`, so a retry does not run the action twice. */
-  readonly idempotencyKey?: string
+  /** Marks a POST that changes nothing, and so needs no `Idempotency-Key`. */
+  readonly isRead?: boolean
   /** Asks the server to respond as soon as a long-running action has started. */
   readonly respondAsync?: boolean
   readonly headers?: Readonly<Record<string, string>>
@@ -57,24 +58,28 @@ const requestUnchecked = client.request as (
 ) => Promise<{ readonly data?: unknown; readonly response: Response }>
 
 /** Creates a client whose paths, parameters, bodies and results are those of the OpenAPI document. It throws `ApiError`. */
-export function createApi(authenticate: Authenticate) {
+export function createApi(authenticate: Authenticate, { isAnonymous = false } = {}) {
   function request(method: Method, url: string, parseAs: 'json' | 'stream', options: UntypedOptions = {}) {
-    const { path, query, signal, timeoutMs, idempotencyKey, respondAsync, headers, ...init } = options
-    return authenticate((authHeaders) =>
-      requestUnchecked(method, url, {
-        ...init,
-        parseAs,
-        params: { path, query },
-        signal: signal ?? AbortSignal.timeout(timeoutMs ?? DEFAULT_TIMEOUT_MS),
-        headers: {
-          'content-type': init.body instanceof Blob ? 'application/octet-stream' : undefined,
-          'idempotency-key': idempotencyKey,
-          prefer: respondAsync ? 'respond-async' : undefined,
-          ...authHeaders,
-          ...headers,
-        },
-      }),
-    )
+    const { path, query, signal, timeoutMs, isRead, respondAsync, headers, ...init } = options
+    const send = (idempotencyKey?: string) =>
+      authenticate((authHeaders) =>
+        requestUnchecked(method, url, {
+          ...init,
+          parseAs,
+          params: { path, query },
+          signal: signal ?? AbortSignal.timeout(timeoutMs ?? DEFAULT_TIMEOUT_MS),
+          headers: {
+            'content-type': init.body instanceof Blob ? 'application/octet-stream' : undefined,
+            'idempotency-key': idempotencyKey,
+            prefer: respondAsync ? 'respond-async' : undefined,
+            ...authHeaders,
+            ...headers,
+          },
+        }),
+      )
+    return method === 'get' || isRead || isAnonymous
+      ? send()
+      : sendOnce(JSON.stringify([method, url, path, query, init.body]), send)
   }
 
   const createMethod =
@@ -98,4 +103,4 @@ export function createApi(authenticate: Authenticate) {
 }
 
 /** For the requests that start, refresh or end a session. It sends no access token. */
-export const anonymousApi = createApi((send) => send({}))
+export const anonymousApi = createApi((send) => send({}), { isAnonymous: true })

@@ -57,14 +57,42 @@ it('encodes parameters and omits those that are null', async () => {
 it('sends a JSON body with the idempotency key and the preference for an early response', async () => {
   await api.post('/api/tools/execute', {
     body: { tool: 'start_vm' },
-    idempotencyKey: 'run-1',
     respondAsync: true,
   })
   const request = getLastRequest()
   expect(request.headers.get('content-type')).toBe('application/json')
-  expect(request.headers.get('idempotency-key')).toBe('run-1')
+  expect(request.headers.get('idempotency-key')).toMatch(/^[\w-]{16,}$/)
   expect(request.headers.get('prefer')).toBe('respond-async')
   expect(await request.json()).toEqual({ tool: 'start_vm' })
+})
+
+const createToken = (name: string) => api.post('/api/wall', { body: { name } })
+const getKeys = () => fetchMock.mock.calls.map(([request]) => request.headers.get('idempotency-key'))
+
+it('gives the repeat of a write the same key until the server has answered', async () => {
+  await Promise.all([createToken('Hall'), createToken('Hall')])
+  await createToken('Hall')
+  const [first, concurrent, later] = getKeys()
+  expect(concurrent).toBe(first)
+  expect(later).not.toBe(first)
+})
+
+it('keeps the key of a write whose response was lost, also across a read', async () => {
+  fetchMock.mockRejectedValueOnce(new TypeError('Failed to fetch'))
+  await expect(createToken('Hall')).rejects.toThrow('The server cannot be reached')
+  await api.post('/api/tools/execute', { body: { tool: 'get_vms' }, isRead: true })
+  await createToken('Hall')
+  const [lost, read, retry] = getKeys()
+  expect([read, retry]).toEqual([null, lost])
+})
+
+it('treats a write as new after another one', async () => {
+  const setKillSwitch = (active: boolean) => api.put('/api/monitor/killswitch', { body: { active } })
+  fetchMock.mockRejectedValueOnce(new TypeError('Failed to fetch'))
+  await expect(setKillSwitch(true)).rejects.toThrow()
+  await setKillSwitch(false)
+  await setKillSwitch(true)
+  expect(new Set(getKeys()).size).toBe(3)
 })
 
 it('sends a file unchanged', async () => {

@@ -7,6 +7,8 @@ namespace Jarvis.Server.Automation.Power.Plans;
 /// <summary>Finds what would keep a power plan from shutting its cluster down in time.</summary>
 internal sealed class PowerPlanReadiness(PowerPlanInvoker invoker, ShutdownPlanner planner, IUpsStatusSource upses)
 {
+    public const string UpsRemoved = "Its UPS was removed. Set up the power plan again.";
+
     public async Task<List<string>> FindProblemsAsync(
         LiveCluster cluster,
         StoredPowerPlan plan,
@@ -24,11 +26,11 @@ internal sealed class PowerPlanReadiness(PowerPlanInvoker invoker, ShutdownPlann
         string?[] problems =
         [
             await invoker.FindRefusalAsync(cluster.Key, plan, PowerPlanStep.ShutDown, cancellationToken),
-            supply.HasRemovedUps ? "Its UPS was removed. Set up the power plan again." : null,
+            supply.HasRemovedUps ? UpsRemoved : null,
             survey.IsOwnLocationUnknown ? ShutdownPlanText.UnknownLocation : null,
             .. supply.Upses.Select(ups => PowerPlanForecast.DescribeShortBattery(settings, ups, expectedSeconds)),
             (await planner.FindMissingPrivilegeAsync(cluster, survey, cancellationToken))?.Message,
         ];
-        return [.. problems.OfType<string>()];
+        return [.. problems.OfType<string>().Distinct()];
     }
 }

@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
 
@@ -9,7 +8,6 @@ namespace Jarvis.Server.Automation.Power.Sequences;
 /// <param name="TimeoutSeconds">When a guest without a shutdown timeout in Proxmox is forced off.</param>
 /// <param name="JarvisGuest">The guest that runs Jarvis, for an installation that cannot detect it.</param>
 /// <param name="JarvisOutside">Whether a user has confirmed that Jarvis runs outside the cluster.</param>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record ShutdownSettings(
     IReadOnlyList<IReadOnlyList<int>>? Stages = null,
     int TimeoutSeconds = 120,

@@ -5,7 +5,6 @@ using Jarvis.Server.Events;
 namespace Jarvis.Server.Monitoring.Runbooks.Custom;
 
 /// <summary>The YAML text of a runbook, up to 16 KiB.</summary>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record CustomRunbookRequest([property: Required] string Yaml);
 
 /// <summary>An error in a runbook. Lines start at 1.</summary>

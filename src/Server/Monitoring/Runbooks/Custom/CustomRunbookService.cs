@@ -3,6 +3,7 @@ using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.References;
 
 namespace Jarvis.Server.Monitoring.Runbooks.Custom;
 
@@ -14,6 +15,7 @@ internal sealed class CustomRunbookService(
     RemediationEngine remediationEngine,
     IncidentStore incidents,
     LiveClusters clusters,
+    ReferenceService references,
     EventLog events,
     TimeProvider time
 ) : IDisposable
@@ -40,6 +42,12 @@ internal sealed class CustomRunbookService(
         {
             var lines = errors.Select(error => $"Line {error.Line}: {error.Message}");
             return ApiError.BadRequest("RUNBOOK_INVALID", $"The runbook was not saved. {string.Join(' ', lines)}");
+        }
+
+        var isUpdate = existingName is not null;
+        if (await references.CheckAsync<RunbookReferences>(definition, isUpdate, cancellationToken) is { } unknown)
+        {
+            return unknown;
         }
 
         await _lock.WaitAsync(cancellationToken);

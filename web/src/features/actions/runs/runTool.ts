@@ -191,12 +191,11 @@ async function startRun(send: () => Promise<RunStatus | undefined>): Promise<Run
   return getSessionEpoch() === epoch ? status : null
 }
 
-const sendCall = (run: ToolRun, request: ToolRequest, confirmation: Confirmation) =>
+const sendCall = (request: ToolRequest, confirmation: Confirmation) =>
   startRun(() =>
     executeToolCall(request, {
       confirmed: confirmation !== null,
       planDigest: confirmation?.planDigest ?? null,
-      idempotencyKey: run.id,
     }),
   )
 
@@ -204,7 +203,7 @@ async function sendAndFollow(request: ToolRequest, confirmation: Confirmation): 
   const run = createRun(request)
   setToolRun(run)
   try {
-    const status = await sendCall(run, request, confirmation)
+    const status = await sendCall(request, confirmation)
     if (status) {
       await followRun(run, status)
     }
@@ -251,7 +250,7 @@ export async function submitToolCall(
   confirmation: Confirmation,
 ): Promise<ApprovalView | null> {
   const run = createRun(request)
-  const status = await sendCall(run, request, confirmation)
+  const status = await sendCall(request, confirmation)
   if (status?.outcome === 'waiting' && status.approval && !status.approval.twoPersons) {
     useToolRunStore.setState({ ownApprovalId: status.approval.id })
     return status.approval

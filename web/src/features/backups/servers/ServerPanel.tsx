@@ -96,6 +96,7 @@ export function ServerPanel({ server }: { readonly server: PbsServerView }) {
         <RemoveDialog
           title={`Remove ${server.name}?`}
           confirmLabel="Remove server"
+          target={{ kind: 'backupServer', id: [server.key, server.name] }}
           remove={() => removeServer(server.key)}
           onDone={() => {
             setDialog(null)

@@ -78,11 +78,18 @@ it.each([
   mockFetch({
     'GET /api/clusters': { status: 200, body: [listing('lab', 'added')] },
     'GET /api/clusters/lab/removal': { status: 200, body: removal },
+    'GET /api/references?kind=cluster&id=lab': {
+      status: 200,
+      body: [{ setting: 'Routing rule Night', effect: 'It will be deleted.' }],
+    },
     [request]: { status: 204 },
   })
   renderWithProviders(<ClusterSettings />)
   fireEvent.click(await screen.findByRole('button', { name: 'Remove lab' }))
   const deleted = await screen.findByRole('list', { name: 'Will be deleted' })
+  expect((await screen.findByRole('list', { name: 'Affected settings' })).textContent).toBe(
+    'Routing rule Night: It will be deleted.',
+  )
   if (selected) {
     fireEvent.click(screen.getByLabelText('Also delete: Host configuration backups'))
   }
@@ -99,6 +106,10 @@ it('asks for the password when the server needs a recent sign-in to delete optio
   mockFetch({
     ...list,
     'GET /api/clusters/lab/removal': { status: 200, body: removal },
+    'GET /api/references?kind=cluster&id=lab': {
+      status: 200,
+      body: [{ setting: 'Routing rule Night', effect: 'It will be deleted.' }],
+    },
     [request]: problemResponse(403, 'PASSWORD_NEEDED', 'Confirm your identity.'),
   })
   renderWithProviders(<ClusterSettings />)

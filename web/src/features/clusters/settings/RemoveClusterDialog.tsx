@@ -1,30 +1,18 @@
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { Checkbox } from '../../../components/forms/Checkbox.tsx'
+import { ReferenceList, useReferences } from '../../../components/overlays/ReferenceList.tsx'
+import { RemovalList } from '../../../components/overlays/RemovalList.tsx'
 import { ConfirmDialog, TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
 import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
 import type { ClusterListing, RemovalOption } from '../../../contract/rest.gen.ts'
 import { ConfirmIdentityForm, needsReauthentication } from '../../auth/ConfirmIdentityForm.tsx'
 import { deleteCluster, getClusterRemoval } from '../api.ts'
-import './remove-cluster.css'
 
 interface Props {
   readonly cluster: ClusterListing
   readonly onDone: () => void
   readonly onClose: () => void
-}
-
-function DataList({ title, items }: { readonly title: string; readonly items: readonly string[] }) {
-  return (
-    <div className="removal-list">
-      <strong>{title}</strong>
-      <ul aria-label={title}>
-        {items.map((item) => (
-          <li key={item}>{item}</li>
-        ))}
-      </ul>
-    </div>
-  )
 }
 
 export function RemoveClusterDialog({ cluster, onDone, onClose }: Props) {
@@ -38,6 +26,7 @@ export function RemoveClusterDialog({ cluster, onDone, onClose }: Props) {
     queryFn: () => getClusterRemoval(cluster.key),
     enabled: !remove.isPending && !remove.isSuccess,
   })
+  const references = useReferences({ kind: 'cluster', id: cluster.key })
   const select = (id: string, checked: boolean) =>
     setAlsoDelete(checked ? [...alsoDelete, id] : alsoDelete.filter((other) => other !== id))
   const getDescriptions = (options: readonly RemovalOption[], selected: boolean) =>
@@ -58,7 +47,7 @@ export function RemoveClusterDialog({ cluster, onDone, onClose }: Props) {
     <ConfirmDialog
       title={title}
       confirmLabel="Remove cluster"
-      disabled={!removal.data}
+      disabled={!removal.data || references.isLoading}
       busy={remove.isPending}
       error={remove.error}
       onConfirm={() => remove.mutate()}
@@ -71,8 +60,9 @@ export function RemoveClusterDialog({ cluster, onDone, onClose }: Props) {
       <QueryBoundary subject="the cluster’s data" query={removal}>
         {({ deleted, optional, kept }) => (
           <>
-            <DataList title="Will be deleted" items={[...deleted, ...getDescriptions(optional, true)]} />
-            <DataList title="Will be kept" items={[...getDescriptions(optional, false), ...kept]} />
+            <RemovalList title="Will be deleted" items={[...deleted, ...getDescriptions(optional, true)]} />
+            <RemovalList title="Will be kept" items={[...getDescriptions(optional, false), ...kept]} />
+            <ReferenceList query={references} />
             {optional.map(({ id, description }) => (
               <Checkbox
                 key={id}

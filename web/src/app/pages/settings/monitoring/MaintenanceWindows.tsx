@@ -120,7 +120,7 @@ function AddWindowDialog({
     mutationFn: () =>
       createMaintenanceWindow({
         cluster: scope.cluster,
-        target: scope.target || null,
+        target: scope.target || 'cluster',
         ...getPeriod(),
         reason: reason.trim() || null,
       }),

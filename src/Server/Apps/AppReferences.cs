@@ -1,0 +1,23 @@
+using Jarvis.Server.Apps.Storage;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.References;
+
+namespace Jarvis.Server.Apps;
+
+/// <summary>The pool that app discovery is limited to.</summary>
+internal sealed class AppReferences(AppDiscoveryStore store, LiveClusters clusters) : IReferenceSource
+{
+    public async Task<IEnumerable<Reference>> ListAsync(CancellationToken cancellationToken)
+    {
+        await store.LoadAsync(cancellationToken);
+        return from cluster in clusters.All
+            from pool in ReferenceTarget.From(ReferenceKind.Pool, [store.Get(cluster.Key).Selector?.Pool], cluster.Key)
+            select new Reference(pool, "App discovery", "It will find no apps.");
+    }
+
+    public IEnumerable<ReferenceTarget> Read(object request)
+    {
+        var settings = (AppDiscoveryRequest)request;
+        return ReferenceTarget.From(ReferenceKind.Pool, [settings.Selector?.Pool], settings.Cluster);
+    }
+}

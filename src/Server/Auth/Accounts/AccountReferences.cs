@@ -1,0 +1,30 @@
+using Jarvis.Server.Platform.References;
+
+namespace Jarvis.Server.Auth.Accounts;
+
+/// <summary>The scopes of users. Those of single sign-on accounts follow their group mappings.</summary>
+internal sealed class AccountReferences(AccountStore store, UserService users) : IReferenceSource
+{
+    public async Task<IEnumerable<Reference>> ListAsync(CancellationToken cancellationToken) =>
+        from account in await store.ListAccountsAsync(cancellationToken)
+        where account.HasPassword
+        from target in ReferenceTarget.From(account.Scope)
+        select new Reference(target, $"User {account.Name}", ScopeReferences.DescribeRemoval(account.Scope))
+        {
+            PublicSetting = "The scope of a user",
+        };
+
+    public IEnumerable<ReferenceTarget> Read(object request) =>
+        ReferenceTarget.From((request as CreateUserRequest)?.Scope ?? (request as UpdateUserRequest)?.Scope);
+
+    public async Task ReleaseAsync(ReferenceTarget removed)
+    {
+        foreach (var account in await store.ListAccountsAsync(CancellationToken.None))
+        {
+            if (account.HasPassword && ScopeReferences.Remove(account.Scope, removed) is { } scope)
+            {
+                await users.SetAccessAsync(account.Name, account.Role, scope, "Jarvis", CancellationToken.None);
+            }
+        }
+    }
+}

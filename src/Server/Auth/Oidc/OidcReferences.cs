@@ -1,0 +1,20 @@
+using Jarvis.Server.Platform.References;
+
+namespace Jarvis.Server.Auth.Oidc;
+
+/// <summary>The scopes of the group mappings. They stay, because without one a later, wider mapping could apply.</summary>
+internal sealed class OidcReferences(OidcStore store) : IReferenceSource
+{
+    private const string Effect = "It is kept, and would give access to a later cluster with this ID.";
+
+    public async Task<IEnumerable<Reference>> ListAsync(CancellationToken cancellationToken) =>
+        from mapping in (await store.GetProviderAsync(cancellationToken))?.Settings.Mappings ?? []
+        from target in ReferenceTarget.From(mapping.Scope)
+        select new Reference(target, $"Single sign-on group {mapping.Group}", Effect)
+        {
+            PublicSetting = "A group mapping of single sign-on",
+        };
+
+    public IEnumerable<ReferenceTarget> Read(object request) =>
+        (((OidcSettingsRequest)request).Settings?.Mappings ?? []).SelectMany(m => ReferenceTarget.From(m?.Scope));
+}

@@ -1,0 +1,37 @@
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.References;
+
+namespace Jarvis.Server.Automation.Power.Plans;
+
+/// <summary>The UPSes of the power plans. A plan's approval covers all of them, so it ends with any one.</summary>
+internal sealed class PowerPlanReferences(PowerSettingsStore store, LiveClusters clusters) : IReferenceSource
+{
+    private const string Effect = "It will be turned off, and stops protecting the cluster in a power cut.";
+
+    public async Task<IEnumerable<Reference>> ListAsync(CancellationToken cancellationToken) =>
+        from settings in await store.ListAsync(cancellationToken)
+        let cluster = clusters.Find(settings.Cluster)
+        where cluster is not null
+        from ups in ListUpses(settings.Plan)
+        select new Reference(ups, $"The power plan of {cluster.Entry.Name}", Effect);
+
+    public async Task ReleaseAsync(ReferenceTarget removed)
+    {
+        foreach (var stored in await store.ListAsync(CancellationToken.None))
+        {
+            await store.UpdateAsync(stored.Cluster, settings =>
+                settings.Plan is { DisabledReason: null } plan && ListUpses(plan).Any(removed.IsSame)
+                    ? settings with
+                    {
+                        Plan = plan with { DisabledReason = PowerPlanReadiness.UpsRemoved },
+                    }
+                    : settings
+            );
+        }
+    }
+
+    private static IEnumerable<ReferenceTarget> ListUpses(StoredPowerPlan? plan) =>
+        plan?.GetArguments().Settings is { } settings
+            ? ReferenceTarget.From(ReferenceKind.Ups, [settings.Ups, .. settings.OtherUpses ?? []])
+            : [];
+}

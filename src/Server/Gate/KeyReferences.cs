@@ -1,0 +1,79 @@
+using Jarvis.Safety;
+using Jarvis.Server.Auth.ApiKeys;
+using Jarvis.Server.Gate.Endpoints;
+using Jarvis.Server.Gate.OAuth;
+using Jarvis.Server.Platform.References;
+
+namespace Jarvis.Server.Gate;
+
+/// <summary>The scopes and grants of API keys, and the scopes of connected apps.</summary>
+internal sealed class KeyReferences(ApiKeyStore keys, OAuthGrantStore apps, OAuthRevocationService revocation)
+    : IReferenceSource
+{
+    public async Task<IEnumerable<Reference>> ListAsync(CancellationToken cancellationToken)
+    {
+        var ofKeys =
+            from key in await keys.ListKeysAsync(cancellationToken)
+            let permissions = ApiKeyCallerFactory.GetPermissions(key)
+            let effect = permissions.Scope is { Clusters.Count: > 0 }
+                ? ScopeReferences.DescribeRemoval(permissions.Scope)
+                : "Its grants in this cluster will be removed."
+            from target in ReferenceTarget.From(permissions.Scope).Concat(ListGranted(permissions.Grants))
+            select new Reference(target, $"API key {key.Name}", effect) { PublicSetting = "An API key" };
+        var ofApps =
+            from app in await apps.ListActiveAsync(cancellationToken)
+            from target in ReferenceTarget.From(GetScope(app))
+            select new Reference(target, $"Connected app {app.Name}", "It will be disconnected.")
+            {
+                PublicSetting = "A connected app",
+            };
+        return ofKeys.Concat(ofApps);
+    }
+
+    /// <summary>The route of the keys checks the clusters of grants itself.</summary>
+    public IEnumerable<ReferenceTarget> Read(object request) =>
+        request is ApiKeyRequest key
+            ? ReferenceTarget
+                .From(key.Scope)
+                .Concat(ListGranted(key.Grants).Where(t => t.Kind is ReferenceKind.Storage))
+            : ReferenceTarget.From(((OAuthConsentRequest)request).Scope);
+
+    public async Task ReleaseAsync(ReferenceTarget removed)
+    {
+        if (removed.Kind is not ReferenceKind.Cluster)
+        {
+            return;
+        }
+
+        foreach (var key in await keys.ListKeysAsync(CancellationToken.None))
+        {
+            var permissions = ApiKeyCallerFactory.GetPermissions(key);
+            var scope = ScopeReferences.Remove(permissions.Scope, removed);
+            if (scope is not null || ListGranted(permissions.Grants).Any(removed.IsSame))
+            {
+                var grants = permissions
+                    .Grants.Select(g => g with { Targets = [.. g.Targets.Where(t => t.Cluster != removed.Id)] })
+                    .Where(grant => grant.Targets.Count > 0);
+                var narrowed = permissions with { Scope = scope ?? permissions.Scope, Grants = [.. grants] };
+                await keys.SetRightsAsync(key.Id, ApiKeyCallerFactory.Serialize(narrowed), CancellationToken.None);
+            }
+        }
+
+        foreach (var app in await apps.ListActiveAsync(CancellationToken.None))
+        {
+            if (ScopeReferences.Remove(GetScope(app), removed) is not null)
+            {
+                await revocation.RevokeAutomaticallyAsync(app, $"the cluster {removed.Id} was removed");
+            }
+        }
+    }
+
+    private static AccessScope? GetScope(OAuthGrantEntity app) =>
+        ApiKeyCallerFactory.GetPermissions(app.ToApiKey()).Scope;
+
+    private static IEnumerable<ReferenceTarget> ListGranted(IReadOnlyList<Grant>? grants) =>
+        (grants ?? [])
+            .SelectMany(grant => grant?.Targets ?? [])
+            .OfType<Target>()
+            .SelectMany(target => PolicyReferences.ListTargets(target.Kind, target.Cluster, target.Id));
+}

@@ -1,0 +1,88 @@
+using System.ComponentModel.DataAnnotations;
+using System.Data.Common;
+using System.Text.Json;
+using Jarvis.Safety;
+using Jarvis.Server.Platform.Editing;
+using Jarvis.Server.Platform.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Http.Metadata;
+using Microsoft.AspNetCore.Mvc;
+
+namespace Jarvis.Server.Platform.References;
+
+/// <summary>A setting that refers to an object, and what the object's removal does to it.</summary>
+public sealed record ReferenceView(string Setting, string Effect);
+
+internal static class ReferencesApi
+{
+    public static void MapReferencesApi(this IEndpointRouteBuilder app) =>
+        app.MapGet("/api/references", ListAsync)
+            .WithTags("References")
+            .RequireAuthorization("admin")
+            .AddEndpointFilter(new StorageErrorFilter("the settings"))
+            .ProducesProblem(400)
+            .ProducesProblem(503)
+            .WithSummary("Lists the settings that refer to an object, and what its removal does to them.");
+
+    /// <summary>Refuses a request that refers to an object that does not exist.</summary>
+    /// <typeparam name="TSource">The settings that the route changes.</typeparam>
+    public static RouteHandlerBuilder CheckReferences<TSource>(this RouteHandlerBuilder route)
+        where TSource : IReferenceSource =>
+        route.AddEndpointFilter(
+            async (context, next) => (await FindErrorAsync<TSource>(context))?.ToProblem() ?? await next(context)
+        );
+
+    private static async Task<ApiError?> FindErrorAsync<TSource>(EndpointFilterInvocationContext context)
+        where TSource : IReferenceSource
+    {
+        // A caller with a scope must not learn what exists outside it.
+        if (AmbientScope.Current is not null)
+        {
+            return null;
+        }
+
+        var http = context.HttpContext;
+        var type = http.GetEndpoint()!.Metadata.GetRequiredMetadata<IAcceptsMetadata>().RequestType!;
+        try
+        {
+            return await http
+                .RequestServices.GetRequiredService<ReferenceService>()
+                .CheckAsync<TSource>(
+                    context.Arguments.First(type.IsInstanceOfType)!,
+                    isUpdate: !HttpMethods.IsPost(http.Request.Method),
+                    http.RequestAborted
+                );
+        }
+        catch (DbException)
+        {
+            // The route cannot save either, and reports the cause.
+            return null;
+        }
+    }
+
+    // A backup server has two IDs, because tools take its key or its name.
+    private static async Task<Results<Ok<List<ReferenceView>>, ProblemHttpResult>> ListAsync(
+        [MaxLength(32)] string kind,
+        [FromQuery, Length(1, 8)] string[] id,
+        ReferenceService references,
+        CancellationToken cancellationToken
+    )
+    {
+        var kinds = Enum.GetValues<ReferenceKind>().ToDictionary(k => JsonNamingPolicy.CamelCase.ConvertName($"{k}"));
+        if (!kinds.TryGetValue(kind, out var parsed))
+        {
+            return ApiError
+                .BadRequest("BAD_REQUEST", $"The parameter kind must be one of: {string.Join(", ", kinds.Keys)}.")
+                .ToProblem();
+        }
+
+        var targets = ReferenceTarget.From(parsed, id).ToList();
+        return TypedResults.Ok(
+            (await references.ListAsync(cancellationToken))
+                .Where(reference => targets.Exists(reference.Target.IsSame))
+                .Select(reference => new ReferenceView(reference.Setting, reference.Effect))
+                .Distinct()
+                .ToList()
+        );
+    }
+}
