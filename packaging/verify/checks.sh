@@ -100,6 +100,7 @@ check_deb() {
   expect "the data and the configuration are gone" test ! -e "$state/data" -a ! -e "$root/etc/jarvis"
   expect "the service is no longer enabled" test ! -L "$root/etc/systemd/system/multi-user.target.wants/jarvis.service"
   expect "the backup is kept" test -s "$state/backups/manual.tar.gz"
+  expect "its recovery key is kept" test -s "$state/recovery.key"
 }
 
 # example PAGE HEADING LANGUAGE: prints the first code block in that language below a heading of the manual.
@@ -123,7 +124,7 @@ run_example() {
 run_backup_unit() {
   local unit="$root/usr/lib/systemd/system/jarvis-backup.service" variables
   read -ra variables < <(sed -n 's/^Environment=//p' "$unit")
-  as_jarvis "${variables[@]}" "$@" sh -ec "$(sed -En 's/^ExecStart(Pre)?=//p' "$unit")"
+  as_jarvis "${variables[@]}" "$@" sh -ec "$(sed -En 's/^ExecStart(Pre|Post)?=//p' "$unit")"
 }
 
 # prometheus_returns QUERY
@@ -170,6 +171,7 @@ check_examples() {
   cp "$scratch/output" "$scratch/error"
   expect "the error names the permission" grep -q 'permission denied for user jarvis' "$scratch/error"
   expect "the timer's service creates a backup" run_backup_unit
+  expect "it records its success" test -e "$root/var/lib/jarvis/backup-succeeded"
   sleep 1
   expect "it deletes backups beyond the retention" prints Deleted run_backup_unit BACKUP_KEEP=1
   expect "it keeps the newest" test "$(find "$backups/daily" -type f | wc -l)" = 1

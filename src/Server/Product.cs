@@ -18,6 +18,7 @@ using Jarvis.Server.Backups.FileRestore;
 using Jarvis.Server.Backups.HostConfig;
 using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Backups.Pbs;
+using Jarvis.Server.Backups.SelfBackups;
 using Jarvis.Server.Cameras;
 using Jarvis.Server.Capacity;
 using Jarvis.Server.Capacity.HighAvailability;
@@ -149,6 +150,7 @@ internal static class Product
         app.MapBackups();
         app.MapGuestBackupsApi();
         app.MapPbs();
+        app.MapRecoveryKeyApi();
         app.MapNotifications();
         app.MapMessengerApi();
         app.MapWatchersApi();
@@ -206,6 +208,7 @@ internal static class Product
         builder.AddCapacity();
         builder.AddBackups();
         builder.AddPbs();
+        builder.AddSelfBackups();
         builder.AddNotifications();
         builder.AddMessaging();
         builder.AddWatchers();

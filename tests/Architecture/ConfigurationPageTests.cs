@@ -69,6 +69,7 @@ internal static partial class ConfigurationPage
         - A list is a JSON array, one value with commas (`Jarvis__Safety__ProtectedGuests=100,102`), or one key per item,
           counted from 0 (`Server:AllowedHosts:0`). A value with commas replaces the whole list of earlier sources. An array
           or a numbered key replaces only the items at the same positions. An empty list changes nothing.
+        - The lists under `Safety`, and `Files:Closed`, add up: no source removes the protections of another.
         - A key that ends in `Seconds`, `Minutes`, `Hours` or `Days` also takes a duration with units, such as `30s`, `5m`,
           `1h30m`, `7d` or `2w`. The duration is converted to the key's unit and must be in the key's range.
 
@@ -78,8 +79,8 @@ internal static partial class ConfigurationPage
         |---|---|
         | A file is invalid, empty or unreadable, or a named file is missing | Every command prints the file, line and cause, and exits with 78. |
         | A value cannot be used | The server prints the key and the allowed values, and exits with 78. `doctor` prints the same and exits with 1. |
-        | An unknown key or section, or a misspelt variable such as `JARVIS_SAFETY_PROTECTEDGUESTS` | A warning with the most similar key |
-        | A later source overrides a `Safety:Protected…` list | A warning |
+        | An unknown key under `Safety`, or one that resembles a protection, such as `JARVIS_SAFETY_PROTECTEDGUESTS` | The same, with the most similar key |
+        | Any other unknown key, section or variable | A warning with the most similar key |
         | A protected guest, node, storage, pool or tag matches nothing in the connected clusters | A warning. The rule still applies as soon as something matches it. |
 
         Warnings appear in the log, in `doctor`, and for administrators in the dashboard (`GET /api/configuration/warnings`).

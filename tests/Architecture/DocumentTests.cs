@@ -254,7 +254,11 @@ public sealed partial class DocumentTests
             var loaded = loader.Load([], "Production");
             var configuration = new ConfigurationBuilder().AddInMemoryCollection(loaded.Values).Build();
             var validator = new SettingsValidator(configuration, ServerAssemblies.All);
-            return [.. validator.GetErrors(), .. validator.FindUnknownSettings(loaded.Variables, loaded.Declared)];
+            return
+            [
+                .. validator.GetErrors(),
+                .. validator.FindUnknownSettings(loaded.Variables, loaded.Declared).Select(s => s.Message),
+            ];
         }
         finally
         {

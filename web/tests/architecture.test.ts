@@ -36,6 +36,7 @@ const FEATURE_LAYERS = {
     'oauth',
     'memory',
     'models',
+    'recovery-key',
     'ssh',
     'watchers',
     'web-search',

@@ -1712,6 +1712,10 @@ namespace Jarvis.Migrations.History
                         .HasColumnType("TEXT")
                         .HasColumnName("address");
 
+                    b.Property<bool>("AllowBackground")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("allow_background");
+
                     b.Property<bool>("CallsTools")
                         .HasColumnType("INTEGER")
                         .HasColumnName("calls_tools");
@@ -1753,6 +1757,10 @@ namespace Jarvis.Migrations.History
                     b.Property<string>("OutputPerMillion")
                         .HasColumnType("TEXT")
                         .HasColumnName("output_price");
+
+                    b.Property<bool>("ShowNames")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("show_names");
 
                     b.Property<string>("Thinking")
                         .IsRequired()

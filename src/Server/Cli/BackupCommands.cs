@@ -1,6 +1,4 @@
 using System.Globalization;
-using Jarvis.Server.Cli.Diagnostics;
-using Jarvis.Server.Clusters;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Persistence;
@@ -13,21 +11,25 @@ namespace Jarvis.Server.Cli;
 internal static class BackupCommands
 {
     private const string PassphraseFlag = "--passphrase-file";
+    private const string RecoveryKeyFlag = "--recovery-key-file";
     private const int MinPassphraseLength = 12;
     private const int MaxPassphraseLength = 1024;
 
     public static async Task<int> BackupAsync(ParsedArguments args, CancellationToken cancellationToken)
     {
-        var configuration = CommandSettings.Load(args);
+        var settings = HostingSetup.CreateBuilder(args.Settings);
+        var configuration = settings.Configuration;
         var data = CommandSettings.GetAccessibleDataFolder(configuration);
         var output = args.Console.Output;
         try
         {
             var keep = ReadKeepOption(args);
+            var (includedFiles, omittedFiles) = ConfigurationCopies.Find(settings, data);
             var backup = new DataFolderBackup(data, TimeProvider.System)
             {
                 Passphrase = await ReadNewPassphraseAsync(args, cancellationToken),
                 Protector = SecretsSetup.CreateProtector(configuration),
+                ConfigurationFiles = includedFiles,
             };
             var (file, manifest, links) = await backup.CreateAsync(
                 args.Positionals[0],
@@ -38,8 +40,9 @@ internal static class BackupCommands
                 $"Created {file} with {Plural.Format(manifest.Files.Count, "file")} from {data.Path} ({new FileInfo(file).Length:N0} bytes)."
             );
             await output.WriteLineAsync(
-                backup.Passphrase is null
-                    ? "The backup contains keys, tokens and password hashes. Protect it like a private key."
+                manifest.RecoveryKeyId is { } recoveryKeyId
+                    ? $"Its secrets are encrypted with the recovery key (ID {recoveryKeyId}). Store that key apart from "
+                        + $"this machine and its backups. It is under Settings → Recovery key, and in {data.File(RecoveryKey.FileName)}."
                     : "The backup is encrypted. It cannot be restored without the passphrase."
             );
             if (manifest.ExternalKeyId is { } keyId)
@@ -63,7 +66,7 @@ internal static class BackupCommands
                 await output.WriteLineAsync($"Not included (symbolic link): {link} → {new FileInfo(link).LinkTarget}");
             }
 
-            foreach (var externalFile in FindExternalFiles(configuration, data))
+            foreach (var externalFile in omittedFiles)
             {
                 await output.WriteLineAsync($"Not included (outside the data folder): {externalFile}");
             }
@@ -75,6 +78,11 @@ internal static class BackupCommands
                     File.Delete(expired);
                     await output.WriteLineAsync($"Deleted the old backup {expired}.");
                 }
+            }
+
+            if (keep is not null)
+            {
+                await ConvertPlainBackupsAsync(args, data, Path.GetDirectoryName(file)!, cancellationToken);
             }
 
             return 0;
@@ -95,6 +103,7 @@ internal static class BackupCommands
             var restore = new DataFolderRestore(data, CommandSettings.GetSchemas(), TimeProvider.System)
             {
                 GetPassphrase = token => ReadRestorePassphraseAsync(args, token),
+                GetRecoveryKey = (id, token) => ReadRecoveryKeyAsync(args, id, token),
             };
             var (manifest, previousDataFolder) = await restore.RunAsync(
                 args.Positionals[0],
@@ -108,6 +117,20 @@ internal static class BackupCommands
             if (previousDataFolder is not null)
             {
                 await args.Console.Output.WriteLineAsync($"Moved the previous data to {previousDataFolder}.");
+            }
+
+            if (manifest.RecoveryKeyId is { } missingKeyId)
+            {
+                await args.Console.Error.WriteLineAsync(DescribeMissingKey(missingKeyId, manifest, data));
+            }
+
+            if (ConfigurationCopies.Reconcile(data) is { Count: > 0 } commands)
+            {
+                await args.Console.Output.WriteLineAsync(
+                    "The backup's configuration files differ from those of this machine. To use them, run as root:\n"
+                        + string.Concat(commands.Select(command => $"  {command}\n"))
+                        + $"Then delete {data.File(BackupContents.ConfigurationFolder)}."
+                );
             }
 
             if (manifest.ExternalKeyId is not null)
@@ -138,6 +161,73 @@ internal static class BackupCommands
         }
     }
 
+    private static async Task ConvertPlainBackupsAsync(
+        ParsedArguments args,
+        DataFolder data,
+        string directory,
+        CancellationToken cancellationToken
+    )
+    {
+        foreach (
+            var (archive, error) in await new PlainBackupConverter(data).ConvertAsync(directory, cancellationToken)
+        )
+        {
+            if (error is null)
+            {
+                await args.Console.Output.WriteLineAsync($"Encrypted the secrets in the earlier backup {archive}.");
+            }
+            else
+            {
+                await args.Console.Error.WriteLineAsync($"warning: cannot encrypt the secrets in {archive}: {error}");
+            }
+        }
+    }
+
+    private static string DescribeMissingKey(string id, BackupManifest manifest, DataFolder data)
+    {
+        var warning =
+            $"warning: without the recovery key (ID {id}), the secret files were left out. "
+            + $"If you have the key, restore again with --replace and {RecoveryKeyFlag}.";
+        // With an external key, the keyring is encrypted and was restored.
+        var hasLostKeyring =
+            manifest.ExternalKeyId is null && new SecretProtector(data.Path).FindKeyringProblem() is not null;
+        return hasLostKeyring
+            ? $"{warning} Otherwise run 'jarvis accept-loss {Keyring.FileName}' to keep the accounts, settings and history."
+            : warning;
+    }
+
+    /// <returns>Null if the user has no key.</returns>
+    private static async Task<RecoveryKey?> ReadRecoveryKeyAsync(
+        ParsedArguments args,
+        string id,
+        CancellationToken cancellationToken
+    )
+    {
+        var hasFile = args.Flags.TryGetValue(RecoveryKeyFlag, out var file);
+        if (file is "")
+        {
+            throw new BackupException($"{RecoveryKeyFlag} needs a file name.");
+        }
+
+        if (!hasFile && IsStandardInput(args))
+        {
+            return null;
+        }
+
+        var prompt = $"Recovery key with the ID {id} (press Enter if it is lost): ";
+        var text = await SecretPrompt.ReadAsync(args, RecoveryKeyFlag, prompt, null, cancellationToken);
+        if (!hasFile && string.IsNullOrWhiteSpace(text))
+        {
+            return null;
+        }
+
+        return RecoveryKey.Parse(text ?? "")
+            ?? throw new BackupException("this is not a recovery key, which has 8 groups of 4 letters and digits.");
+    }
+
+    private static bool IsStandardInput(ParsedArguments args) =>
+        args.Positionals[0] is "/dev/stdin" or "/dev/fd/0" or "/proc/self/fd/0";
+
     /// <returns>Null if no backup is to be deleted.</returns>
     private static int? ReadKeepOption(ParsedArguments args)
     {
@@ -159,8 +249,7 @@ internal static class BackupCommands
 
     private static Task<string> ReadRestorePassphraseAsync(ParsedArguments args, CancellationToken cancellationToken)
     {
-        var isStandardInput = args.Positionals[0] is "/dev/stdin" or "/dev/fd/0" or "/proc/self/fd/0";
-        if (isStandardInput && !args.Flags.ContainsKey(PassphraseFlag))
+        if (IsStandardInput(args) && !args.Flags.ContainsKey(PassphraseFlag))
         {
             throw new BackupException(
                 $"the backup on standard input is encrypted. Provide its passphrase with {PassphraseFlag}."
@@ -214,29 +303,5 @@ internal static class BackupCommands
             ),
             var trimmed => trimmed,
         };
-    }
-
-    private static IEnumerable<string> FindExternalFiles(IConfiguration configuration, DataFolder data)
-    {
-        var clusters = configuration.GetSection("Clusters").Get<List<ClusterOptions>>() ?? [];
-        (string Key, string? File)[] configuredFiles =
-        [
-            ("Auth:AdminPasswordFile", PasswordFileCheck.GetPath(configuration)),
-            ("Tls:CertificateFile", configuration["Tls:CertificateFile"]),
-            ("Tls:KeyFile", configuration["Tls:KeyFile"]),
-            .. clusters.SelectMany(
-                (c, i) =>
-                    new (string, string?)[]
-                    {
-                        ($"Clusters:{i}:TokenFile", c.TokenFile),
-                        ($"Clusters:{i}:CaFile", c.CaFile),
-                    }
-            ),
-        ];
-        return from entry in configuredFiles
-            where !string.IsNullOrEmpty(entry.File)
-            let path = Path.GetFullPath(entry.File)
-            where !path.StartsWith(data.Path + Path.DirectorySeparatorChar, StringComparison.Ordinal)
-            select $"{path} ({entry.Key})";
     }
 }

@@ -95,7 +95,12 @@ internal static class CliCommands
             "restore",
             " FILE [options]",
             "Restores the data folder from a backup; the server must not be running.",
-            [DataOption, ("--replace", "move an existing, non-empty data folder aside first"), PassphraseOption],
+            [
+                DataOption,
+                ("--replace", "move an existing, non-empty data folder aside first"),
+                ("--recovery-key-file=", "a file with the recovery key, instead of the terminal or standard input"),
+                PassphraseOption,
+            ],
             1,
             BackupCommands.RestoreAsync
         ),

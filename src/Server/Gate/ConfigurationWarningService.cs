@@ -2,6 +2,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Gate.Targets;
 using Jarvis.Server.Platform.Configuration;
+using Jarvis.Server.Platform.Tls;
 using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Gate;
@@ -12,7 +13,8 @@ internal sealed partial class ConfigurationWarningService(
     SafetyKernel kernel,
     LiveClusters clusters,
     ILogger<ConfigurationWarningService> log,
-    WorkerSupervisor supervisor
+    WorkerSupervisor supervisor,
+    ServerCertificate? certificate = null
 ) : PeriodicWorker(supervisor, "configuration warnings")
 {
     private const string PolicySource = "Settings → Safety";
@@ -22,7 +24,8 @@ internal sealed partial class ConfigurationWarningService(
     private IReadOnlyList<string> _logged = [];
     private bool _isStarted;
 
-    public IReadOnlyList<string> GetWarnings() => [.. settings.Messages, .. FindUnmatchedRules()];
+    public IReadOnlyList<string> GetWarnings() =>
+        [.. settings.Messages, .. certificate?.GetWarnings() ?? [], .. FindUnmatchedRules()];
 
     protected override TimeSpan Period => _isStarted ? Interval : StartupInterval;
 

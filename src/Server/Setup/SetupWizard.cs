@@ -1,6 +1,7 @@
 using System.Data.Common;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Backups.SelfBackups;
 using Jarvis.Server.Clusters;
 using Jarvis.Server.Events;
 using Microsoft.Extensions.Options;
@@ -15,6 +16,7 @@ internal sealed class SetupWizard(
     AdminPasswordFile adminPassword,
     IReadOnlyList<ClusterOptions> configuredClusters,
     IOptions<SetupOptions> options,
+    RecoveryKeyService recoveryKey,
     EventLog events
 )
 {
@@ -47,6 +49,7 @@ internal sealed class SetupWizard(
     public async Task FinishAsync(CurrentUser user, CancellationToken cancellationToken)
     {
         await store.FinishAsync(user.Name, cancellationToken);
+        recoveryKey.StartReminder();
         events.PostUserEvent("setup.finished", Severity.Info, user.Name, $"{user.Name} finished setup");
     }
 

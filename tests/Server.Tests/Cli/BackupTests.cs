@@ -24,6 +24,8 @@ public sealed class BackupTests : IDisposable
     private string Data => _folder.File("data");
     private string Archive => _folder.File("copy.tar.gz");
 
+    private string KeyOption => $"--recovery-key-file={Path.Combine(Data, RecoveryKey.FileName)}";
+
     public void Dispose() => _folder.Dispose();
 
     [Fact]
@@ -57,7 +59,7 @@ public sealed class BackupTests : IDisposable
             await writer;
             after = await events.AppendAsync(EventLogFixture.CreateEvent("after"), Cancellation);
             Assert.Equal((0, ""), (run.Code, run.Error));
-            Assert.Contains("Protect it like a private key", run.Output, StringComparison.Ordinal);
+            Assert.Contains("encrypted with the recovery key", run.Output, StringComparison.Ordinal);
         }
 
         if (!OperatingSystem.IsWindows())
@@ -70,7 +72,7 @@ public sealed class BackupTests : IDisposable
             Directory.EnumerateFileSystemEntries(_folder.Path).Select(Path.GetFileName).Order(StringComparer.Ordinal)
         );
         var restoreFolder = _folder.File("elsewhere");
-        Assert.Equal(0, (await CliRun.ExecuteAsync("restore", Archive, "--data", restoreFolder)).Code);
+        Assert.Equal(0, (await CliRun.ExecuteAsync("restore", Archive, "--data", restoreFolder, KeyOption)).Code);
         var restoredRows = QueryRows(
             Path.Combine(restoreFolder, "events.db"),
             "SELECT id, hex(hash) FROM events ORDER BY id"
@@ -146,6 +148,7 @@ public sealed class BackupTests : IDisposable
             File.SetUnixFileMode(Path.Combine(Data, "secrets", "token-lab"), UnixFileMode.UserRead);
         }
 
+        _ = RecoveryKey.LoadOrCreate(new(Data));
         var before = DescribeFolder(Data);
         Assert.Superset(
             new HashSet<string>
@@ -168,7 +171,7 @@ public sealed class BackupTests : IDisposable
         Assert.Equal(0, (await CliRun.ExecuteAsync("backup", Archive, "--data", Data)).Code);
         var restoreFolder = _folder.File("a/b/elsewhere");
         Directory.CreateDirectory(_folder.File("a/b"));
-        Assert.Equal(0, (await CliRun.ExecuteAsync("restore", Archive, "--data", restoreFolder + "/")).Code);
+        Assert.Equal(0, (await CliRun.ExecuteAsync("restore", Archive, "--data", restoreFolder + "/", KeyOption)).Code);
         Assert.Equal(before, DescribeFolder(restoreFolder));
         foreach (
             var folder in Directory

@@ -39,12 +39,12 @@ public sealed class CommandFailureTests : IDisposable
     public async Task Doctor_reads_a_configuration_file_that_precedes_the_command()
     {
         var file = _folder.File("jarvis.json");
-        await File.WriteAllTextAsync(file, """{ "Saftey": { "PlanSeconds": 5 } }""", Cancellation);
+        await File.WriteAllTextAsync(file, """{ "Sever": { "Port": 5 } }""", Cancellation);
 
         var run = await CliRun.ExecuteAsync("--config", file, "doctor", "--data", _folder.Path, "--port=0");
 
         Assert.Equal(0, run.Code);
-        Assert.Contains("WARN  Settings: Saftey:PlanSeconds is not a setting", run.Output, StringComparison.Ordinal);
+        Assert.Contains("WARN  Settings: Sever:Port is not a setting", run.Output, StringComparison.Ordinal);
         Assert.Contains($"Configuration file: {file}", run.Output, StringComparison.Ordinal);
         Assert.DoesNotContain("Settings: valid", run.Output, StringComparison.Ordinal);
     }

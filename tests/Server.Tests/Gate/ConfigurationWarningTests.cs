@@ -65,11 +65,11 @@ public sealed class ConfigurationWarningTests
     [Fact]
     public async Task The_server_reports_warnings_in_the_log_and_the_API()
     {
-        const string Unknown = "Saftey:PlanSeconds is not a setting";
+        const string Unknown = "Sever:Port is not a setting";
         const string Unmatched = "guest '987654' matches nothing";
         await using var server = await TestServer.StartAsync([
             ("Demo:Scenario", "homelab"),
-            ("Saftey:PlanSeconds", "5"),
+            ("Sever:Port", "5"),
             ("Safety:ProtectedGuests", " 100,987654\r"),
         ]);
 

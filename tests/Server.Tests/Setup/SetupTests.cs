@@ -263,7 +263,7 @@ public sealed partial class SetupTests
         var admin = await server.SignInAsync();
         var state = await UsersTests.GetAsync(server, "/api/setup", admin);
         Assert.Equal(
-            ["admin done", "cluster", "autonomy", "assistant", "keyword", "ssh"],
+            ["admin done", "cluster", "autonomy", "assistant", "keyword", "recovery-key", "ssh"],
             state
                 .GetProperty("steps")
                 .EnumerateArray()

@@ -15,6 +15,7 @@ test.afterAll(() => lab?.stop())
 async function finishWizard(page: Page) {
   await clickButton(page, /^Continue without a model/)
   await clickButton(page, 'Skip passphrase')
+  await clickButton(page, 'Skip recovery key')
   // With only the demo, this step has no options.
   await clickButton(page, /^(Ask first|Next$)/)
   await clickButton(page, /^(Skip SSH|Finish setup)$/)

@@ -88,6 +88,7 @@ test('a new user sets up the package, is notified of a crash and approves the fi
     await addChannel(page)
     await clickButton(page, /^Continue without a model/)
     await clickButton(page, 'Skip passphrase')
+    await clickButton(page, 'Skip recovery key')
     await clickButton(page, /^Ask first/)
     await clickButton(page, 'Skip SSH')
     await clickButton(page, 'Open dashboard')

@@ -52,6 +52,7 @@ async function addChannel(page: Page, url: string): Promise<void> {
 async function finishWizard(page: Page): Promise<void> {
   await clickButton(page, /^Continue without a model/)
   await clickButton(page, 'Skip passphrase')
+  await clickButton(page, 'Skip recovery key')
   await clickButton(page, /^Ask first/)
   await clickButton(page, 'Skip SSH')
   await clickButton(page, 'Open dashboard')

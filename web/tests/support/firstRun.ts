@@ -60,6 +60,7 @@ export async function setUpCluster(page: Page, clone: Clone, lab: Simulator): Pr
   await clickButton(page, 'Skip notifications')
   await clickButton(page, /^Continue without a model/)
   await clickButton(page, 'Skip passphrase')
+  await clickButton(page, 'Skip recovery key')
   await clickButton(page, /^Ask first/)
   await clickButton(page, 'Skip SSH')
   await expect(page.getByRole('list', { name: 'Clusters' })).toContainText('Live')

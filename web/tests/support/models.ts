@@ -21,6 +21,7 @@ export const withoutBackgroundRequests = {
 export const claudeSettings = (url: string, key = MOCK_API_KEY): Record<string, string> => ({
   Jarvis__Agent__Claude__BaseUrl: url,
   Jarvis__Agent__Claude__KeyVariable: 'JARVIS_E2E_KEY',
+  Jarvis__Agent__Claude__AllowBackground: 'true',
   JARVIS_E2E_KEY: key,
   Jarvis__Agent__Attempts: '1',
 })

@@ -82,7 +82,8 @@ internal sealed class ProviderSelector(ProviderList providerList, ProviderChain 
 
         return (
             new([.. available.Select(ProviderCandidate.From), builtInCandidate], reasons) { Errors = errors },
-            ModelSelector.FindCheapest(available)
+            // Of the hosted models without consent, only the one that answers may read the conversation.
+            ModelSelector.FindCheapest(available.Where((model, index) => index == 0 || model.AllowsBackground))
         );
     }
 

@@ -2,7 +2,6 @@ using Jarvis.Safety;
 using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.LanguageModels.Requests;
 using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Inputs;
 using Jarvis.Server.Platform.Outbound;
 using Microsoft.Extensions.AI;
 
@@ -48,7 +47,7 @@ internal sealed class ImageAnalyzer(ProviderList providerList, ProviderChain cha
     {
         var isLocalByProvider = (await providerList.GetAllAsync(cancellationToken)).ToDictionary(
             p => p.Name,
-            IsOnLocalNetwork,
+            p => p.IsOnLocalNetwork,
             StringComparer.OrdinalIgnoreCase
         );
         var candidates = (await chain.GetOrderedAsync([], "cameras", cancellationToken))
@@ -86,14 +85,6 @@ internal sealed class ImageAnalyzer(ProviderList providerList, ProviderChain cha
 
         throw new ImageAnalysisException(string.Join(' ', reasons));
     }
-
-    /// <summary>Ollama's cloud-hosted models can only be recognized by their name suffix.</summary>
-    private static bool IsOnLocalNetwork(ModelProvider provider) =>
-        ExternalAddress.IsPrivateHost(provider.Address.Host)
-        && !provider.Models.Any(m =>
-            m.Id.EndsWith("-cloud", StringComparison.OrdinalIgnoreCase)
-            || m.Id.EndsWith(":cloud", StringComparison.OrdinalIgnoreCase)
-        );
 
     private async Task<string?> TryAnalyzeAsync(
         ProviderChainEntry chainEntry,

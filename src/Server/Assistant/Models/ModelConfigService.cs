@@ -279,6 +279,7 @@ internal sealed class ModelConfigService(
             OutputPerMillion = request.OutputPerMillion,
             HasKey = key is null ? before?.HasKey is true : key.Length > 0,
             HideNames = request.HideNames,
+            AllowBackground = request.AllowBackground,
             Thinking = request.Thinking,
             DailyTokens = request.DailyTokens,
         };
@@ -455,7 +456,10 @@ internal sealed class ModelConfigService(
             chainEntry.SkipReason,
             stored?.Thinking ?? chainEntry.Card?.Thinking ?? ThinkingMode.Auto,
             stored?.DailyTokens ?? chainEntry.Card?.DailyTokens,
-            provider.ReportedContextTokens
+            provider.ReportedContextTokens,
+            provider.HideNamesChoice is null,
+            provider.IsHosted,
+            provider.HasBackgroundConsent
         );
 
     private ApiResult<StoredModel> Find(IReadOnlyList<StoredModel> stored, string name)

@@ -14,7 +14,8 @@ public sealed record ModelsView(IReadOnlyList<ModelView> Models, CapsView Caps, 
 
 /// <summary>
 /// A configured model. The API key is never returned. <c>trouble</c> is the reason why the model is unavailable, or
-/// null if it is available.
+/// null if it is available. <c>hideNamesByAddress</c> says that <c>hideNames</c> is the default for the address. A
+/// <c>hosted</c> model does background work only with <c>allowBackground</c>.
 /// </summary>
 public sealed record ModelView(
     string Name,
@@ -32,7 +33,10 @@ public sealed record ModelView(
     [property: JsonPropertyName("trouble")] string? Error,
     ThinkingMode Thinking,
     int? DailyTokens,
-    int? ReportedContextTokens
+    int? ReportedContextTokens,
+    bool HideNamesByAddress,
+    bool Hosted,
+    bool AllowBackground
 );
 
 /// <summary>A model with its prices in US dollars per million tokens.</summary>
@@ -110,8 +114,14 @@ public sealed record ModelRequest
     [Range(0.0, 10_000.0)]
     public decimal? OutputPerMillion { get; init; }
 
-    /// <summary>Replaces resource names and network addresses with aliases in everything sent to the model.</summary>
-    public bool HideNames { get; init; }
+    /// <summary>
+    /// Replaces resource names and network addresses with aliases in everything sent to the model. By default, names are
+    /// hidden if the address is outside the private network.
+    /// </summary>
+    public bool? HideNames { get; init; }
+
+    /// <summary>Lets a hosted model receive cluster data for automatic investigations, summaries and standing requests.</summary>
+    public bool AllowBackground { get; init; }
 
     /// <summary>Whether the model may think before it answers in the chat.</summary>
     [EnumDataType(typeof(ThinkingMode))]

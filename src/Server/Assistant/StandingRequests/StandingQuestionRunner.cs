@@ -8,6 +8,7 @@ using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Matching;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.LanguageModels;
+using Jarvis.Server.LanguageModels.Selection;
 using Jarvis.Server.LanguageModels.Spending;
 using Microsoft.Extensions.Options;
 
@@ -144,6 +145,18 @@ internal sealed class StandingQuestionRunner(
         return new(message, intent, context, homeNames);
     }
 
+    private static ProviderSelection ForBackground(ProviderSelection selection)
+    {
+        var allowed = selection.Candidates.Where(candidate => candidate.AllowsBackground).ToList();
+        if (allowed.Count == selection.Candidates.Count || allowed.Exists(candidate => candidate.Card is not null))
+        {
+            return selection with { Candidates = allowed };
+        }
+
+        var reason = ModelSelector.DescribeMissingConsent(selection.Candidates[0].Name);
+        return new(allowed, [reason]) { Errors = [reason] };
+    }
+
     private async Task<ProviderSelection> SelectProvidersAsync(
         Caller.Model owner,
         ParsedMessage parsed,
@@ -166,6 +179,7 @@ internal sealed class StandingQuestionRunner(
             builtIn,
             run.CancellationToken
         );
+        selection = ForBackground(selection);
         var free = selection.Candidates.Where(candidate => candidate.Card is null or { Price.IsFree: true }).ToList();
         var today = DateOnly.FromDateTime(time.GetUtcNow().UtcDateTime);
         var lines = await spendLedger.GetLinesAsync(today, today, run.CancellationToken);

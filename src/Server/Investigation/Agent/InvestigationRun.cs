@@ -33,6 +33,9 @@ internal sealed class InvestigationRun(string id, DiagnosisRequest subject, Call
     /// <summary>The model provider that requested the investigation, if any.</summary>
     public string? RequestingProvider { get; init; }
 
+    /// <summary>Whether a user started the investigation directly. Any other one is background work.</summary>
+    public bool IsRequestedByUser { get; init; }
+
     public InvestigationResult Result => _result;
 
     /// <summary>Source ID => the text that the model receives. Quotations are checked against it.</summary>

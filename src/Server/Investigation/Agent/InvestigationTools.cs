@@ -54,6 +54,7 @@ internal sealed class InvestigationTools(
         {
             Question = question is null ? null : SecretRedactor.Default.Redact(question),
             RequestingProvider = run.Turn.Provider,
+            IsRequestedByUser = run.Caller is Caller.Operator,
         };
         investigation.Update(r => r with { StartedBy = run.Caller.Person });
         await evidenceReader.Value.ReadAsync(investigation, cancellationToken);

@@ -57,6 +57,7 @@ internal sealed partial class InvestigationWorker(
         )
         {
             Incident = incident,
+            IsRequestedByUser = user is not null,
         };
         run.Update(r => r with { StartedBy = user });
         var active = _active.GetOrAdd(incident.Id, run);

@@ -19,18 +19,36 @@ internal sealed class ModelInvestigator(
     {
         var settings = options.Value;
         var chargeTo = $"{(run.Incident is null ? "investigation" : "incident")} {run.Id}";
-        var provider = string.IsNullOrEmpty(settings.Provider)
-            ? await modelSelector.GetStrongestAsync(chargeTo, run.RequestingProvider, cancellationToken)
-            : await modelSelector.FindAvailableAsync(settings.Provider, chargeTo, cancellationToken);
+        var available = await ListAvailableAsync(run, chargeTo, cancellationToken);
+        // A model that requests an investigation receives its result anyway.
+        var provider = available.Find(candidate =>
+            run.IsRequestedByUser || candidate.AllowsBackground || candidate.Name == run.RequestingProvider
+        );
         if (provider is null)
         {
-            var note = string.IsNullOrEmpty(settings.Provider)
+            var unavailable = string.IsNullOrEmpty(settings.Provider)
                 ? "No language model is available for a deeper investigation."
                 : $"The provider {settings.Provider} in Investigation:Provider is unknown or unavailable.";
+            var note = available.Count > 0 ? ModelSelector.DescribeMissingConsent(available[0].Name) : unavailable;
             run.Update(r => r with { Note = note });
         }
 
         return provider;
+    }
+
+    private async Task<List<ProviderCandidate>> ListAvailableAsync(
+        InvestigationRun run,
+        string chargeTo,
+        CancellationToken cancellationToken
+    )
+    {
+        var name = options.Value.Provider;
+        if (string.IsNullOrEmpty(name))
+        {
+            return await modelSelector.ListByStrengthAsync(chargeTo, run.RequestingProvider, cancellationToken);
+        }
+
+        return await modelSelector.FindAvailableAsync(name, chargeTo, cancellationToken) is { } named ? [named] : [];
     }
 
     /// <summary>Adds the report to the run, or a note that says why there is none.</summary>

@@ -32,9 +32,14 @@ public sealed class ClaudeOptions : IValidatableObject
 
     /// <summary>
     /// Replaces cluster, node, guest, app and storage names and network addresses with aliases in requests, and restores
-    /// them in answers.
+    /// them in answers. By default, names are hidden if the address is outside the private network.
     /// </summary>
-    public bool HideNames { get; set; }
+    public bool? HideNames { get; set; }
+
+    /// <summary>
+    /// Lets a hosted model receive cluster data for automatic investigations, summaries and standing requests.
+    /// </summary>
+    public bool AllowBackground { get; set; }
 
     /// <summary>
     /// US dollars per million input tokens, for a model without a built-in price. <c>Agent:Prices</c> takes precedence.

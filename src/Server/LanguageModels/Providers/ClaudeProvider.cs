@@ -81,7 +81,11 @@ internal sealed class ClaudeProvider(
         }
     }
 
-    public override bool HidesNames => options.HideNames;
+    public override bool IsHosted => true;
+
+    public override bool HasBackgroundConsent => options.AllowBackground;
+
+    public override bool? HideNamesChoice => options.HideNames;
 
     public override IChatClient CreateClient(ModelCard model)
     {

@@ -1,4 +1,5 @@
 using Jarvis.Server.LanguageModels.Registry;
+using Jarvis.Server.Platform.Inputs;
 using Jarvis.Server.Platform.Outbound;
 using Microsoft.Extensions.AI;
 
@@ -29,8 +30,28 @@ internal abstract class ModelProvider
     /// </summary>
     public abstract string? UnavailableReason { get; }
 
+    /// <summary>Ollama's cloud-hosted models can only be recognized by their name suffix.</summary>
+    public bool IsOnLocalNetwork =>
+        ExternalAddress.IsPrivateHost(Address.Host)
+        && !Models.Any(m =>
+            m.Id.EndsWith("-cloud", StringComparison.OrdinalIgnoreCase)
+            || m.Id.EndsWith(":cloud", StringComparison.OrdinalIgnoreCase)
+        );
+
+    /// <summary>Whether another party runs the model. A paid model at a private address is behind a gateway.</summary>
+    public virtual bool IsHosted => !IsOnLocalNetwork || Models.Any(model => !model.Price.IsFree);
+
+    /// <summary>Whether an administrator has allowed background work, which only a hosted model needs.</summary>
+    public abstract bool HasBackgroundConsent { get; }
+
+    /// <summary>Whether the model may receive cluster data that no user has just asked it about.</summary>
+    public bool AllowsBackground => HasBackgroundConsent || !IsHosted;
+
+    /// <summary>An administrator's choice for <see cref="HidesNames"/>, or null to decide by the address.</summary>
+    public abstract bool? HideNamesChoice { get; }
+
     /// <summary>Whether names and addresses are replaced with aliases in requests.</summary>
-    public abstract bool HidesNames { get; }
+    public bool HidesNames => HideNamesChoice ?? !IsOnLocalNetwork;
 
     /// <summary>
     /// Creates a client that either returns a complete response or throws. It does not retry or track spending.

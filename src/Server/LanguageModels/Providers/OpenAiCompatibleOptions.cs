@@ -65,9 +65,14 @@ public sealed class OpenAiCompatibleOptions : IValidatableObject
 
     /// <summary>
     /// Replaces cluster, node, guest, app and storage names and network addresses with aliases in requests, and restores
-    /// them in answers.
+    /// them in answers. By default, names are hidden if the address is outside the private network.
     /// </summary>
-    public bool HideNames { get; set; }
+    public bool? HideNames { get; set; }
+
+    /// <summary>
+    /// Lets a hosted model receive cluster data for automatic investigations, summaries and standing requests.
+    /// </summary>
+    public bool AllowBackground { get; set; }
 
     /// <summary>Whether the model may think before it answers in the chat. Background jobs and voice always ask it not to.</summary>
     public ThinkingMode Thinking { get; set; }

@@ -89,7 +89,9 @@ internal sealed class OpenAiCompatibleProvider(
     public override string? UnavailableReason =>
         key.IsConfigured && !key.TryRead(out _, out var error) ? $"{Name} has no API key: {error}." : null;
 
-    public override bool HidesNames => options.HideNames;
+    public override bool HasBackgroundConsent => options.AllowBackground;
+
+    public override bool? HideNamesChoice => options.HideNames;
 
     public override IChatClient CreateClient(ModelCard model)
     {

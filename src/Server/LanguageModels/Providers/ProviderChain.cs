@@ -8,7 +8,11 @@ using Microsoft.Extensions.Options;
 namespace Jarvis.Server.LanguageModels.Providers;
 
 /// <summary>A provider in the fallback order. A skipped provider has no client.</summary>
-internal sealed record ProviderChainEntry(string Name, ModelCard? Card, IChatClient? Client, string? SkipReason);
+internal sealed record ProviderChainEntry(string Name, ModelCard? Card, IChatClient? Client, string? SkipReason)
+{
+    /// <inheritdoc cref="ModelProvider.AllowsBackground"/>
+    public bool AllowsBackground { get; init; }
+}
 
 /// <summary>
 /// Builds the provider fallback chain, wrapping each client in retry, spending, health, logging and telemetry
@@ -90,9 +94,8 @@ internal sealed class ProviderChain(
                 (_, { Remaining: 0 } spent) => SpendLedger.CreateCapError(provider.Name, spent).Message,
                 _ => null,
             };
-        return skipReason is null && card is not null
-            ? new(provider.Name, card, CreateClient(provider, card, session), null)
-            : new(provider.Name, card, null, skipReason);
+        var client = skipReason is null && card is not null ? CreateClient(provider, card, session) : null;
+        return new(provider.Name, card, client, skipReason) { AllowsBackground = provider.AllowsBackground };
     }
 
     private IChatClient CreateClient(ModelProvider provider, ModelCard card, string session)

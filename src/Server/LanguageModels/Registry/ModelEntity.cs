@@ -18,6 +18,10 @@ internal sealed class ModelEntity
     public decimal? OutputPerMillion { get; set; }
     public required bool HasKey { get; set; }
     public required bool HideNames { get; set; }
+
+    /// <summary>Set if an administrator chose real names. With neither flag, the address decides.</summary>
+    public required bool ShowNames { get; set; }
+    public required bool AllowBackground { get; set; }
     public required DateTimeOffset AddedAt { get; set; }
     public required ThinkingMode Thinking { get; set; }
     public int? DailyTokens { get; set; }

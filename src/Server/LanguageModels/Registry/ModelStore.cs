@@ -31,8 +31,10 @@ internal sealed record StoredModel
     public decimal? OutputPerMillion { get; init; }
     public bool HasKey { get; init; }
 
-    /// <summary>Whether names are replaced with aliases in requests.</summary>
-    public bool HideNames { get; init; }
+    /// <summary>Whether names are replaced with aliases in requests. Null decides by the address.</summary>
+    public bool? HideNames { get; init; }
+
+    public bool AllowBackground { get; init; }
 
     public ThinkingMode Thinking { get; init; }
 
@@ -92,7 +94,9 @@ internal sealed class ModelStore(AppDb db, TimeProvider time)
                         InputPerMillion = model.InputPerMillion,
                         OutputPerMillion = model.OutputPerMillion,
                         HasKey = model.HasKey,
-                        HideNames = model.HideNames,
+                        HideNames = model.HideNames is true,
+                        ShowNames = model.HideNames is false,
+                        AllowBackground = model.AllowBackground,
                         Thinking = model.Thinking,
                         DailyTokens = model.DailyTokens,
                     }
@@ -140,7 +144,8 @@ internal sealed class ModelStore(AppDb db, TimeProvider time)
             InputPerMillion = row.InputPerMillion,
             OutputPerMillion = row.OutputPerMillion,
             HasKey = row.HasKey,
-            HideNames = row.HideNames,
+            HideNames = row.HideNames || row.ShowNames ? row.HideNames : null,
+            AllowBackground = row.AllowBackground,
             Thinking = row.Thinking,
             DailyTokens = row.DailyTokens,
         };

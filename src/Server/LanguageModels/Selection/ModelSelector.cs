@@ -6,30 +6,32 @@ namespace Jarvis.Server.LanguageModels.Selection;
 /// <summary>Chooses an available model for work outside a chat turn, such as a summary or an investigation.</summary>
 internal sealed class ModelSelector(ProviderChain chain)
 {
-    /// <summary>Returns the strongest available model, or null if there is none.</summary>
+    /// <summary>Returns the available models, strongest first. Background work must check each one's consent.</summary>
     /// <param name="session">The conversation or job to charge.</param>
     /// <param name="requestedBy">The provider that asks for the work, if any. A free model gets no paid one.</param>
     /// <param name="cancellationToken">Cancels reading the spending ledger.</param>
-    public async Task<ProviderCandidate?> GetStrongestAsync(
+    public async Task<List<ProviderCandidate>> ListByStrengthAsync(
         string session,
         string? requestedBy,
         CancellationToken cancellationToken
     )
     {
         var all = await chain.GetOrderedAsync([], session, cancellationToken);
-        return new ModelRanking(all, requestedBy is null ? [] : [requestedBy])
-            .ByStrength.Where(c => c is { Client: not null, Card: not null })
-            .Select(ProviderCandidate.From)
-            .FirstOrDefault();
+        return
+        [
+            .. new ModelRanking(all, requestedBy is null ? [] : [requestedBy])
+                .ByStrength.Where(c => c is { Client: not null, Card: not null })
+                .Select(ProviderCandidate.From),
+        ];
     }
 
-    /// <summary>Returns the cheapest available model for summaries, or null if there is none.</summary>
+    /// <summary>Returns the cheapest available model for background summaries, or null if there is none.</summary>
     public async Task<ProviderCandidate?> GetCheapestAsync(string session, CancellationToken cancellationToken) =>
-        FindCheapest(await chain.GetOrderedAsync([], session, cancellationToken));
+        FindCheapest((await chain.GetOrderedAsync([], session, cancellationToken)).Where(c => c.AllowsBackground));
 
     /// <summary>
-    /// Returns the cheapest model for summarizing a conversation. A conversation that used only free models is never
-    /// sent to a paid one.
+    /// Returns the cheapest model for summarizing a conversation in the background. A conversation that used only free
+    /// models is never sent to a paid one.
     /// </summary>
     public async Task<ProviderCandidate?> GetCheapestAsync(
         string session,
@@ -39,7 +41,7 @@ internal sealed class ModelSelector(ProviderChain chain)
     {
         var all = await chain.GetOrderedAsync([], session, cancellationToken);
         var usedPaidProvider = all.Any(c => c.Card is { Price.IsFree: false } && usedProviders.Contains(c.Name));
-        return FindCheapest(all.Where(c => usedPaidProvider || c.Card is { Price.IsFree: true }));
+        return FindCheapest(all.Where(c => c.AllowsBackground && (usedPaidProvider || ModelRanking.IsFree(c))));
     }
 
     /// <summary>Returns the named provider, or null if it is unavailable.</summary>
@@ -53,6 +55,10 @@ internal sealed class ModelSelector(ProviderChain chain)
         && first.Name == name
             ? ProviderCandidate.From(first)
             : null;
+
+    /// <summary>Says why a hosted model was skipped for background work.</summary>
+    public static string DescribeMissingConsent(string model) =>
+        $"{model} is a hosted model and is not used in the background. An administrator can allow that under Settings → Models.";
 
     /// <summary>Returns the message of a failed model call. A viewer is not shown the amounts of a spending cap.</summary>
     public static string DescribeError(ProviderException error, Role role) =>

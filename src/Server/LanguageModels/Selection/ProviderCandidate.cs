@@ -11,6 +11,10 @@ internal sealed record ProviderCandidate(string Name, IChatClient Client, ModelC
     /// <summary>The provider name of the built-in assistant.</summary>
     public const string BuiltInName = "built-in";
 
+    /// <inheritdoc cref="ModelProvider.AllowsBackground"/>
+    public bool AllowsBackground { get; init; } = Card is null;
+
     /// <summary>Returns the candidate for an available model.</summary>
-    public static ProviderCandidate From(ProviderChainEntry entry) => new(entry.Name, entry.Client!, entry.Card);
+    public static ProviderCandidate From(ProviderChainEntry entry) =>
+        new(entry.Name, entry.Client!, entry.Card) { AllowsBackground = entry.AllowsBackground };
 }

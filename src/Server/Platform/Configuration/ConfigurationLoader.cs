@@ -8,13 +8,11 @@ namespace Jarvis.Server.Platform.Configuration;
 /// <param name="Files">The files that were read, in order.</param>
 /// <param name="Declared">The settings from files and flags, as written.</param>
 /// <param name="Variables">The names of all environment variables.</param>
-/// <param name="Warnings">Problems found while merging.</param>
 internal sealed record LoadedConfiguration(
     IReadOnlyDictionary<string, string?> Values,
     IReadOnlyList<string> Files,
     IReadOnlyList<Setting> Declared,
-    IReadOnlyList<string> Variables,
-    IReadOnlyList<string> Warnings
+    IReadOnlyList<string> Variables
 );
 
 /// <summary>Warnings about the settings that the server was started with.</summary>
@@ -34,7 +32,7 @@ internal sealed class ConfigurationLoader(string programFolder, IReadOnlyDiction
     private const string PackageFile = "/etc/jarvis/jarvis.json";
     private const string PackageDataFolder = "/var/lib/jarvis/data";
 
-    private bool IsPackage => $"{programFolder}/".StartsWith(PackageFolder, StringComparison.Ordinal);
+    public bool IsPackage => $"{programFolder}/".StartsWith(PackageFolder, StringComparison.Ordinal);
 
     public static ConfigurationLoader ForThisProcess() =>
         new(
@@ -100,7 +98,7 @@ internal sealed class ConfigurationLoader(string programFolder, IReadOnlyDiction
         merger.Add(prefixed);
         merger.Add(flags);
         declared.AddRange(flags);
-        return new(merger.Build(), files, declared, [.. environment.Keys], merger.FindReplacedProtections());
+        return new(merger.Build(), files, declared, [.. environment.Keys]);
     }
 
     /// <summary>The files to read, in order. A file is optional unless a flag or variable named it.</summary>

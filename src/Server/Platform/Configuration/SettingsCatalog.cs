@@ -24,6 +24,11 @@ internal sealed class SettingsCatalog
         _bySection = _settings.ToLookup(s => s.Segments[0], StringComparer.OrdinalIgnoreCase);
     }
 
+    /// <summary>Whether a key, known or not, is one that protects guests, nodes or files.</summary>
+    public static bool IsProtection(string key) =>
+        key.StartsWith("Safety:", StringComparison.OrdinalIgnoreCase)
+        || key.Equals("Files:Closed", StringComparison.OrdinalIgnoreCase);
+
     public bool HasSection(string name) => _bySection.Contains(name);
 
     /// <summary>Finds the setting of a key. A list is found by its own key and by the keys of its items.</summary>

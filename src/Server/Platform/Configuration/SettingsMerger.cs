@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Jarvis.Server.Platform.Configuration;
 
-/// <summary>Merges configuration sources, later ones over earlier ones, and normalizes their values.</summary>
+/// <summary>Merges configuration sources, later ones over earlier ones, and normalizes their values. Protections add up.</summary>
 internal sealed class SettingsMerger(SettingsCatalog catalog)
 {
     private readonly Dictionary<string, string> _values = new(StringComparer.OrdinalIgnoreCase);
@@ -11,12 +11,11 @@ internal sealed class SettingsMerger(SettingsCatalog catalog)
     private readonly Dictionary<string, SortedDictionary<string, string>> _lists = new(
         StringComparer.OrdinalIgnoreCase
     );
-    private readonly List<Setting> _protections = [];
 
     public void Add(IEnumerable<Setting> source)
     {
         // A whole list replaces the earlier items, so it has to come before the indexed items of the same source.
-        foreach (var setting in source.OrderBy(s => s.Key.Length))
+        foreach (var setting in source.OrderBy(s => s.Key.Length).ThenBy(s => s.Key, ConfigurationKeyComparer.Instance))
         {
             // A section has no value of its own. Unrelated variables such as TERMINAL share these names.
             if (catalog.HasSection(setting.Key))
@@ -49,7 +48,9 @@ internal sealed class SettingsMerger(SettingsCatalog catalog)
         var merged = _values.ToDictionary(p => p.Key, p => (string?)p.Value, StringComparer.OrdinalIgnoreCase);
         foreach (var key in _lists.Keys)
         {
-            foreach (var (index, item) in Items(key).Index())
+            foreach (
+                var (index, item) in (SettingsCatalog.IsProtection(key) ? Items(key).Distinct() : Items(key)).Index()
+            )
             {
                 merged[string.Create(CultureInfo.InvariantCulture, $"{key}:{index}")] = item;
             }
@@ -57,16 +58,6 @@ internal sealed class SettingsMerger(SettingsCatalog catalog)
 
         return merged;
     }
-
-    /// <summary>Returns a warning for each protection that a later source replaced.</summary>
-    public IReadOnlyList<string> FindReplacedProtections() =>
-        [
-            .. from list in _protections.GroupBy(p => p.Key, StringComparer.OrdinalIgnoreCase)
-            let effective = Items(list.Key).ToHashSet(StringComparer.Ordinal)
-            from protection in list
-            where !effective.Contains(protection.Value)
-            select $"{protection.Key} '{protection.Value}' has no effect, because a source with higher precedence replaces it. ({protection.Origin})",
-        ];
 
     // Earlier releases used the value with its quotes or carriage return as the folder's name.
     private static void RefuseAbandonedDataFolder(Setting setting, string? cleaned)
@@ -89,27 +80,20 @@ internal sealed class SettingsMerger(SettingsCatalog catalog)
 
     private void AddToList(string key, Setting setting)
     {
-        var items = SettingValues.SplitList(setting.Value).ToList();
         var isWholeList = key.Length == setting.Key.Length;
-        if (isWholeList && items.Count == 0)
+        if (isWholeList && !SettingValues.SplitList(setting.Value).Any())
         {
-            // An empty variable, as templates leave them, must not lift the protections of a file.
+            // An empty variable, as templates leave them, changes nothing.
             return;
         }
 
-        if (isWholeList || !_lists.TryGetValue(key, out var list))
+        var addsUp = SettingsCatalog.IsProtection(key);
+        if ((isWholeList && !addsUp) || !_lists.TryGetValue(key, out var list))
         {
             list = new(ConfigurationKeyComparer.Instance);
             _lists[key] = list;
         }
 
-        list[setting.Key] = setting.Value;
-        if (
-            key.StartsWith("Safety:", StringComparison.OrdinalIgnoreCase)
-            || key.Equals("Files:Closed", StringComparison.OrdinalIgnoreCase)
-        )
-        {
-            _protections.AddRange(items.Select(item => new Setting(key, item, setting.Origin)));
-        }
+        list[addsUp ? list.Count.ToString(CultureInfo.InvariantCulture) : setting.Key] = setting.Value;
     }
 }

@@ -44,7 +44,7 @@ internal sealed class SettingsValidator(IConfiguration configuration, IEnumerabl
     }
 
     /// <summary>Returns a warning for each key and environment variable that looks like a setting but has no effect.</summary>
-    public IReadOnlyList<string> FindUnknownSettings(
+    public IReadOnlyList<UnknownSetting> FindUnknownSettings(
         IReadOnlyList<string> variables,
         IEnumerable<Setting>? declared = null
     ) => new UnknownSettings(new SettingsCatalog(_classes)).Find(configuration, variables, declared ?? []);

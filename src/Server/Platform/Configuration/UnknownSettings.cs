@@ -2,6 +2,11 @@ using Jarvis.Server.Platform.Inputs;
 
 namespace Jarvis.Server.Platform.Configuration;
 
+/// <summary>A key or variable that has no effect.</summary>
+/// <param name="Message">Names the key and the setting that it probably means.</param>
+/// <param name="IsProtection">Whether it is meant as a protection, which must not be dropped silently.</param>
+internal sealed record UnknownSetting(string Message, bool IsProtection);
+
 /// <summary>Finds keys and environment variables that look like settings but have no effect.</summary>
 internal sealed class UnknownSettings(SettingsCatalog catalog)
 {
@@ -29,7 +34,7 @@ internal sealed class UnknownSettings(SettingsCatalog catalog)
     /// <param name="configuration">The merged configuration. It includes unrelated variables, so only Jarvis's sections are checked.</param>
     /// <param name="variables">The names of all environment variables.</param>
     /// <param name="declared">The settings from files and flags, all of which are meant for Jarvis.</param>
-    public IReadOnlyList<string> Find(
+    public IReadOnlyList<UnknownSetting> Find(
         IConfiguration configuration,
         IReadOnlyList<string> variables,
         IEnumerable<Setting> declared
@@ -48,9 +53,9 @@ internal sealed class UnknownSettings(SettingsCatalog catalog)
             .Where(entry => catalog.Find(entry.Key) is null && !IsReadElsewhere(entry.Key))
             .DistinctBy(entry => WithoutIndex(entry.Key), StringComparer.OrdinalIgnoreCase)
             .OrderBy(entry => entry.Key, StringComparer.OrdinalIgnoreCase)
-            .Select(entry => Describe(entry.Key, catalog.Suggest(entry.Key)) + entry.Origin);
-        var misspelt = variables.Order(StringComparer.Ordinal).Select(DescribeVariable).OfType<string>();
-        return [.. keys.Concat(misspelt).Take(MaxWarnings)];
+            .Select(entry => Describe(entry.Key, catalog.Suggest(entry.Key), entry.Origin));
+        var misspelt = variables.Order(StringComparer.Ordinal).Select(DescribeVariable).OfType<UnknownSetting>();
+        return [.. keys.Concat(misspelt).OrderByDescending(setting => setting.IsProtection).Take(MaxWarnings)];
     }
 
     private static bool IsReadElsewhere(string key) =>
@@ -60,16 +65,18 @@ internal sealed class UnknownSettings(SettingsCatalog catalog)
     private static string WithoutIndex(string key) =>
         key.LastIndexOf(':') is var colon and > 0 && key[(colon + 1)..].All(char.IsAsciiDigit) ? key[..colon] : key;
 
-    private static string Describe(string name, string? suggestion)
+    private static UnknownSetting Describe(string name, string? suggestion, string origin = "")
     {
         var printable = string.Concat(name.Take(200).Select(c => char.IsControl(c) ? '?' : c));
-        return suggestion is null
+        var message = suggestion is null
             ? $"{printable} is not a setting; see docs/reference/configuration.md."
             : $"{printable} is not a setting; did you mean {suggestion}?";
+        var meant = suggestion is null ? "" : ConfigurationLoader.KeyOfVariable(suggestion) ?? suggestion;
+        return new(message + origin, SettingsCatalog.IsProtection(name) || SettingsCatalog.IsProtection(meant));
     }
 
     // Clients and scripts have variables of their own, such as JARVIS_TOKEN, so the prefix alone is not enough.
-    private string? DescribeVariable(string name)
+    private UnknownSetting? DescribeVariable(string name)
     {
         if (
             ConfigurationLoader.KeyOfVariable(name) is not null
@@ -95,6 +102,11 @@ internal sealed class UnknownSettings(SettingsCatalog catalog)
             return Describe(name, ConfigurationLoader.VariablePrefix + spelling);
         }
 
-        return catalog.HasSection(section) ? Describe(name, null) : null;
+        return catalog.HasSection(section)
+            ? Describe(name, null) with
+            {
+                IsProtection = SettingsCatalog.IsProtection($"{section}:"),
+            }
+            : null;
     }
 }

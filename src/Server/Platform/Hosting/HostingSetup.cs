@@ -84,10 +84,10 @@ public static class HostingSetup
     {
         var validator = new SettingsValidator(builder.Configuration, ServerAssemblies.All);
         var loaded = builder.GetLoadedConfiguration();
-        IReadOnlyList<string> warnings = loaded is null
-            ? validator.FindUnknownSettings([])
-            : [.. validator.FindUnknownSettings(loaded.Variables, loaded.Declared), .. loaded.Warnings];
-        return (validator.GetErrors(), warnings);
+        var unknown = validator
+            .FindUnknownSettings(loaded?.Variables ?? [], loaded?.Declared)
+            .ToLookup(setting => setting.IsProtection, setting => setting.Message);
+        return ([.. validator.GetErrors(), .. unknown[true]], [.. unknown[false]]);
     }
 
     /// <summary>

@@ -8,7 +8,9 @@ namespace Jarvis.Server.Platform.Inputs;
 /// </summary>
 internal static class ExternalAddress
 {
-    private static readonly IPNetwork[] PrivateNetworks =
+    public static IReadOnlyList<string> PrivateDomains { get; } = [".local", ".lan", ".internal", ".home.arpa"];
+
+    public static IReadOnlyList<IPNetwork> PrivateNetworks { get; } =
     [
         .. new[] { "127.0.0.0/8", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "::1/128", "fc00::/7" }.Select(
             IPNetwork.Parse
@@ -59,9 +61,7 @@ internal static class ExternalAddress
     /// </summary>
     public static bool IsPrivateHost(string host) =>
         IPAddress.TryParse(host.Trim('[', ']'), out var address)
-            ? Array.Exists(PrivateNetworks, n => n.Contains(address))
+            ? PrivateNetworks.Any(n => n.Contains(address))
             : !host.Contains('.', StringComparison.Ordinal)
-                || Array.Exists([".local", ".lan", ".internal", ".home.arpa"], e =>
-                    host.EndsWith(e, StringComparison.OrdinalIgnoreCase)
-                );
+                || PrivateDomains.Any(domain => host.EndsWith(domain, StringComparison.OrdinalIgnoreCase));
 }

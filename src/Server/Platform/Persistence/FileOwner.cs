@@ -41,11 +41,18 @@ internal sealed record FileOwner(uint User, uint Group)
         // The folder is last: until then its new owner cannot enter it and swap an entry for a link.
         foreach (var path in Directory.GetFileSystemEntries(folder, "*", SearchOption.AllDirectories).Append(folder))
         {
-            if (lchown(ToNative(path), User, Group) != 0)
-            {
-                var reason = Marshal.GetLastPInvokeErrorMessage();
-                throw new IOException($"cannot change the owner of {path} to user {User}: {reason}");
-            }
+            AssignToEntry(path);
+        }
+    }
+
+    /// <summary>Assigns one file or folder to this owner, without following a link. Needs root.</summary>
+    /// <exception cref="IOException">The owner cannot be changed.</exception>
+    public void AssignToEntry(string path)
+    {
+        if (lchown(ToNative(path), User, Group) != 0)
+        {
+            var reason = Marshal.GetLastPInvokeErrorMessage();
+            throw new IOException($"cannot change the owner of {path} to user {User}: {reason}");
         }
     }
 

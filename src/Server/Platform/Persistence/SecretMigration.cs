@@ -101,8 +101,8 @@ internal sealed partial class SecretMigration(
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Encrypted {Count} stored secrets. Earlier backups, including the pre-upgrade backup, still "
-            + "contain them in plain text; delete those once you no longer need them"
+        Message = "Encrypted {Count} stored secrets. Copies of earlier backups still contain them in plain text; "
+            + "delete those once you no longer need them"
     )]
     private partial void LogEncrypted(int count);
 

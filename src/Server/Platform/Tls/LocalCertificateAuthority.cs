@@ -9,10 +9,13 @@ namespace Jarvis.Server.Platform.Tls;
 
 /// <summary>
 /// The server's built-in certificate authority, stored in files. Users install <c>ca.pem</c> once to trust every
-/// certificate that the server issues for itself.
+/// certificate that the server issues for itself. The CA can certify only the names that the server had when it was
+/// created, and private addresses.
 /// </summary>
 internal sealed class LocalCertificateAuthority(string folder, SecretProtector protector, TimeProvider time)
 {
+    private const string ServerAuthOid = "1.3.6.1.5.5.7.3.1";
+
     // The maximum that browsers accept from a public CA. A longer lifetime has no benefit, because renewal is
     // automatic.
     private static readonly TimeSpan LeafLifetime = TimeSpan.FromDays(397);
@@ -28,6 +31,7 @@ internal sealed class LocalCertificateAuthority(string folder, SecretProtector p
 
     /// <summary>
     /// Returns the stored certificate. Issues a new one if it expires soon, lacks a name, or was issued by another CA.
+    /// Names that the CA cannot certify are left out, because clients would reject the whole certificate.
     /// </summary>
     /// <exception cref="IOException">The folder cannot be read or written.</exception>
     /// <exception cref="UnauthorizedAccessException">The folder cannot be read or written.</exception>
@@ -44,16 +48,15 @@ internal sealed class LocalCertificateAuthority(string folder, SecretProtector p
 
         if (!System.IO.File.Exists(CertificateFile))
         {
-            CreateAuthority();
+            CreateAuthority(names);
         }
 
-        using var authority = X509Certificate2.CreateFromPem(
-            System.IO.File.ReadAllText(CertificateFile),
-            protector.ReadText(KeyFile)
-        );
+        ConstrainEarlierAuthority(names);
+        using var authority = ReadAuthority();
+        names = [.. names.Where(name => CanCertify(authority, name))];
         if (TryRead() is { } existing)
         {
-            if (IsUsable(existing.Leaf, authority, names))
+            if (HasIssuer(existing, authority) && IsUsable(existing.Leaf, authority, names))
             {
                 return existing;
             }
@@ -63,6 +66,30 @@ internal sealed class LocalCertificateAuthority(string folder, SecretProtector p
 
         IssueCertificate(authority, names);
         return ReadLeaf();
+    }
+
+    public static bool CanCertify(X509Certificate2 authority, string name) =>
+        !IsBuiltIn(authority) || NameConstraints.Read(authority)?.Permits(name) is not false;
+
+    // An operator may have put another CA into the folder.
+    private static bool IsBuiltIn(X509Certificate2 authority) =>
+        authority.Subject == authority.Issuer && authority.Subject.Contains("CN=Jarvis on ", StringComparison.Ordinal);
+
+    private static bool HasIssuer(CertificatePair pair, X509Certificate2 authority) =>
+        pair.Chain.Any(issuer => issuer.RawDataMemory.Span.SequenceEqual(authority.RawDataMemory.Span));
+
+    private X509Certificate2 ReadAuthority() =>
+        X509Certificate2.CreateFromPem(System.IO.File.ReadAllText(CertificateFile), protector.ReadText(KeyFile));
+
+    // The key and the subject stay, so devices and watchers that trust the earlier certificate keep working.
+    private void ConstrainEarlierAuthority(IReadOnlyCollection<string> names)
+    {
+        using var authority = ReadAuthority();
+        using var key = authority.GetECDsaPrivateKey();
+        if (key is not null && IsBuiltIn(authority) && NameConstraints.Read(authority) is null)
+        {
+            WriteAuthority(authority.SubjectName, key, names, authority.NotBefore, authority.NotAfter);
+        }
     }
 
     private CertificatePair ReadLeaf() =>
@@ -87,20 +114,6 @@ internal sealed class LocalCertificateAuthority(string folder, SecretProtector p
             return false;
         }
 
-        var issuerKeyId = leaf.Extensions.OfType<X509AuthorityKeyIdentifierExtension>().FirstOrDefault()?.KeyIdentifier;
-        var authorityKeyId = authority
-            .Extensions.OfType<X509SubjectKeyIdentifierExtension>()
-            .FirstOrDefault()
-            ?.SubjectKeyIdentifierBytes;
-        if (
-            issuerKeyId is null
-            || authorityKeyId is null
-            || !issuerKeyId.Value.Span.SequenceEqual(authorityKeyId.Value.Span)
-        )
-        {
-            return false;
-        }
-
         var coveredNames = leaf
             .Extensions.OfType<X509SubjectAlternativeNameExtension>()
             .SelectMany(e => e.EnumerateDnsNames().Concat(e.EnumerateIPAddresses().Select(a => a.ToString())))
@@ -108,14 +121,27 @@ internal sealed class LocalCertificateAuthority(string folder, SecretProtector p
         return names.All(coveredNames.Contains);
     }
 
-    private void CreateAuthority()
+    private void CreateAuthority(IReadOnlyCollection<string> names)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        var request = new CertificateRequest(
-            $"CN=Jarvis on {Environment.MachineName}, O=Jarvis",
-            key,
-            HashAlgorithmName.SHA256
-        );
+        var subject = new X500DistinguishedName($"CN=Jarvis on {Environment.MachineName}, O=Jarvis");
+        var now = time.GetUtcNow();
+        Write(KeyFile, key.ExportPkcs8PrivateKeyPem(), isSecret: true);
+        WriteAuthority(subject, key, names, now - ClockSkew, now + AuthorityLifetime);
+    }
+
+    private void WriteAuthority(
+        X500DistinguishedName subject,
+        ECDsa key,
+        IReadOnlyCollection<string> names,
+        DateTimeOffset notBefore,
+        DateTimeOffset notAfter
+    )
+    {
+        var request = new CertificateRequest(subject, key, HashAlgorithmName.SHA256);
+        request.CertificateExtensions.Add(NameConstraints.Create(names).ToExtension());
+        // The name constraints do not cover certificates for email or code signing.
+        request.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension([new Oid(ServerAuthOid)], critical: false));
         request.CertificateExtensions.Add(
             new X509BasicConstraintsExtension(
                 certificateAuthority: true,
@@ -128,9 +154,7 @@ internal sealed class LocalCertificateAuthority(string folder, SecretProtector p
             new X509KeyUsageExtension(X509KeyUsageFlags.KeyCertSign | X509KeyUsageFlags.CrlSign, critical: true)
         );
         request.CertificateExtensions.Add(new X509SubjectKeyIdentifierExtension(request.PublicKey, critical: false));
-        var now = time.GetUtcNow();
-        using var authority = request.CreateSelfSigned(now - ClockSkew, now + AuthorityLifetime);
-        Write(KeyFile, key.ExportPkcs8PrivateKeyPem(), isSecret: true);
+        using var authority = request.CreateSelfSigned(notBefore, notAfter);
         Write(CertificateFile, authority.ExportCertificatePem(), isSecret: false);
     }
 
@@ -163,9 +187,7 @@ internal sealed class LocalCertificateAuthority(string folder, SecretProtector p
         request.CertificateExtensions.Add(
             new X509KeyUsageExtension(X509KeyUsageFlags.DigitalSignature, critical: true)
         );
-        request.CertificateExtensions.Add(
-            new X509EnhancedKeyUsageExtension([new Oid("1.3.6.1.5.5.7.3.1")], critical: false)
-        );
+        request.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension([new Oid(ServerAuthOid)], critical: false));
         request.CertificateExtensions.Add(new X509SubjectKeyIdentifierExtension(request.PublicKey, critical: false));
         request.CertificateExtensions.Add(
             X509AuthorityKeyIdentifierExtension.CreateFromCertificate(

@@ -75,6 +75,22 @@ internal sealed partial class ServerCertificate : PeriodicWorker
             ? null
             : new(_loaded.Pair.AuthorityFingerprint, File.ReadAllText(_localAuthority.CertificateFile));
 
+    /// <summary>Returns a warning for each configured name that the built-in CA cannot certify.</summary>
+    public IEnumerable<string> GetWarnings()
+    {
+        if (_localAuthority is null)
+        {
+            return [];
+        }
+
+        var authority = _loaded.Pair.Chain[0];
+        return from name in _names.Distinct()
+            where !LocalCertificateAuthority.CanCertify(authority, name)
+            select $"The TLS certificate does not cover {name}, because the built-in CA was created without that name. "
+                + $"Delete {Path.GetDirectoryName(_localAuthority.CertificateFile)}, restart Jarvis, install the new "
+                + "ca.pem on your devices, and pair any watchers again.";
+    }
+
     /// <summary>
     /// Reloads the certificate if it changed. On an error, keeps the current certificate and logs the error once.
     /// </summary>

@@ -23,7 +23,7 @@ public sealed class TlsOptions : IValidatableObject
 
     /// <summary>
     /// Additional host names and IP addresses for certificates from the built-in CA. This machine's names and
-    /// <c>Server:AllowedHosts</c> are always included.
+    /// <c>Server:AllowedHosts</c> are always included. A name that is added later may need a new CA.
     /// </summary>
     public List<string> Names { get; set; } = [];
 

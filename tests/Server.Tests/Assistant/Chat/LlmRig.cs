@@ -49,6 +49,7 @@ internal sealed class LlmRig : IAsyncDisposable
         [
             ("Agent:Claude:BaseUrl", $"{llm.Address}"),
             ("Agent:Claude:KeyFile", key),
+            ("Agent:Claude:AllowBackground", "true"),
             ("Agent:OpenAiCompatible:0:Name", "Qwen"),
             ("Agent:OpenAiCompatible:0:Endpoint", $"{new Uri(llm.Address, "/v1")}"),
             ("Agent:OpenAiCompatible:0:Model", "qwen2.5"),

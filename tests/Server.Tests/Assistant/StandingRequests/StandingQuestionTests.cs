@@ -92,6 +92,23 @@ public sealed class StandingQuestionTests
     }
 
     [Fact]
+    public async Task A_hosted_model_without_consent_is_neither_first_choice_nor_failover()
+    {
+        await using var rig = await StandingRig.StartAsync(
+            ("Agent:Claude:AllowBackground", "false"),
+            ("Agent:OpenAiCompatible:0:Endpoint", "http://127.0.0.1:1/v1"),
+            ("Agent:Attempts", "1")
+        );
+        rig.Chat.Llm.Add(Say("From the hosted model."));
+
+        await ScheduleAsync(rig, OpenQuestion);
+        var answer = await rig.WaitForEndAsync();
+
+        Assert.Equal("built-in", answer.Provider);
+        Assert.Empty(rig.Chat.Llm.Requests);
+    }
+
+    [Fact]
     public async Task After_the_daily_limit_no_paid_model_is_used()
     {
         await using var rig = await StandingRig.StartAsync(("Agent:StandingRequestsDailyUsd", "0.000001"));

@@ -349,6 +349,11 @@ public sealed class DataCompatibilityTests : IDisposable
         using var image = await admin.SendAsync(HttpMethod.Get, $"{expected["picture"]!["path"]}");
         Assert.Equal($"{expected["picture"]!["sha256"]}", Hash(await image.Content.ReadAsByteArrayAsync(Cancellation)));
 
+        foreach (var (name, hash) in expected["files"]!.AsObject())
+        {
+            Assert.Equal($"{hash}", Hash(await File.ReadAllBytesAsync(Path.Combine(DataFolder, name), Cancellation)));
+        }
+
         // The server uses its certificate authority only beyond loopback, where a test must not listen.
         var tls = Path.Combine(DataFolder, "tls");
         using var authority = X509CertificateLoader.LoadCertificateFromFile(Path.Combine(tls, "ca.pem"));
@@ -357,11 +362,8 @@ public sealed class DataCompatibilityTests : IDisposable
             "renamed.example",
         ]);
         Assert.Equal(authority.Subject, issued.Leaf.Issuer);
-
-        foreach (var (name, hash) in expected["files"]!.AsObject())
-        {
-            Assert.Equal($"{hash}", Hash(await File.ReadAllBytesAsync(Path.Combine(DataFolder, name), Cancellation)));
-        }
+        Assert.Equal(authority.GetPublicKey(), issued.Chain[0].GetPublicKey());
+        Assert.NotNull(NameConstraints.Read(issued.Chain[0]));
 
         static string Hash(byte[] bytes) => Convert.ToHexStringLower(SHA256.HashData(bytes));
     }

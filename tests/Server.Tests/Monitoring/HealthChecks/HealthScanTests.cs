@@ -147,7 +147,11 @@ public sealed class HealthScanTests
         await File.WriteAllTextAsync(folder.File("key"), FakeLlm.Key, Cancellation);
         await using var rig = await ClusterRig.StartAsync(
             [1],
-            [("Agent:Claude:BaseUrl", $"{llm.Address}"), ("Agent:Claude:KeyFile", folder.File("key"))]
+            [
+                ("Agent:Claude:BaseUrl", $"{llm.Address}"),
+                ("Agent:Claude:KeyFile", folder.File("key")),
+                ("Agent:Claude:AllowBackground", "true"),
+            ]
         );
 
         await RunScanAsync(rig);
@@ -165,6 +169,21 @@ public sealed class HealthScanTests
             (spent.GetProperty("session").GetString(), spent.GetProperty("calls").GetInt32())
         );
         Assert.True(spent.GetProperty("micros").GetInt64() > 0);
+    }
+
+    [Fact]
+    public async Task A_key_for_the_chat_does_not_send_the_findings_to_a_hosted_model()
+    {
+        await using var llm = await FakeLlm.StartAsync();
+        await using var rig = await ClusterRig.StartAsync(
+            [1],
+            [("Agent:Claude:BaseUrl", $"{llm.Address}"), ("Agent:Claude:KeyFile", await llm.WriteKeyFileAsync())]
+        );
+
+        Assert.NotEmpty(await RunScanAsync(rig));
+
+        Assert.Single(await GetReportsAsync(rig));
+        Assert.Empty(llm.Requests);
     }
 
     internal static async Task<List<JsonElement>> RunScanAsync(ClusterRig rig)

@@ -160,16 +160,13 @@ public sealed class ConfigurationLoaderTests : IDisposable
     }
 
     [Fact]
-    public void A_replaced_closed_folder_is_reported()
+    public void A_later_source_does_not_open_a_closed_folder()
     {
-        Write("appsettings.json", """{ "Files": { "Closed": ["/srv/private"] } }""");
-        _environment["Jarvis__Files__Closed"] = "/srv/other";
+        Write("appsettings.json", """{ "Files": { "Closed": ["/a"] } }""");
 
-        Assert.StartsWith(
-            "Files:Closed '/srv/private' has no effect",
-            Assert.Single(Warnings()),
-            StringComparison.Ordinal
-        );
+        var closed = Configuration(Load("--Files:Closed=/b")).GetSection("Files:Closed").Get<string[]>()!;
+
+        Assert.Equal(["/a", "/b"], closed);
     }
 
     [Fact]
@@ -186,20 +183,40 @@ public sealed class ConfigurationLoaderTests : IDisposable
     }
 
     [Fact]
-    public void A_replaced_protection_is_reported_and_an_empty_value_replaces_nothing()
+    public void The_protections_of_all_sources_add_up()
     {
         Write("appsettings.json", """{ "Safety": { "ProtectedGuests": [100, 101] } }""");
         _environment[Guests] = "";
         Assert.Equal("100 101", ProtectedGuests());
 
-        _environment[Guests] = "101";
-        Assert.Equal("101", ProtectedGuests());
-        Assert.StartsWith(
-            "Safety:ProtectedGuests '100' has no effect",
-            Assert.Single(Warnings()),
-            StringComparison.Ordinal
-        );
+        _environment[Guests] = "101,102";
+        Assert.Equal("100 101 102 103", ProtectedGuests("--Safety:ProtectedGuests:0=103"));
+        Assert.Empty(Warnings());
     }
+
+    [Theory]
+    [InlineData("Safety:ProtectedGuest", false)]
+    [InlineData("Safety:Anything", false)]
+    [InlineData("Saftey:ProtectedGuests", false)]
+    [InlineData("ProtectedGuests", false)]
+    [InlineData("Files:Close", false)]
+    [InlineData("Sever:Port", true)]
+    public void An_unknown_key_stops_the_start_if_it_is_meant_as_a_protection(string key, bool starts)
+    {
+        using var output = new StringWriter();
+
+        Assert.Equal(starts, HostingSetup.CreateBuilder([$"--{key}=100"]).TryConfigure(output));
+
+        Assert.Contains($"{key} is not a setting", output.ToString(), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("JARVIS_SAFETY_PROTECTEDGUESTS", true)]
+    [InlineData("JARVIS_SAFETY_ANYTHING", true)]
+    [InlineData("Jarvis__Safety__ProtectedGuest", true)]
+    [InlineData("JARVIS_CONFIG_FILE", false)]
+    public void A_misspelt_variable_can_be_a_protection(string name, bool expected) =>
+        Assert.Equal(expected, Assert.Single(CreateValidator(Load()).FindUnknownSettings([name])).IsProtection);
 
     [Theory]
     [InlineData("/usr/lib/jarvis/", null, true)]
@@ -313,7 +330,10 @@ public sealed class ConfigurationLoaderTests : IDisposable
     private List<string> Warnings(params string[] args)
     {
         var loaded = Load(args);
-        return [.. CreateValidator(loaded).FindUnknownSettings(loaded.Variables, loaded.Declared), .. loaded.Warnings];
+        return
+        [
+            .. CreateValidator(loaded).FindUnknownSettings(loaded.Variables, loaded.Declared).Select(s => s.Message),
+        ];
     }
 
     private string ProtectedGuests(params string[] args) =>

@@ -175,7 +175,10 @@ public sealed class SettingsValidatorTests
             [typeof(PickyOptions).Assembly]
         );
         Assert.Equal(["Many:1:Count '11' is invalid: expected a whole number from 1 to 10."], validator.GetErrors());
-        Assert.Equal(["Many:1:Cuont is not a setting; did you mean Many:*:Count?"], validator.FindUnknownSettings([]));
+        Assert.Equal(
+            ["Many:1:Cuont is not a setting; did you mean Many:*:Count?"],
+            validator.FindUnknownSettings([]).Select(setting => setting.Message)
+        );
     }
 
     [Fact]
@@ -195,7 +198,7 @@ public sealed class SettingsValidatorTests
                 "Nonsense is not a setting; see docs/reference/configuration.md.",
                 "Sever:Port is not a setting; did you mean Server:Port?",
             ],
-            unknown
+            unknown.Select(setting => setting.Message)
         );
     }
 

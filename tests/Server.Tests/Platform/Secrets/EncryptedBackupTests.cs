@@ -30,7 +30,9 @@ public sealed class EncryptedBackupTests : IDisposable
         var archive = _rig.Root.File("plain.tar.gz");
 
         var backup = await _rig.RunAsync("backup", archive);
-        var restore = await CliRun.ExecuteAsync("restore", archive, "--data", NewMachine);
+        // With an external key, the stored secrets need no recovery key.
+        var key = externalKey ? "" : RecoveryKey.Find(_rig.Data)!.Text;
+        var restore = await CliRun.ExecuteWithInputAsync(key, "restore", archive, "--data", NewMachine);
 
         Assert.Equal((0, 0), (backup.Code, restore.Code));
         Assert.Equal(externalKey, backup.Output.Contains("external key", StringComparison.Ordinal));
@@ -63,7 +65,7 @@ public sealed class EncryptedBackupTests : IDisposable
     }
 
     [Fact]
-    public async Task A_plain_text_secret_is_found_in_a_plain_backup_but_not_in_an_encrypted_one()
+    public async Task A_plain_text_secret_is_hidden_by_the_recovery_key_and_by_a_passphrase()
     {
         // Without a migration the secrets are in plain text, so only the archive's encryption can hide them.
         await File.WriteAllTextAsync(_rig.Root.File("passphrase"), Passphrase, Cancellation);
@@ -79,7 +81,7 @@ public sealed class EncryptedBackupTests : IDisposable
         );
 
         Assert.Equal((0, 0), (plain.Code, encrypted.Code));
-        Assert.True(SecretRig.ContainsSecret(await File.ReadAllBytesAsync(plainArchive, Cancellation)));
+        Assert.False(SecretRig.ContainsSecret(await File.ReadAllBytesAsync(plainArchive, Cancellation)));
         var bytes = await File.ReadAllBytesAsync(encryptedArchive, Cancellation);
         Assert.False(SecretRig.ContainsSecret(bytes));
         Assert.True(SecretRig.ContainsSecret(Decrypt(bytes)));

@@ -34,6 +34,7 @@ public sealed class SecretMigrationTests : IDisposable
         SecretRig.AssertReadable(_rig.CreateProtector());
         SecretRig.AssertNoPlainText(_rig.Data.Path);
         var archive = Assert.Single(_rig.UpgradeArchives);
+        Assert.False(SecretRig.ContainsSecret(await File.ReadAllBytesAsync(archive, Cancellation)));
         await new DataFolderRestore(_rig.Data, [], _rig.Host.Time).RunAsync(archive, replace: true, Cancellation);
         Assert.All(SecretRig.Secrets, secret =>
             Assert.Equal(secret.Value, File.ReadAllText(_rig.Data.File(secret.Key)))

@@ -12,6 +12,7 @@ import { Banner } from './Banner.tsx'
 import { ClusterStatusBanner, PrivilegeBanner } from './ClusterBanners.tsx'
 
 const ConfigurationWarnings = lazy(() => import('../../features/clusters/ConfigurationWarnings.tsx'))
+const RecoveryKeyBanner = lazy(() => import('./RecoveryKeyBanner.tsx'))
 
 /** Conditions that affect every page, such as outdated data or an active kill switch. */
 export function StatusBanners() {
@@ -39,6 +40,7 @@ export function StatusBanners() {
         <ErrorBoundary name="Configuration warnings" fallback={null}>
           <Suspense fallback={null}>
             <ConfigurationWarnings />
+            <RecoveryKeyBanner />
           </Suspense>
         </ErrorBoundary>
       )}

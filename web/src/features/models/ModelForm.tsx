@@ -13,6 +13,7 @@ import {
   createModelFormValues,
   fromAvailableModel,
   type ModelFormValues,
+  type NameHiding,
   toModelRequest,
 } from './modelFormValues.ts'
 
@@ -31,6 +32,15 @@ interface Props {
 }
 
 const OTHER = 'other'
+
+const BACKGROUND_HINT =
+  'The model may receive logs, configuration and command output for automatic investigations, summaries and standing requests.'
+
+const NAME_HIDING: readonly (readonly [NameHiding, string])[] = [
+  ['outside', 'Outside the private network'],
+  ['always', 'Always'],
+  ['never', 'Never'],
+]
 
 /** Adds or changes a model. The server tests the model before saving it. */
 export function ModelForm({ kind, known, existing = null, children, prepare, onDone, ...navigation }: Props) {
@@ -59,11 +69,18 @@ export function ModelForm({ kind, known, existing = null, children, prepare, onD
     >
       {kind === 'claude' ? <ClaudeFields {...fieldProps} /> : <EndpointFields {...fieldProps} />}
       <ModelLimitFields draft={draft} update={update} />
-      <Checkbox
+      <Select
         label="Hide names and addresses"
         hint="The model receives aliases. Jarvis restores the real names in its answers."
-        checked={draft.hide}
-        onChange={(hide) => update({ hide })}
+        value={draft.hide}
+        options={NAME_HIDING}
+        onChange={(hide) => update({ hide: hide as NameHiding })}
+      />
+      <Checkbox
+        label="Allow background work"
+        hint={kind === 'claude' ? BACKGROUND_HINT : `${BACKGROUND_HINT} A free model on your private network always may.`}
+        checked={draft.background}
+        onChange={(background) => update({ background })}
       />
       {children}
       {(draft.skipTest || describeError(save.error).code === 'MODEL_SILENT') && (

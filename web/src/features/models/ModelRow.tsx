@@ -50,6 +50,7 @@ export const ModelRow = ({ model, onEdit, onRemove, onTested }: Props) => (
       model.configured ? 'Defined in the configuration' : 'Added in the dashboard',
       ...(model.callsTools ? [] : ['No tool calling']),
       ...(model.hideNames ? ['Names hidden'] : []),
+      ...(model.hosted ? [model.allowBackground ? 'Background work allowed' : 'No background work'] : []),
     ].join(' · ')}
     lastError={model.trouble}
     busyLabel="Testing…"

@@ -17,6 +17,9 @@ const qwen = {
   outputPerMillion: 0,
   hasKey: false,
   hideNames: false,
+  hideNamesByAddress: true,
+  hosted: false,
+  allowBackground: false,
   trouble: null,
 }
 const claude = {
@@ -59,6 +62,31 @@ it('a configured model can be tested but not edited, and a failed test shows its
   expect(screen.queryByRole('button', { name: 'Edit Qwen' })).toBeNull()
   expect(screen.getByLabelText<HTMLInputElement>('Daily cap (USD)').disabled).toBe(true)
   expect(screen.getByLabelText<HTMLInputElement>('Monthly cap (USD)').disabled).toBe(false)
+})
+
+it('a hosted model gets background work and real names only after they are chosen', async () => {
+  const hosted = { ...claude, hosted: true, hideNames: true }
+  const requests = mockFetch({
+    'GET /api/models': { status: 200, body: view(hosted) },
+    'PUT /api/models/Claude': { status: 200, body: view(hosted) },
+  })
+  renderWithProviders(<ModelSettings />)
+  await screen.findByText(/No background work/)
+  clickButton('Edit Claude')
+  const background = await screen.findByLabelText<HTMLInputElement>(/^Allow background work/)
+  expect(background.checked).toBe(false)
+  expect(screen.getByLabelText<HTMLSelectElement>('Hide names and addresses').value).toBe('outside')
+
+  fireEvent.click(background)
+  fill('Hide names and addresses', 'never')
+  clickButton('Save')
+
+  await vi.waitFor(() =>
+    expect(requests.find(({ method }) => method === 'PUT')?.body).toMatchObject({
+      allowBackground: true,
+      hideNames: false,
+    }),
+  )
 })
 
 it('reports a rejected key and saves the model only after confirmation', async () => {

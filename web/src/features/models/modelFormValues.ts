@@ -1,6 +1,8 @@
 import type { AvailableModel, ModelKind, ModelView } from '../../contract/rest.gen.ts'
 import type { ModelDraft } from './api.ts'
 
+export type NameHiding = 'outside' | 'always' | 'never'
+
 /** The model form's raw input values. */
 export interface ModelFormValues {
   readonly kind: ModelKind
@@ -10,7 +12,8 @@ export interface ModelFormValues {
   readonly key: string
   readonly context: string
   readonly tools: boolean
-  readonly hide: boolean
+  readonly hide: NameHiding
+  readonly background: boolean
   readonly thinks: boolean
   readonly outputLimit: string
   readonly dailyTokens: string
@@ -22,6 +25,13 @@ export interface ModelFormValues {
 }
 
 const toInput = (value: number | null | undefined) => (value == null ? '' : String(value))
+
+function getNameHiding(existing: ModelView | null): NameHiding {
+  if (existing === null || existing.hideNamesByAddress) {
+    return 'outside'
+  }
+  return existing.hideNames ? 'always' : 'never'
+}
 
 export const createModelFormValues = (
   kind: ModelKind,
@@ -35,7 +45,8 @@ export const createModelFormValues = (
   key: '',
   context: toInput(existing?.contextTokens ?? (kind === 'claude' ? null : 8_192)),
   tools: existing?.callsTools ?? true,
-  hide: existing?.hideNames ?? false,
+  hide: getNameHiding(existing),
+  background: existing?.allowBackground ?? false,
   thinks: existing?.thinking !== 'off',
   outputLimit: toInput(existing?.maxOutputTokens),
   dailyTokens: toInput(existing?.dailyTokens),
@@ -84,7 +95,8 @@ export function toModelRequest(draft: ModelFormValues, hasKnownPrice: boolean): 
     ...(paid && draft.dailyTokens !== '' ? { dailyTokens: Number(draft.dailyTokens) } : {}),
     ...(draft.outputLimit === '' ? {} : { maxOutputTokens: Number(draft.outputLimit) }),
     ...(draft.thinks ? {} : { thinking: 'off' as const }),
-    ...(draft.hide ? { hideNames: true } : {}),
+    ...(draft.hide === 'outside' ? {} : { hideNames: draft.hide === 'always' }),
+    ...(draft.background ? { allowBackground: true } : {}),
     ...(draft.skipTest ? { untried: true } : {}),
   }
 }

@@ -70,11 +70,11 @@ internal sealed class BackupCipherStream : Stream
     }
 
     /// <summary>The result is valid only after <see cref="Complete"/>.</summary>
-    public static BackupCipherStream CreateWriter(Stream target, string passphrase)
+    public static BackupCipherStream CreateWriter(Stream target, string passphrase, int iterations = Iterations)
     {
         var header = RandomNumberGenerator.GetBytes(HeaderLength);
         Magic.CopyTo(header);
-        BinaryPrimitives.WriteInt32BigEndian(header.AsSpan(MagicLength), Iterations);
+        BinaryPrimitives.WriteInt32BigEndian(header.AsSpan(MagicLength), iterations);
         target.Write(header);
         return new(target, header, passphrase, canWrite: true);
     }

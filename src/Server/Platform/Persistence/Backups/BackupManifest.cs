@@ -1,3 +1,6 @@
+using System.Formats.Tar;
+using System.Security.Cryptography;
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
@@ -17,14 +20,60 @@ public sealed record BackupManifest(
     IReadOnlyDictionary<string, IReadOnlyDictionary<string, long>> Tables
 )
 {
-    public const int CurrentFormat = 1;
+    /// <summary>The archive lists every file directly.</summary>
+    public const int BasicFormat = 1;
+
+    /// <summary>The secret files are in <see cref="SecretsName"/>, an encrypted archive in the basic format.</summary>
+    public const int RecoveryKeyFormat = 2;
+
     public const string Name = "manifest.json";
+    public const string SecretsName = "recovery-secrets.tar.gz.enc";
+    private const int MaxBytes = 64 * 1024 * 1024;
+
+    /// <summary>The ID of the recovery key that the secret files need, or null if they need none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? RecoveryKeyId { get; init; }
+
+    /// <summary>In the manifest of the secret files: the hash of the archive's other files, which it authenticates.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? OtherFilesSha256 { get; init; }
 
     /// <summary>The ID of the external key that the secrets in the backup need, or null if they need none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? ExternalKeyId { get; init; }
 
     public byte[] ToBytes() => JsonSerializer.SerializeToUtf8Bytes(this, BackupJson.Default.BackupManifest);
+
+    internal static string Hash(IEnumerable<BackupManifestEntry> files)
+    {
+        var list = string.Concat(files.Select(file => $"{file.Path}\0{file.Sha256}\0{file.Mode}\0"));
+        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(list)));
+    }
+
+    /// <summary>Reads the first entry of an archive.</summary>
+    /// <exception cref="BackupException">The entry is not a valid manifest.</exception>
+    internal static async Task<BackupManifest> ReadAsync(
+        TarReader tar,
+        string archive,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            await tar.GetNextEntryAsync(copyData: false, cancellationToken)
+            is not { Name: Name, EntryType: TarEntryType.RegularFile, Length: <= MaxBytes } entry
+        )
+        {
+            throw new BackupException($"{archive} is not a Jarvis backup: its first entry is not {Name}.");
+        }
+
+        using var bytes = new MemoryStream();
+        if (entry.DataStream is { } stream)
+        {
+            await stream.CopyToAsync(bytes, cancellationToken);
+        }
+
+        return Parse(bytes.ToArray());
+    }
 
     /// <exception cref="BackupException">The manifest is invalid or has another format version.</exception>
     public static BackupManifest Parse(ReadOnlySpan<byte> json)
@@ -44,10 +93,10 @@ public sealed record BackupManifest(
             throw new BackupException("the backup's manifest is empty.");
         }
 
-        if (manifest.Format != CurrentFormat)
+        if (manifest.Format is not (BasicFormat or RecoveryKeyFormat))
         {
             throw new BackupException(
-                $"the backup has format {manifest.Format}, but this release reads format {CurrentFormat}. "
+                $"the backup has format {manifest.Format}, but this release reads formats up to {RecoveryKeyFormat}. "
                     + $"Use the version that created it ({manifest.Product})."
             );
         }
@@ -74,6 +123,17 @@ public sealed record BackupManifest(
 public sealed record BackupManifestEntry(string Path, long Bytes, string Sha256, string Mode)
 {
     internal UnixFileMode Permissions => (UnixFileMode)(Convert.ToInt32(Mode, 8) & 0x1FF);
+
+    internal static BackupManifestEntry Create(string path, string file, UnixFileMode mode)
+    {
+        using var stream = File.OpenRead(file);
+        return new(
+            path,
+            stream.Length,
+            Convert.ToHexStringLower(SHA256.HashData(stream)),
+            Convert.ToString((int)mode & 0x1FF, 8).PadLeft(3, '0')
+        );
+    }
 
     internal void ThrowIfUnsafe()
     {

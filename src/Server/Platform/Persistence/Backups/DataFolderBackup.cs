@@ -1,5 +1,3 @@
-using System.Formats.Tar;
-using System.IO.Compression;
 using System.IO.Enumeration;
 using System.Security.Cryptography;
 using Jarvis.Server.Platform.Formatting;
@@ -17,11 +15,14 @@ public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
     /// <summary>Leaves out a damaged metrics history instead of failing.</summary>
     internal bool SkipsDamagedHistory { get; init; }
 
-    /// <summary>Encrypts the archive. Null for a plain archive.</summary>
+    /// <summary>Encrypts the whole archive. If null, the recovery key encrypts the secret files.</summary>
     internal string? Passphrase { get; init; }
 
     /// <summary>Lets an encrypted archive include the keyring in a form that needs no external key.</summary>
     internal SecretProtector? Protector { get; init; }
+
+    /// <summary>The absolute paths of files outside the data folder to include as secrets.</summary>
+    internal IReadOnlyList<string> ConfigurationFiles { get; init; } = [];
 
     private string Extension => Passphrase is null ? ".tar.gz" : ".tar.gz.enc";
 
@@ -87,27 +88,51 @@ public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
 
         var tempFile = $"{target}.{Guid.NewGuid():N}";
         var stagingFolder = $"{tempFile}.d";
+        string? secretsFolder = null;
         try
         {
             if (Passphrase is not null)
             {
-                stagingFolder = CreateLocalStagingFolder();
+                stagingFolder = CreateLocalStagingFolder(folder);
             }
 
             CreatePrivateFolder(stagingFolder);
-            var (files, tables) = await CopyAsync(stagingFolder, cancellationToken);
+            secretsFolder = Passphrase is null ? CreateLocalStagingFolder(folder) : stagingFolder;
+            var staged = new StagedFiles(stagingFolder, secretsFolder);
+            await CopyAsync(staged, cancellationToken);
+            var files = staged.Files;
             if (files.Count == 0)
             {
                 throw new BackupException($"{folder.Path} is empty. Specify the data folder with --data DIR.");
             }
 
+            foreach (var file in ConfigurationFiles)
+            {
+                StageFile(file, BackupContents.ConfigurationFolder + file, isSecret: true, staged);
+            }
+
             var externalKeyId = new SecretProtector(stagingFolder).GetStoredExternalKeyId();
             var keyring = externalKeyId is null ? null : ExportKeyring(stagingFolder, files);
-            var manifest = new BackupManifest(BackupManifest.CurrentFormat, product, now, files, tables)
+            var manifest = new BackupManifest(BackupManifest.BasicFormat, product, now, files, staged.Tables)
             {
                 ExternalKeyId = keyring is null ? externalKeyId : null,
             };
-            await WriteAsync(tempFile, stagingFolder, manifest, keyring, cancellationToken);
+            var writer = new BackupArchiveWriter(path =>
+                keyring is not null && path == Keyring.FileName
+                    ? new MemoryStream(keyring)
+                    : File.OpenRead(staged.GetCopy(path))
+            );
+            if (Passphrase is null)
+            {
+                var key = LoadRecoveryKey();
+                await writer.WriteAsync(tempFile, manifest, key, staged.SecretPaths, cancellationToken);
+                manifest = manifest with { RecoveryKeyId = key.Id };
+            }
+            else
+            {
+                await writer.WriteAsync(tempFile, manifest, Passphrase, cancellationToken);
+            }
+
             File.Move(tempFile, target, overwrite: false);
             return (target, manifest, [.. ListEntries(links: true).Select(folder.File)]);
         }
@@ -122,10 +147,24 @@ public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
         finally
         {
             File.Delete(tempFile);
-            if (Directory.Exists(stagingFolder))
+            foreach (var staging in new[] { secretsFolder, stagingFolder }.Where(Directory.Exists))
             {
-                Directory.Delete(stagingFolder, recursive: true);
+                Directory.Delete(staging!, recursive: true);
             }
+        }
+    }
+
+    private RecoveryKey LoadRecoveryKey()
+    {
+        try
+        {
+            return RecoveryKey.LoadOrCreate(folder);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            throw new BackupException(
+                $"cannot use the recovery key: {e.Message.TrimEnd('.')}. 'jarvis backup --encrypt' works without it."
+            );
         }
     }
 
@@ -134,7 +173,7 @@ public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
         + "Specify a folder that this user can write to.";
 
     // The unencrypted copies must not touch the target's storage, which may be a network share.
-    private string CreateLocalStagingFolder()
+    internal static string CreateLocalStagingFolder(DataFolder folder)
     {
         try
         {
@@ -193,9 +232,8 @@ public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
 
     // jarvis.db and its related files are copied under the change lock, so that they are consistent. The other
     // databases are independent and may be large, so they are copied after the lock is released.
-    private async Task<StagedFiles> CopyAsync(string stagingFolder, CancellationToken cancellationToken)
+    private async Task CopyAsync(StagedFiles staged, CancellationToken cancellationToken)
     {
-        var staged = new StagedFiles([], new(StringComparer.Ordinal));
         var deferred = new List<string>();
         using (await folder.LockForBackupAsync(cancellationToken))
         {
@@ -211,7 +249,6 @@ public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
         }
 
         staged.Files.Sort((a, b) => string.CompareOrdinal(a.Path, b.Path));
-        return staged;
 
         void Copy(string path, List<string>? deferTo)
         {
@@ -224,7 +261,7 @@ public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
                 }
                 else
                 {
-                    staged.Files.Add(StageFile(path, stagingFolder, staged.Tables));
+                    StageFile(folder.File(path), path, BackupContents.NeedsRecoveryKey(folder.Path, path), staged);
                 }
             }
             catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
@@ -239,14 +276,14 @@ public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
         }
     }
 
-    private BackupManifestEntry StageFile(
-        string path,
-        string stagingFolder,
-        SortedDictionary<string, IReadOnlyDictionary<string, long>> tables
-    )
+    private static void StageFile(string file, string path, bool isSecret, StagedFiles staged)
     {
-        var file = folder.File(path);
-        var copy = Path.Combine(stagingFolder, path);
+        if (isSecret)
+        {
+            staged.SecretPaths.Add(path);
+        }
+
+        var copy = staged.GetCopy(path);
         CreatePrivateFolder(Path.GetDirectoryName(copy)!);
         if (!DatabaseInspector.IsDatabase(file))
         {
@@ -262,17 +299,11 @@ public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
                 );
             }
 
-            tables[path] = DatabaseInspector.ReadVersions(copy);
+            staged.Tables[path] = DatabaseInspector.ReadVersions(copy);
         }
 
-        using var stream = File.OpenRead(copy);
         var mode = OperatingSystem.IsWindows() ? OwnerReadWrite : File.GetUnixFileMode(file);
-        return new(
-            path,
-            stream.Length,
-            Convert.ToHexStringLower(SHA256.HashData(stream)),
-            Convert.ToString((int)mode & 0x1FF, 8).PadLeft(3, '0')
-        );
+        staged.Files.Add(BackupManifestEntry.Create(path, copy, mode));
     }
 
     /// <summary>
@@ -308,6 +339,7 @@ public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
         || path.StartsWith("phrases/", StringComparison.Ordinal)
         || path.StartsWith($"{UpgradeBackup.FallbackFolder}/", StringComparison.Ordinal)
         || path.StartsWith($"{DataFiles.Quarantine}/", StringComparison.Ordinal)
+        || path.StartsWith($"{BackupContents.ConfigurationFolder}/", StringComparison.Ordinal)
         || path == UpgradeBackup.Marker
         || path.EndsWith("-wal", StringComparison.Ordinal)
         || path.EndsWith("-shm", StringComparison.Ordinal)
@@ -322,59 +354,16 @@ public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
         source.CopyTo(target);
     }
 
-    private async Task WriteAsync(
-        string tempFile,
-        string stagingFolder,
-        BackupManifest manifest,
-        byte[]? keyring,
-        CancellationToken cancellationToken
-    )
+    private sealed class StagedFiles(string stagingFolder, string secretsFolder)
     {
-        var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
-        if (!OperatingSystem.IsWindows())
-        {
-            options.UnixCreateMode = OwnerReadWrite;
-        }
+        public List<BackupManifestEntry> Files { get; } = [];
 
-        await using var file = new FileStream(tempFile, options);
-        await using var cipher = Passphrase is null ? null : BackupCipherStream.CreateWriter(file, Passphrase);
-        await using (var gzip = new GZipStream(cipher ?? (Stream)file, CompressionLevel.Optimal, leaveOpen: true))
-        await using (var tar = new TarWriter(gzip, TarEntryFormat.Pax))
-        {
-            using var manifestStream = new MemoryStream(manifest.ToBytes());
-            await tar.WriteEntryAsync(
-                new PaxTarEntry(TarEntryType.RegularFile, BackupManifest.Name)
-                {
-                    DataStream = manifestStream,
-                    Mode = OwnerReadWrite,
-                    ModificationTime = manifest.CreatedAt,
-                },
-                cancellationToken
-            );
-            foreach (var backupFile in manifest.Files)
-            {
-                await using Stream data =
-                    keyring is not null && backupFile.Path == Keyring.FileName
-                        ? new MemoryStream(keyring)
-                        : File.OpenRead(Path.Combine(stagingFolder, backupFile.Path));
-                await tar.WriteEntryAsync(
-                    new PaxTarEntry(TarEntryType.RegularFile, $"data/{backupFile.Path}")
-                    {
-                        DataStream = data,
-                        Mode = backupFile.Permissions,
-                        ModificationTime = manifest.CreatedAt,
-                    },
-                    cancellationToken
-                );
-            }
-        }
+        public HashSet<string> SecretPaths { get; } = new(StringComparer.Ordinal);
 
-        cipher?.Complete();
-        file.Flush(flushToDisk: true);
+        public SortedDictionary<string, IReadOnlyDictionary<string, long>> Tables { get; } =
+            new(StringComparer.Ordinal);
+
+        public string GetCopy(string path) =>
+            Path.Combine(SecretPaths.Contains(path) ? secretsFolder : stagingFolder, path);
     }
-
-    private sealed record StagedFiles(
-        List<BackupManifestEntry> Files,
-        SortedDictionary<string, IReadOnlyDictionary<string, long>> Tables
-    );
 }

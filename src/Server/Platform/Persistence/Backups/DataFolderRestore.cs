@@ -13,15 +13,22 @@ namespace Jarvis.Server.Platform.Persistence.Backups;
 /// <param name="time">Provides the timestamp in the name of the previous folder.</param>
 public sealed class DataFolderRestore(DataFolder folder, IReadOnlyList<Schema> supportedSchemas, TimeProvider time)
 {
-    private const int MaxManifestBytes = 64 * 1024 * 1024;
-
     /// <summary>Provides the passphrase. Called only for an encrypted archive.</summary>
     internal Func<CancellationToken, Task<string>>? GetPassphrase { get; init; }
+
+    /// <summary>
+    /// Provides the recovery key with an ID, or null to restore without the secret files. Called only if the data folder
+    /// does not have that key.
+    /// </summary>
+    internal Func<string, CancellationToken, Task<RecoveryKey?>>? GetRecoveryKey { get; init; }
 
     /// <param name="archive">The backup archive.</param>
     /// <param name="replace">Whether a non-empty folder is moved aside. Otherwise the restore fails.</param>
     /// <param name="cancellationToken">Cancels the restore and leaves the folder unchanged.</param>
-    /// <returns>The manifest, and the new path of the previous data folder if there was one.</returns>
+    /// <returns>
+    /// The manifest of the restored files, which names a recovery key only if that was missing, and the new path of the
+    /// previous data folder if there was one.
+    /// </returns>
     /// <exception cref="BackupException">The archive is unusable, or a server is using the folder.</exception>
     public async Task<(BackupManifest Manifest, string? Aside)> RunAsync(
         string archive,
@@ -46,7 +53,14 @@ public sealed class DataFolderRestore(DataFolder folder, IReadOnlyList<Schema> s
             }
 
             DataFolderBackup.CreatePrivateFolder(stagingFolder);
-            var manifest = await UnpackAsync(archive, stagingFolder, cancellationToken);
+            var (manifest, usedKey) = await UnpackAsync(archive, stagingFolder, cancellationToken);
+            // Later backups keep using the key that the administrator has stored.
+            var restored = new DataFolder(stagingFolder);
+            if (!File.Exists(restored.File(RecoveryKey.FileName)))
+            {
+                (usedKey ?? RecoveryKey.Find(folder))?.Save(restored);
+            }
+
             if (owner is { User: not 0 })
             {
                 owner.AssignTo(stagingFolder);
@@ -94,17 +108,66 @@ public sealed class DataFolderRestore(DataFolder folder, IReadOnlyList<Schema> s
         }
     }
 
-    private async Task<BackupManifest> UnpackAsync(
+    /// <summary>Verifies and unpacks an archive. Also returns the recovery key that opened its secret files.</summary>
+    internal async Task<(BackupManifest Manifest, RecoveryKey? Key)> UnpackAsync(
         string archive,
         string stagingFolder,
         CancellationToken cancellationToken
     )
     {
-        await using var file = new FileStream(archive, FileMode.Open, FileAccess.Read);
+        var manifest = await UnpackFilesAsync(archive, archive, stagingFolder, null, cancellationToken);
+        if (manifest.RecoveryKeyId is not { } id)
+        {
+            return (manifest, null);
+        }
+
+        var secretsFile = Path.Combine(stagingFolder, BackupManifest.SecretsName);
+        manifest = manifest with { Files = [.. manifest.Files.Where(file => file.Path != BackupManifest.SecretsName)] };
+        var key = await FindRecoveryKeyAsync(id, cancellationToken);
+        if (key is not null)
+        {
+            var secrets = await UnpackFilesAsync(secretsFile, archive, stagingFolder, key, cancellationToken);
+            if (secrets.OtherFilesSha256 != BackupManifest.Hash(manifest.Files))
+            {
+                throw new BackupException($"{archive} was modified after it was created.");
+            }
+
+            manifest = manifest with { Files = [.. manifest.Files, .. secrets.Files], RecoveryKeyId = null };
+        }
+
+        File.Delete(secretsFile);
+        return (manifest, key);
+    }
+
+    private async Task<RecoveryKey?> FindRecoveryKeyAsync(string id, CancellationToken cancellationToken)
+    {
+        if (RecoveryKey.Find(folder) is { } own && own.Id == id)
+        {
+            return own;
+        }
+
+        var key = GetRecoveryKey is null ? null : await GetRecoveryKey(id, cancellationToken);
+        return key is null || key.Id == id
+            ? key
+            : throw new BackupException(
+                $"the backup needs the recovery key with the ID {id}. The one entered is mistyped or another key."
+            );
+    }
+
+    private async Task<BackupManifest> UnpackFilesAsync(
+        string path,
+        string archive,
+        string stagingFolder,
+        RecoveryKey? key,
+        CancellationToken cancellationToken
+    )
+    {
+        await using var file = new FileStream(path, FileMode.Open, FileAccess.Read);
         var reader = PipeReader.Create(file, new(bufferSize: BackupCipherStream.ChunkLength, leaveOpen: true));
         await using var source = reader.AsStream();
-        await using var cipher = await BackupCipherStream.IsEncryptedAsync(reader, cancellationToken)
-            ? await OpenCipherAsync(source, archive, cancellationToken)
+        var isEncrypted = key is not null || await BackupCipherStream.IsEncryptedAsync(reader, cancellationToken);
+        await using var cipher = isEncrypted
+            ? BackupCipherStream.CreateReader(source, key?.Text ?? await GetPassphraseAsync(archive, cancellationToken))
             : null;
         await using var gzip = new GZipStream(cipher ?? source, CompressionMode.Decompress);
         await using var tar = new TarReader(gzip);
@@ -149,16 +212,9 @@ public sealed class DataFolderRestore(DataFolder folder, IReadOnlyList<Schema> s
         return manifest;
     }
 
-    private async Task<BackupCipherStream> OpenCipherAsync(
-        Stream source,
-        string archive,
-        CancellationToken cancellationToken
-    )
-    {
-        return GetPassphrase is null
-            ? throw new BackupException($"{archive} is encrypted and needs its passphrase.")
-            : BackupCipherStream.CreateReader(source, await GetPassphrase(cancellationToken));
-    }
+    private Task<string> GetPassphraseAsync(string archive, CancellationToken cancellationToken) =>
+        GetPassphrase?.Invoke(cancellationToken)
+        ?? throw new BackupException($"{archive} is encrypted and needs its passphrase.");
 
     private async Task<BackupManifest> ReadManifestAsync(
         TarReader tar,
@@ -166,23 +222,7 @@ public sealed class DataFolderRestore(DataFolder folder, IReadOnlyList<Schema> s
         CancellationToken cancellationToken
     )
     {
-        if (
-            await tar.GetNextEntryAsync(copyData: false, cancellationToken)
-            is not { Name: BackupManifest.Name, EntryType: TarEntryType.RegularFile, Length: <= MaxManifestBytes } entry
-        )
-        {
-            throw new BackupException(
-                $"{archive} is not a Jarvis backup: its first entry is not {BackupManifest.Name}."
-            );
-        }
-
-        using var bytes = new MemoryStream();
-        if (entry.DataStream is { } stream)
-        {
-            await stream.CopyToAsync(bytes, cancellationToken);
-        }
-
-        var manifest = BackupManifest.Parse(bytes.ToArray());
+        var manifest = await BackupManifest.ReadAsync(tar, archive, cancellationToken);
         var versions = supportedSchemas.ToDictionary(s => s.Owner, s => s.Steps.Count, StringComparer.Ordinal);
         foreach (var (database, tables) in manifest.Tables)
         {

@@ -197,19 +197,31 @@ public sealed partial class UpgradeBackup(
         }
     }
 
+    /// <summary>The folders that may hold pre-upgrade backups.</summary>
+    internal IEnumerable<string> ListFolders() =>
+        new[] { GetConfiguredFolder(), GetSiblingFolder(), folder.File(FallbackFolder) }.OfType<string>();
+
+    private string? GetConfiguredFolder() =>
+        string.IsNullOrWhiteSpace(options.Value.BackupFolder)
+            ? null
+            : Path.TrimEndingDirectorySeparator(Path.GetFullPath(options.Value.BackupFolder.Trim()));
+
+    // A folder next to /data would be on a container's temporary root file system.
+    private string? GetSiblingFolder() =>
+        Path.GetFileName(folder.Path) == "data" && Directory.GetParent(folder.Path) is { Parent: not null } parent
+            ? Path.Combine(parent.FullName, "backups")
+            : null;
+
     private string CreateBackupFolder()
     {
-        if (!string.IsNullOrWhiteSpace(options.Value.BackupFolder))
+        if (GetConfiguredFolder() is { } configured)
         {
-            var configured = Path.TrimEndingDirectorySeparator(Path.GetFullPath(options.Value.BackupFolder.Trim()));
             DataFolderBackup.CreatePrivateFolder(configured);
             return configured;
         }
 
-        // A folder next to /data would be on a container's temporary root file system.
-        if (Path.GetFileName(folder.Path) == "data" && Directory.GetParent(folder.Path) is { Parent: not null } parent)
+        if (GetSiblingFolder() is { } sibling)
         {
-            var sibling = Path.Combine(parent.FullName, "backups");
             try
             {
                 DataFolderBackup.CreatePrivateFolder(sibling);
@@ -229,7 +241,7 @@ public sealed partial class UpgradeBackup(
     [LoggerMessage(
         Level = LogLevel.Warning,
         Message = "Created a backup before migrating the databases. "
-            + "To roll back, stop Jarvis, run 'jarvis restore {Archive} --replace --data {Folder}' and "
+            + "To roll back, stop Jarvis, run 'jarvis restore {Archive} --replace --data {Folder}' and then "
             + "install the previous release"
     )]
     private partial void LogBackedUp(string archive, string folder);

@@ -20,7 +20,7 @@ const PAGES: readonly (readonly string[])[] = [
   ['models', 'web-search', 'memory'],
   ['voice', 'speech'],
   ['users', 'sso'],
-  ['safety'],
+  ['safety', 'recovery-key'],
   ['keys'],
   ['home', 'cameras'],
   ['about'],

@@ -104,6 +104,7 @@ export const sections: readonly SettingsSection[] = [
       'Spending caps',
       'Daily token cap',
       'Hide names and addresses',
+      'Allow background work',
     ],
     examples: [
       'connect Ollama or llama.cpp',
@@ -200,6 +201,14 @@ export const sections: readonly SettingsSection[] = [
       'require a second approver',
     ],
     view: lazy(() => import('../../../features/safety/settings/SafetySettings.tsx')),
+  },
+  {
+    id: 'recovery-key',
+    title: 'Recovery key',
+    role: 'admin',
+    settings: ['Backups of Jarvis'],
+    examples: ['show the recovery key', 'which key do I need to restore Jarvis on a new machine'],
+    view: lazy(() => import('../../../features/recovery-key/RecoveryKeySettings.tsx')),
   },
   {
     id: 'home',

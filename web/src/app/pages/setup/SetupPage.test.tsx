@@ -113,6 +113,7 @@ it('can keep the demo and skip every optional step', async () => {
   fireEvent.click(await screen.findByText('Continue without a model'))
   expect(await screen.findByText(/equired for updates, node reboots/)).toBeTruthy()
   fireEvent.click(screen.getByRole('button', { name: 'Skip passphrase' }))
+  fireEvent.click(await screen.findByRole('button', { name: 'Skip recovery key' }))
   fireEvent.click(await screen.findByRole('button', { name: 'Next' }))
   await screen.findByText(/This step is optional/)
   fireEvent.click(screen.getByRole('button', { name: /^(Skip SSH|Finish setup)$/ }))

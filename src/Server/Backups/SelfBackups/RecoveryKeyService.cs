@@ -1,0 +1,61 @@
+using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Inputs;
+using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Persistence.Backups;
+
+namespace Jarvis.Server.Backups.SelfBackups;
+
+/// <summary>Shows the recovery key, and records that an administrator has stored it.</summary>
+internal sealed class RecoveryKeyService(DataFolder folder, BackupTimer timer, EventLog events)
+{
+    /// <summary>Holds the ID of the confirmed key, so that a new key needs a new confirmation.</summary>
+    private const string ConfirmationFile = "recovery-key-stored";
+
+    public RecoveryKeyStatus GetStatus()
+    {
+        var id = RecoveryKey.Find(folder)?.Id;
+        var isStored = id is not null && ReadConfirmedId() == id;
+        return new(id, isStored, NeedsReminder: !isStored && (id is not null || timer.EnabledAt is not null));
+    }
+
+    /// <summary>Creates the key, so that administrators are reminded of it before the first backup.</summary>
+    public void StartReminder()
+    {
+        try
+        {
+            _ = RecoveryKey.LoadOrCreate(folder);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            // The first backup tries again, and reports the cause.
+        }
+    }
+
+    /// <exception cref="IOException">The key is damaged, or cannot be created.</exception>
+    public RecoveryKeyView Reveal(string actor)
+    {
+        var key = RecoveryKey.LoadOrCreate(folder);
+        events.PostUserEvent("recovery-key.shown", Severity.Info, actor, $"{actor} viewed the recovery key.");
+        return new(key.Id, key.Text);
+    }
+
+    /// <exception cref="IOException">The confirmation cannot be saved.</exception>
+    public ApiResult<RecoveryKeyStatus> Confirm(string id, string actor)
+    {
+        if (RecoveryKey.Find(folder)?.Id != id)
+        {
+            return ApiError.Conflict(
+                "RECOVERY_KEY_CHANGED",
+                "This is not the current recovery key. Reload the page, and store the key that it shows."
+            );
+        }
+
+        DataInventory.WriteLines(folder, ConfirmationFile, [id]);
+        events.PostUserEvent("recovery-key.stored", Severity.Info, actor, $"{actor} stored the recovery key.");
+        return GetStatus();
+    }
+
+    private string? ReadConfirmedId() =>
+        File.Exists(folder.File(ConfirmationFile)) ? TextFile.Read(folder.File(ConfirmationFile)).Trim() : null;
+}

@@ -1,0 +1,45 @@
+using Jarvis.Server.Platform.Workers;
+
+namespace Jarvis.Server.Platform.Persistence.Backups;
+
+/// <summary>Once after each start, encrypts the plain archives in the backup folder and in that of the daily timer.</summary>
+internal sealed partial class PlainBackupWorker(
+    DataFolder folder,
+    UpgradeBackup upgradeBackup,
+    ILogger<PlainBackupWorker> log,
+    WorkerSupervisor supervisor
+) : PeriodicWorker(supervisor, "encryption of earlier backups")
+{
+    protected override TimeSpan Period => TimeSpan.FromMinutes(1);
+
+    protected override bool IsIdle => true;
+
+    protected override async Task TickAsync(CancellationToken cancellationToken)
+    {
+        var converter = new PlainBackupConverter(folder);
+        var directories = upgradeBackup.ListFolders().SelectMany(path => new[] { path, Path.Combine(path, "daily") });
+        foreach (var directory in directories.Where(Directory.Exists))
+        {
+            foreach (var (archive, error) in await converter.ConvertAsync(directory, cancellationToken))
+            {
+                if (error is null)
+                {
+                    LogConverted(archive);
+                }
+                else
+                {
+                    LogFailed(archive, error);
+                }
+            }
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "Encrypted the secrets in {Archive} with the recovery key")]
+    private partial void LogConverted(string archive);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Cannot encrypt the secrets in {Archive}, so delete it once you no longer need it. Cause: {Reason}"
+    )]
+    private partial void LogFailed(string archive, string reason);
+}
