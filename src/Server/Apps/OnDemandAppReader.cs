@@ -49,7 +49,7 @@ internal sealed class OnDemandAppReader(
     {
         if (!_limiter.TryAcquire(known.Cluster.Key, known.Guest.Vmid))
         {
-            var isRecent = time.GetUtcNow() - known.Record?.AttemptedAt <= RefreshLimiter.Window;
+            var isRecent = (time.GetUtcNow() - known.Record?.AttemptedAt)?.Duration() <= RefreshLimiter.Window;
             return isRecent ? null : "too many reads were requested in the last 10 seconds";
         }
 

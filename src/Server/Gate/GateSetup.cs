@@ -4,6 +4,7 @@ using Jarvis.Server.Demo;
 using Jarvis.Server.Gate.Endpoints;
 using Jarvis.Server.Gate.OAuth;
 using Jarvis.Server.Gate.Targets;
+using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Secrets;
@@ -91,7 +92,7 @@ internal static class GateSetup
                     Protect = services.GetRequiredService<SecretProtector>().Protect,
                     Unprotect = services.GetRequiredService<SecretProtector>().Unprotect,
                     EndsWithTask = tool => ToolFacts.Get(tool).Has(ToolTraits.EndsWithTask),
-                    FindFailure = JobHost.FindFailure,
+                    FindFailure = ToolCommandResult.FindFailure,
                     Tell = services.GetRequiredService<SafetyEventPublisher>().Publish,
                     BeforeStoreOpen = () => guard.BeforeOpen(DataFiles.Safety),
                     AfterStoreOpen = () => guard.AfterOpen(DataFiles.Safety),

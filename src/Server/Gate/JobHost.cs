@@ -3,7 +3,6 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Activities;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Gate;
@@ -11,8 +10,6 @@ namespace Jarvis.Server.Gate;
 /// <summary>Answers the gate's questions about the steps of a job.</summary>
 internal sealed class JobHost(LiveClusters clusters, LiveStateReader facts)
 {
-    private const int MaxErrorOutputLength = 500;
-
     /// <inheritdoc cref="HostDelegates.Describe"/>
     public static string Describe(string tool, string arguments, IReadOnlyList<NamedTarget> targets)
     {
@@ -21,18 +18,6 @@ internal sealed class JobHost(LiveClusters clusters, LiveStateReader facts)
             [.. targets.Select(ActionTarget.FromTarget)]
         );
         return $"{DisplayFormat.Capitalize(ActionPhrases.Create(tool, values))}.";
-    }
-
-    /// <inheritdoc cref="HostDelegates.FindFailure"/>
-    public static string? FindFailure(ToolOutput output)
-    {
-        if (ToolCommandResult.FromOutput(output) is not { Failure: { } failure } command)
-        {
-            return null;
-        }
-
-        var printed = command.Errors.Trim().Length > 0 ? command.Errors : command.Output;
-        return $"{failure}. {ShortText.Truncate(printed.Trim(), MaxErrorOutputLength)}".TrimEnd();
     }
 
     /// <inheritdoc cref="HostDelegates.FindFreeVmid"/>

@@ -24,6 +24,8 @@ internal sealed class NotificationScheduler(
     private const int RetentionDays = 30;
     private static readonly TimeSpan Day = TimeSpan.FromDays(1);
 
+    private readonly ClockJumpDetector _clock = new(time);
+
     protected override TimeSpan Period => TickInterval;
 
     protected override async Task TickAsync(CancellationToken cancellationToken)
@@ -33,6 +35,12 @@ internal sealed class NotificationScheduler(
         if (events.Health.Available)
         {
             await heartbeat.SendIfDueAsync(TimeSpan.FromMinutes(settings.HeartbeatMinutes), cancellationToken);
+        }
+
+        // A wrong date would use up every reminder, end every standing request and delete the history.
+        if (!_clock.CheckSettled())
+        {
+            return;
         }
 
         await consumer.EnqueueAsync(a => a.AddReminders(), null, cancellationToken);

@@ -11,7 +11,7 @@ internal sealed record SceneTargets(int[] Crash, int[] Update, int[] Backups, in
         scenario switch
         {
             "homelab" => new([110, 126, 112, 114], [104, 103], [100, 127, 121], [125, 107]),
-            "three-nodes" => new([103], [102], [100, 102, 104], [101]),
+            "three-nodes" => new([103], [104], [100, 102, 104], [101]),
             _ => new([103, 106, 109], [101, 102], [104, 105, 107], [112, 115]),
         };
 }

@@ -77,7 +77,7 @@ public sealed class PlanSurroundingsTests
         ["Changes only records of Jarvis, or a smart home"] =
             "acknowledge_incident call_home_service cancel_reminder create_schedule delete_schedule forget lock_door notify "
             + "pause_rolling_update pause_schedule remember resume_schedule set_power_plan set_reminder set_thermostat "
-            + "silence_alert unlock_door cancel_standing_request set_scheduled_report set_standing_request",
+            + "silence_alert unlock_door limit_schedule_snapshots cancel_standing_request set_scheduled_report set_standing_request",
         ["Changes no existing guest, and interrupts no node"] =
             "add_to_backup_job clone_guest copy_file create_backup_job create_container create_vm create_vm_from_template "
             + "delete_backup delete_file delete_final_backup delete_install_media download_file download_image "

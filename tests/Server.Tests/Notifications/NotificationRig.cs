@@ -3,6 +3,7 @@ using System.Text.Json;
 using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring;
 using Jarvis.Server.Monitoring.HealthChecks.Reports;
+using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -24,7 +25,11 @@ internal sealed class NotificationRig : IAsyncDisposable
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    public static async Task<NotificationRig> StartAsync(string? data = null, DateTimeOffset? now = null)
+    public static async Task<NotificationRig> StartAsync(
+        string? data = null,
+        DateTimeOffset? now = null,
+        Action<WebApplicationBuilder>? configure = null
+    )
     {
         // Monitoring would resolve the incidents that the test posts.
         var server = await TestServer.StartAsync(data: data, now: now, configure: builder =>
@@ -33,6 +38,8 @@ internal sealed class NotificationRig : IAsyncDisposable
             {
                 builder.Services.Remove(descriptor);
             }
+
+            configure?.Invoke(builder);
         });
         return new(server, (await server.SignInAsync()).Access);
     }

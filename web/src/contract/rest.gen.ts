@@ -16264,6 +16264,7 @@ export interface components {
             /** @description The VMIDs of the guests that cannot migrate and shut down with the node. */
             readonly shutDownGuests: readonly number[];
             readonly upgradeStarted: boolean;
+            readonly incomplete: boolean;
             readonly needsReboot: boolean;
             /** Format: date-time */
             readonly rebootRequestedAt: null | string;

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using Jarvis.Server.Platform.Scheduling;
 
 namespace Jarvis.Server.Apps.Images;
 
@@ -83,7 +84,7 @@ internal sealed class ImageChecker(RegistryClient client, TimeProvider time)
     /// <summary>A newly pulled image can be newer than the remembered digest, so it is not compared with it.</summary>
     private bool IsDue(IGrouping<ImageTag, PulledImage> tag, DateTimeOffset now)
     {
-        if (!_tags.TryGetValue(tag.Key, out var state) || now >= state.DueAt)
+        if (!_tags.TryGetValue(tag.Key, out var state) || !WallClock.IsWaiting(state.DueAt, now, Interval))
         {
             return true;
         }
@@ -208,7 +209,9 @@ internal sealed class ImageChecker(RegistryClient client, TimeProvider time)
             : new() { Failure = status, DueAt = now + Interval };
 
     private Pause? FindPause(ImageTag tag, DateTimeOffset now) =>
-        _pauses.TryGetValue(tag.Repository.Registry, out var pause) && now < pause.Until ? pause : null;
+        _pauses.TryGetValue(tag.Repository.Registry, out var pause) && WallClock.IsWaiting(pause.Until, now, MaxPause)
+            ? pause
+            : null;
 
     private void DeleteExpired(DateTimeOffset now)
     {

@@ -35,6 +35,7 @@ internal sealed class StandingRequestChecker(
         _emptyVersion = requests.Count == 0 ? version : null;
         var now = time.GetUtcNow();
         var due = requests.FindAll(r => r.PendingReport is null && (r.Condition is not null || r.NextRunAt <= now));
+        var corrected = requests.FindAll(r => r.PendingReport is null && CorrectNextRun(r, now));
         foreach (var ownRequests in due.GroupBy(request => request.UserName))
         {
             var owner = await callerResolver.ResolveByNameAsync(ownRequests.Key, cancellationToken);
@@ -45,9 +46,9 @@ internal sealed class StandingRequestChecker(
             }
         }
 
-        if (due.Count > 0)
+        if (due.Count + corrected.Count > 0)
         {
-            await store.SaveChecksAsync(due, cancellationToken);
+            await store.SaveChecksAsync([.. due, .. corrected], cancellationToken);
         }
 
         if (requests.Exists(request => request.PendingReport is not null))
@@ -56,11 +57,36 @@ internal sealed class StandingRequestChecker(
         }
     }
 
+    /// <summary>Moves a run that the clock has left in the future by being set back. Returns whether it did.</summary>
+    private static bool CorrectNextRun(StandingRequestEntity request, DateTimeOffset now)
+    {
+        // The margin keeps a small correction from repeating the last report.
+        var earliest = now + StandingRequestFactory.MinInterval;
+        if (!(request.NextRunAt > earliest))
+        {
+            return false;
+        }
+
+        var timing = GetTiming(request);
+        if (!(timing.GetNext(earliest) < request.NextRunAt))
+        {
+            return false;
+        }
+
+        request.NextRunAt = timing.GetNext(now);
+        return true;
+    }
+
+    private static ScheduleTiming GetTiming(StandingRequestEntity request) =>
+        ScheduleTiming.FromStored(request.Schedule!, request.GetZone().Id);
+
     /// <summary>Runs that were missed while the server was stopped become one report.</summary>
     private static string AdvanceSchedule(StandingRequestEntity request, DateTimeOffset now)
     {
-        var timing = ScheduleTiming.FromStored(request.Schedule!, request.GetZone().Id);
-        request.NextRunAt = timing.GetNext(now) is { } next && next <= request.ExpiresAt ? next : null;
+        var timing = GetTiming(request);
+        var limit = request.NextRunAt!.Value + StandingRequestFactory.MinInterval - TimeSpan.FromSeconds(1);
+        request.NextRunAt =
+            timing.GetNext(now > limit ? now : limit) is { } next && next <= request.ExpiresAt ? next : null;
         var ending = timing.IsRecurring && request.NextRunAt is null ? " The request ends with this report." : "";
         return $"Scheduled report: {DisplayFormat.Capitalize(request.Question!).TrimEnd('.', '?')}.{ending}";
     }

@@ -18,9 +18,7 @@ internal sealed class StandingRequestFactory(LiveClusters clusters, ChannelStore
     internal const int MaxConditionDays = 30;
     internal const int MaxScheduleDays = 365;
 
-    /// <summary>Enough runs to cover a day of hourly ones, and the step to the next day.</summary>
-    private const int ComparedRuns = 26;
-    private static readonly TimeSpan MinInterval = TimeSpan.FromHours(1);
+    internal static readonly TimeSpan MinInterval = TimeSpan.FromHours(1);
 
     public async Task<StandingRequestEntity> CreateConditionAsync(
         StandingCondition condition,
@@ -63,8 +61,8 @@ internal sealed class StandingRequestFactory(LiveClusters clusters, ChannelStore
         var request = await CreateAsync(terms, MaxScheduleDays, MaxScheduleDays, cancellationToken);
         var now = request.CreatedAt;
         var timing = Parse("schedule", () => LooseTimeReader.ReadMessageTime(schedule, request.GetZone(), now));
-        var runs = Parse("schedule", () => timing.RequireRuns(now, ComparedRuns));
-        if (runs.Zip(runs.Skip(1)).Any(pair => pair.Second - pair.First < MinInterval))
+        var runs = Parse("schedule", () => timing.RequireRuns(now, 1));
+        if (timing.IsRecurring && RepeatsTooOften(timing, now))
         {
             throw new WrongStateException("A report can repeat at most once an hour.", "schedule");
         }
@@ -83,6 +81,15 @@ internal sealed class StandingRequestFactory(LiveClusters clusters, ChannelStore
         request.ExpiresAt = timing.IsRecurring ? request.ExpiresAt : runs[0];
         request.Description = $"Answer “{request.Question}” {timing.Describe()} ({timing.Zone.Id})";
         return request;
+    }
+
+    /// <summary>Compares a whole year of runs, in UTC, because daylight saving brings two of them closer once.</summary>
+    private static bool RepeatsTooOften(ScheduleTiming timing, DateTimeOffset now)
+    {
+        var runs = new ScheduleTiming(timing.Text, TimeZoneInfo.Utc)
+            .GetRunsAfter(now.AddDays(-1))
+            .TakeWhile(at => at <= now.AddDays(MaxScheduleDays + 1));
+        return runs.Zip(runs.Skip(1)).Any(pair => pair.Second - pair.First < MinInterval);
     }
 
     private static T Parse<T>(string argument, Func<T> parse)

@@ -20,8 +20,8 @@ internal sealed class GuestUpdateJob
     public required string? NoRollbackReason { get; init; }
 
     /// <summary>
-    /// False on a schedule that has not opted in. The comparison is then reported, but rolls nothing back, skips no other
-    /// guest and deletes no snapshot.
+    /// False on a schedule that has not opted in. The comparison is then reported, but neither rolls the guest back
+    /// nor deletes the update's own snapshot.
     /// </summary>
     public required bool ActsOnComparison { get; init; }
     public required bool MayRunScript { get; init; }
@@ -60,6 +60,6 @@ internal sealed class GuestUpdateJob
     /// <summary>Whether the guest may be off because of the update's own reboot.</summary>
     public bool RebootFailed { get; set; }
 
-    /// <summary>Whether the result rests only on a comparison that the run must not act on.</summary>
+    /// <summary>Whether the result rests only on a comparison that must not delete the update's own snapshot.</summary>
     public bool IsResultAdvisory { get; set; }
 }

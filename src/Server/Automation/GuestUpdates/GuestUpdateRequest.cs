@@ -17,6 +17,7 @@ internal sealed record GuestUpdateRequest(UpgradeOptions Options, string? App, b
     public required bool Rollback { get; init; }
     public required IReadOnlyList<VmId> ScheduledRollback { get; init; }
     public required bool DeleteSnapshot { get; init; }
+    public required bool ReplaceSnapshots { get; init; }
     public required TimeSpan CheckTimeout { get; init; }
 
     public bool IncludesApps => App is not null || Compose || CommunityScript;

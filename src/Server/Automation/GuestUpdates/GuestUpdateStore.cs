@@ -65,6 +65,32 @@ internal sealed class GuestUpdateStore(AppDb db, LongRunTracker runs)
         }
     }
 
+    public async Task RecordDeletionAsync(string cluster, int vmid, string snapshot)
+    {
+        var updates = await ReadAsync(row => row.Cluster == cluster, CancellationToken.None);
+        if (updates.Find(u => u.Vmid == vmid && u.Snapshot == snapshot) is { } update)
+        {
+            await SaveAsync(
+                update with
+                {
+                    Snapshot = null,
+                    Message = $"{update.Message} A later update has replaced the snapshot.",
+                }
+            );
+        }
+    }
+
+    public async Task<IReadOnlySet<string>> ListUnresolvedSnapshotsAsync(
+        string cluster,
+        int vmid,
+        CancellationToken cancellationToken
+    ) =>
+        (await ReadAsync(row => row.Cluster == cluster, cancellationToken))
+            .Where(u => u.Vmid == vmid && u.State is not (GuestUpdateState.Updated or GuestUpdateState.NotVerified))
+            .Where(u => u.Snapshot is not null && u.MayNeedRollback())
+            .Select(u => u.Snapshot!)
+            .ToHashSet(StringComparer.Ordinal);
+
     /// <summary>A later verified update shows that the guest works again.</summary>
     public async Task<IReadOnlySet<(int Vmid, string Name)>> ListUndoSnapshotsAsync(
         string cluster,

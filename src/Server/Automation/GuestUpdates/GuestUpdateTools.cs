@@ -9,6 +9,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Packages;
+using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
@@ -79,10 +80,11 @@ internal sealed class GuestUpdateTools(
         [Description("on a schedule, only these VMIDs are rolled back"), MaxLength(MaxGuests)]
             IReadOnlyList<VmId>? scheduledRollback = null,
         [Description(
-            "on a schedule, act on the comparison of services, containers and ports, not only on service checks"
+            "on a schedule, roll back on the comparison of services, containers and ports, not only on service checks"
         )]
             bool scheduledComparison = false,
         [Description("delete the snapshot or backup after a verified update")] bool deleteSnapshot = false,
+        [Description(ManagedSnapshotService.ReplaceDescription)] bool replaceSnapshots = true,
         [Description("back up a guest that cannot have a snapshot, instead of skipping it")] bool backupFallback = true,
         [Description("for that backup; default: chosen automatically")] StorageId? backupStorage = null,
         [Description("skip the packages of guests with apk or dnf")] bool aptOnly = false,
@@ -107,6 +109,7 @@ internal sealed class GuestUpdateTools(
             Rollback = rollback,
             ScheduledRollback = scheduledRollback ?? [],
             DeleteSnapshot = deleteSnapshot,
+            ReplaceSnapshots = replaceSnapshots,
             CheckTimeout = TimeSpan.FromSeconds(checkTimeoutS),
         };
         var isScheduled = run.Caller is Caller.Schedule;
@@ -197,7 +200,7 @@ internal sealed class GuestUpdateTools(
                     )
                     : await updater.RunAsync(job, cancellationToken);
             results.Add(await ReportAsync(job.Run, result));
-            if (result.NeedsAttention() && result.State is not GuestUpdateState.Blocked && !job.IsResultAdvisory)
+            if (result.NeedsAttention() && result.State is not GuestUpdateState.Blocked)
             {
                 failed ??= result;
             }
@@ -232,6 +235,7 @@ internal sealed class GuestUpdateTools(
         bool rollback,
         IReadOnlyList<VmId>? scheduledRollback,
         bool deleteSnapshot,
+        bool replaceSnapshots,
         int checkTimeoutS,
         ClusterKey? cluster,
         CancellationToken cancellationToken
@@ -268,6 +272,7 @@ internal sealed class GuestUpdateTools(
             Rollback = rollback,
             ScheduledRollback = scheduledRollback ?? [],
             DeleteSnapshot = deleteSnapshot,
+            ReplaceSnapshots = replaceSnapshots,
             CheckTimeout = TimeSpan.FromSeconds(checkTimeoutS),
         };
         if (!request.Packages && !request.IncludesApps)

@@ -73,6 +73,9 @@ public sealed record RollingUpdateNode
     [Unit(UnitKind.GuestId)]
     public IReadOnlyList<int> ShutDownGuests { get; init; } = [];
     public bool UpgradeStarted { get; init; }
+
+    /// <summary>Whether the node may lack updates of Proxmox VE because of its repositories. The notes say why.</summary>
+    public bool Incomplete { get; init; }
     public bool NeedsReboot { get; init; }
     public DateTimeOffset? RebootRequestedAt { get; init; }
 

@@ -30,12 +30,15 @@ internal sealed class RollingUpdatePackageSteps(NodeShellService shellService, P
         if (choices.OnlyIfNeeded && isUntouched && pending.Steps.Count == 0)
         {
             var reason = choices.SecurityOnly ? "The node has no security updates." : "The node has no updates.";
+            var isIncomplete = pending.RepositoryProblem is not null;
+            PackageUpgrader.ReportIfIncomplete(host, pending, session.Run);
             await session.SaveAsync(
                 new RollingUpdateNode
                 {
                     Name = node.Name,
                     State = RollingUpdateNodeState.Skipped,
-                    Notes = [reason, .. pending.Remarks],
+                    Incomplete = isIncomplete,
+                    Notes = isIncomplete ? [.. pending.Remarks] : [reason, .. pending.Remarks],
                 }
             );
         }
@@ -67,7 +70,7 @@ internal sealed class RollingUpdatePackageSteps(NodeShellService shellService, P
 
         var report = await upgrader.InstallAsync(host, pending, session.Run, cancellationToken);
         var needsReboot = node.NeedsReboot || (report.NeedsRestart ?? pending.Steps.Count > 0);
-        await session.SaveAsync(session.Node with { NeedsReboot = needsReboot });
+        await session.SaveAsync(session.Node with { NeedsReboot = needsReboot, Incomplete = report.Incomplete });
         await session.AddNoteAsync(
             report.Describe(willReboot: choices.Reboot && (needsReboot || !choices.OnlyIfNeeded))
         );

@@ -32,6 +32,7 @@ internal static class RollingUpdatePlanText
         List<PlanWarning> warnings =
         [
             .. nodes.SelectMany(GetWarnings),
+            .. due.SelectMany(n => PackageUpgrader.WarnOfRepository(n.Packages)),
             .. PackageUpgrader.GetWarnings(upgrade, update.Choices.GetUpgradeOptions()),
         ];
         List<string> binds =

@@ -148,7 +148,7 @@ internal sealed class RollingUpdatePlanner(
         {
             var host = upgrader.GetHost(shellService.GetShell(cluster, name));
             var options = update.Choices.GetUpgradeOptions();
-            plan = plan with { Packages = await PackageUpgrader.CheckAsync(host, options, cancellationToken) };
+            plan = plan with { Packages = await upgrader.CheckAsync(host, options, cancellationToken) };
         }
 
         if (!update.Choices.Reboot)

@@ -65,15 +65,18 @@ internal sealed class RollingUpdateReporter(EventLog events, CephNooutLog nooutL
             new()
             {
                 Type = $"rolling-update.{update.State.ToString().ToLowerInvariant()}",
-                Severity = update.State is RollingUpdateState.Completed or RollingUpdateState.Paused
-                    ? Severity.Info
-                    : Severity.Warning,
+                Severity = NeedsAttention(update) ? Severity.Warning : Severity.Info,
                 Source = Source.System,
                 Summary = ShortText.Truncate($"Rolling update of {update.Cluster}: {update.Message}", MaxSummaryLength),
                 Cluster = update.Cluster,
                 Correlation = update.AuditIds[^1],
             }
         );
+
+    private static bool NeedsAttention(RollingUpdate update) =>
+        update.State is RollingUpdateState.Completed
+            ? update.Nodes.Any(node => node.Incomplete)
+            : update.State is not RollingUpdateState.Paused;
 
     private async Task<string?> DescribeNooutAsync(LiveCluster cluster, RollingUpdate update)
     {

@@ -52,7 +52,7 @@ internal sealed class RollingUpdateRunner(
             var isComplete = await UpdateNodesAsync(session, cancellationToken);
             await (
                 isComplete
-                    ? EndAsync(session, RollingUpdateState.Completed, "The update has finished.")
+                    ? EndAsync(session, RollingUpdateState.Completed, DescribeCompletion(session.Update))
                     : EndAsync(session, RollingUpdateState.Paused, "The update is paused.")
             );
             return session.Update;
@@ -158,6 +158,11 @@ internal sealed class RollingUpdateRunner(
 
         reporter.Publish(session.Update);
     }
+
+    private static string DescribeCompletion(RollingUpdate update) =>
+        update.Nodes.Where(n => n.Incomplete).Select(n => n.Name).ToList() is { Count: > 0 } names
+            ? $"The update is incomplete. Enable a Proxmox VE repository on {string.Join(", ", names)}, and update again."
+            : "The update has finished.";
 
     private static string DescribeFailure(RollingUpdateSession session, Exception error, bool isStopped)
     {

@@ -14,6 +14,31 @@ internal sealed record DueRuns(DateTimeOffset? RunAt, int Missed, DateTimeOffset
     /// </summary>
     public static readonly TimeSpan MaxDelay = TimeSpan.FromMinutes(10);
 
+    /// <summary>
+    /// Returns the next run if it is earlier than the stored one, which means that the clock was set back. The time of
+    /// the last run is not repeated, unless that run was missed.
+    /// </summary>
+    public static DateTimeOffset? FindEarlierRun(
+        ScheduleEntity schedule,
+        ScheduleRunEntity? lastRun,
+        DateTimeOffset now
+    )
+    {
+        if (schedule.NextRunAt is null && !WasMissedForGood(schedule, lastRun))
+        {
+            return null;
+        }
+
+        var done = lastRun?.Status is ScheduleRunStatus.Missed ? null : lastRun?.DueAt;
+        var next = schedule.TryGetTiming()?.GetRunsAfter(now).Cast<DateTimeOffset?>().FirstOrDefault(at => at != done);
+        return next < (schedule.NextRunAt ?? DateTimeOffset.MaxValue) ? next : null;
+    }
+
+    /// <summary>Whether the schedule has ended with a missed run, as a single run does if the clock jumps past it.</summary>
+    public static bool WasMissedForGood(ScheduleEntity schedule, ScheduleRunEntity? lastRun) =>
+        schedule is { NextRunAt: null, Paused: false, PausedReason: null }
+        && lastRun?.Status is ScheduleRunStatus.Missed;
+
     public static DueRuns Find(ScheduleTiming timing, DateTimeOffset due, DateTimeOffset now)
     {
         var earliest = due > now - MaxDelay ? due : now - MaxDelay;

@@ -76,8 +76,8 @@ internal sealed class ScheduleAdvisor(
         {
             warnings.Add(
                 PlanWarning.Note(
-                    "A scheduled run only reports the comparison of services, containers and ports. It rolls back, and deletes "
-                        + "a snapshot, only because of a service check. To change that, turn on Scheduled comparison."
+                    "A scheduled run rolls back, and deletes its own snapshot, only because of a service check. To let the "
+                        + "comparison of services, containers and ports decide too, turn on Scheduled comparison."
                 )
             );
         }

@@ -23,7 +23,7 @@ internal sealed class ScheduleRunEntity : IClusterOwned
     /// </summary>
     public DateTimeOffset? WaitUntil { get; set; }
 
-    /// <summary>Names the guests that the run left out.</summary>
+    /// <summary>Names the guests or updates that the run left out.</summary>
     public string? Warning { get; set; }
 
     internal sealed class Configuration : IEntityTypeConfiguration<ScheduleRunEntity>

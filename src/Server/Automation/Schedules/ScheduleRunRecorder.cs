@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Data.Common;
 using Jarvis.Safety;
 using Jarvis.Server.Events;
+using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Automation.Schedules;
@@ -88,6 +89,10 @@ internal sealed partial class ScheduleRunRecorder(
     internal static (ScheduleRunStatus Status, string? Message) Summarize(string tool, ToolOutcome? outcome) =>
         outcome switch
         {
+            ToolOutcome.Completed completed when ToolCommandResult.FindFailure(completed.Output) is { } failure => (
+                ScheduleRunStatus.Failed,
+                failure
+            ),
             // The gate reads nothing back after a restart, but it has seen the Proxmox task succeed.
             ToolOutcome.Completed
             {

@@ -34,16 +34,24 @@ internal sealed partial class ScheduleRunner(
     /// Queues the run before it returns, and never throws. If the server stops, the run stays unfinished for
     /// <see cref="RecoverAsync"/>.
     /// </summary>
-    public async Task RunAsync(ScheduleEntity schedule, ScheduleRunEntity run, CancellationToken cancellationToken)
+    /// <param name="schedule">Null if it was deleted.</param>
+    /// <param name="run">A run that is waiting, or that the gate resumes.</param>
+    /// <param name="cancellationToken">Signals that the server stops.</param>
+    public async Task RunAsync(ScheduleEntity? schedule, ScheduleRunEntity run, CancellationToken cancellationToken)
     {
         QueuedRun? queued = null;
         try
         {
-            var approval = schedule.GetApproval();
-            var guests = approval.Guests.Select(guest => $"{guest.Target.Cluster}/guest/{guest.Target.Id}");
-            queued = new(run, new(approval.Tool, approval.Arguments), guests.ToHashSet(StringComparer.Ordinal));
+            var approval = schedule?.GetApproval();
+            var guests = (approval?.Guests ?? []).Select(guest => $"{guest.Target.Cluster}/guest/{guest.Target.Id}");
+            queued = new(run, new(run.Tool, approval?.Arguments ?? "{}"), guests.ToHashSet(StringComparer.Ordinal))
+            {
+                HasResources = run.WaitUntil is null,
+            };
             queue.Add(queued);
-            await WaitAndRunAsync(queued, cancellationToken);
+            await (
+                run.WaitUntil is null ? FollowAsync(run, cancellationToken) : WaitAndRunAsync(queued, cancellationToken)
+            );
         }
         catch (Exception e) when (!cancellationToken.IsCancellationRequested)
         {
@@ -52,7 +60,7 @@ internal sealed partial class ScheduleRunner(
         }
         catch (Exception e) when (e is OperationCanceledException or ObjectDisposedException)
         {
-            LogInterrupted(schedule.Id);
+            LogInterrupted(run.ScheduleId);
         }
         finally
         {
@@ -64,7 +72,8 @@ internal sealed partial class ScheduleRunner(
     }
 
     /// <summary>
-    /// Queues the runs again that were waiting when the server stopped. A started run is never repeated.
+    /// Queues the runs again that were waiting when the server stopped, and follows those that the gate resumes. A
+    /// started run is never repeated.
     /// </summary>
     public async Task RecoverAsync(CancellationToken cancellationToken)
     {
@@ -75,7 +84,7 @@ internal sealed partial class ScheduleRunner(
             {
                 await recorder.FollowUpAsync(run);
             }
-            else if (run.WaitUntil is null)
+            else if (run.WaitUntil is null && !IsResumed(run))
             {
                 await recorder.FinishAsync(
                     run,
@@ -83,15 +92,24 @@ internal sealed partial class ScheduleRunner(
                     "The server stopped during the run. It is not repeated: check the tasks and the audit log."
                 );
             }
-            else if (schedules.Find(s => s.Id == run.ScheduleId) is { } schedule)
-            {
-                _ = RunAsync(schedule, run, cancellationToken);
-            }
             else
             {
-                await CancelAsync(run, schedule: null);
+                _ = RunAsync(schedules.Find(s => s.Id == run.ScheduleId), run, cancellationToken);
             }
         }
+    }
+
+    /// <summary>After a restart, only a job can still be running.</summary>
+    private bool IsResumed(ScheduleRunEntity run) =>
+        run.AuditId is not null && kernel.Invoker.Find(run.AuditId) is ToolOutcome.Running;
+
+    private async Task FollowAsync(ScheduleRunEntity run, CancellationToken cancellationToken)
+    {
+        var current = kernel.Invoker.Find(run.AuditId!);
+        await recorder.FinishAsync(
+            run,
+            current is null ? null : await WaitForEndAsync(run.Tool, current, cancellationToken)
+        );
     }
 
     private async Task WaitAndRunAsync(QueuedRun queued, CancellationToken cancellationToken)
@@ -101,6 +119,16 @@ internal sealed partial class ScheduleRunner(
         var retryUntil = time.GetUtcNow() + DueRuns.MaxDelay;
         while (time.GetUtcNow() <= deadline + LastAttemptTime)
         {
+            if (time.GetUtcNow() < run.DueAt - DueRuns.MaxDelay)
+            {
+                await recorder.FinishAsync(
+                    run,
+                    ScheduleRunStatus.Missed,
+                    "The server's clock was set back while the run was waiting."
+                );
+                return;
+            }
+
             var removal = queue.NextRemoval;
             var isLastAttempt = time.GetUtcNow() >= retryUntil || time.GetUtcNow() >= deadline;
             if (await TryRunAsync(queued, isLastAttempt, cancellationToken) is not { } obstacle)
@@ -267,7 +295,10 @@ internal sealed partial class ScheduleRunner(
             return new(preview.Verdict.Why) { IsRefusal = true };
         }
 
-        List<string> warnings = [];
+        List<string> warnings =
+        [
+            .. preview.Plan?.WarningDetails.Where(w => w.Cause is CauseCode.NoRepository).Select(w => w.Text) ?? [],
+        ];
         if (action.HasSelector && found is not null)
         {
             warnings.Add(SelectionHistory.Update(schedule, found.Guests) ?? "");
@@ -292,7 +323,7 @@ internal sealed partial class ScheduleRunner(
         var turn = new Turn("schedule", schedule.Id)
         {
             AnswerAtOnce = true,
-            IdempotencyKey = string.Create(CultureInfo.InvariantCulture, $"{run.DueAt:O} {queued.Attempts++}"),
+            IdempotencyKey = string.Create(CultureInfo.InvariantCulture, $"{run.DueAt:O} {run.Id} {queued.Attempts++}"),
             Seen = preview.Seen,
         };
         var started = await kernel.Invoker.InvokeAsync(run.Tool, arguments, caller, turn, cancellationToken);

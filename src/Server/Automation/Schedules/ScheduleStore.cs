@@ -115,7 +115,7 @@ internal sealed class ScheduleStore(AppDb db)
         );
     }
 
-    /// <summary>Saves the approval and the selection of a schedule that has lost a guest.</summary>
+    /// <summary>Saves the approval and the selection of a schedule that has lost a guest or got a snapshot limit.</summary>
     public Task SaveNarrowedAsync(ScheduleEntity schedule, CancellationToken cancellationToken) =>
         db.WriteAsync(
             context =>
@@ -140,6 +140,25 @@ internal sealed class ScheduleStore(AppDb db)
                     .Set<ScheduleEntity>()
                     .Where(e => e.Id == id && e.Paused != paused && e.PausedReason == null)
                     .ExecuteUpdate(e => e.SetProperty(s => s.NextRunAt, nextRunAt).SetProperty(s => s.Paused, paused)),
+            cancellationToken
+        );
+        OnChanged();
+    }
+
+    /// <summary>Corrects the next run, unless the schedule was changed meanwhile.</summary>
+    public async Task MoveNextRunAsync(
+        ScheduleEntity schedule,
+        DateTimeOffset next,
+        CancellationToken cancellationToken
+    )
+    {
+        var (id, stored) = (schedule.Id, schedule.NextRunAt);
+        await db.WriteAsync(
+            context =>
+                context
+                    .Set<ScheduleEntity>()
+                    .Where(e => e.Id == id && e.NextRunAt == stored && !e.Paused && e.PausedReason == null)
+                    .ExecuteUpdate(e => e.SetProperty(s => s.NextRunAt, next)),
             cancellationToken
         );
         OnChanged();
@@ -186,8 +205,9 @@ internal sealed class ScheduleStore(AppDb db)
             cancellationToken
         );
 
-    public Task SaveRunAsync(ScheduleRunEntity run, CancellationToken cancellationToken) =>
-        db.WriteAsync(
+    public async Task SaveRunAsync(ScheduleRunEntity run, CancellationToken cancellationToken)
+    {
+        await db.WriteAsync(
             context =>
             {
                 // The row is gone if its cluster was removed during the run.
@@ -198,6 +218,11 @@ internal sealed class ScheduleStore(AppDb db)
             },
             cancellationToken
         );
+        if (run.Status is ScheduleRunStatus.Missed)
+        {
+            OnChanged();
+        }
+    }
 
     /// <summary>
     /// Returns the runs that have not finished, and those whose outcome the gate may still determine.

@@ -26,7 +26,7 @@ internal sealed class ScheduleTools(
     [Tool(Tier.Red, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanCreateAsync)), ClusterWide]
     [Description(
         "Schedules another tool to run once or repeatedly, such as a nightly snapshot or a reboot at 03:00. "
-            + "For snapshots with retention use create_scheduled_snapshot with keep."
+            + "For snapshots use create_scheduled_snapshot."
     )]
     [Examples(
         "restart {guest} every night",
@@ -168,11 +168,11 @@ internal sealed class ScheduleTools(
         var runs = ParseArgument("schedule", () => timing.RequireRuns(now, RunLabels.Length))
             .Select(timing.FormatLocal);
         var isDelay = ScheduleReader.IsDelay(schedule);
-        var action = SelectAction(tool, args.Json);
+        var action = SelectAction(tool, args.Json, timing);
         var (arguments, advice) =
             tool is JobTools.RunTool
                 ? await AdviseOnJobAsync(args.Json, timing, cancellationToken)
-                : (args.Json, await advisor.GetWarningsAsync(action, timing, cancellationToken));
+                : (action.Arguments, await advisor.GetWarningsAsync(action, timing, cancellationToken));
         return new()
         {
             Summary = $"Run {timing.Describe()} ({timing.Zone.Id}):",
@@ -203,7 +203,10 @@ internal sealed class ScheduleTools(
     {
         var job = JsonNode.Parse(arguments)!;
         var steps = (job["steps"] as JsonArray ?? []).Take(JobLimits.MaxSteps).OfType<JsonObject>().ToList();
-        var namesSnapshots = steps.Exists(step => $"{step["tool"]}" is "delete_snapshot" or "rollback_snapshot");
+        var namedSnapshots = steps
+            .Where(step => $"{step["tool"]}" is "delete_snapshot" or "rollback_snapshot")
+            .Select(step => $"{(step["args"] as JsonObject)?["name"]}")
+            .ToHashSet(StringComparer.Ordinal);
         List<Task<IEnumerable<PlanWarning>>> advice = [];
         foreach (var (index, step) in steps.Index())
         {
@@ -216,7 +219,8 @@ internal sealed class ScheduleTools(
             var action = SelectAction(
                 $"{tool}",
                 stepArguments.ToJsonString(),
-                renamesSnapshots: timing.IsRecurring && !namesSnapshots
+                timing,
+                renamesSnapshots: timing.IsRecurring && !namedSnapshots.Contains($"{stepArguments["name"]}")
             );
             if (timing.IsRecurring && action.Facts.Parameters.ContainsKey("new_vmid"))
             {
@@ -227,6 +231,7 @@ internal sealed class ScheduleTools(
             }
 
             step["tool"] = action.Tool;
+            step["args"] = JsonNode.Parse(action.Arguments);
             advice.Add(AdviseOnStepAsync(action, index + 1));
         }
 
@@ -271,10 +276,20 @@ internal sealed class ScheduleTools(
             ? new() { Summary = $"{verb} the schedule {description}.", WarningDetails = [warning] }
             : throw new WrongStateException("The schedule was not found. List the schedules to find its ID.", "id");
 
-    // Scheduled snapshots need a new name each time, and must wait for a guest's update.
-    private static ScheduledAction SelectAction(string tool, string arguments, bool renamesSnapshots = true)
+    // Scheduled snapshots need a new name each time and a retention, and must wait for a guest's update.
+    private static ScheduledAction SelectAction(
+        string tool,
+        string arguments,
+        ScheduleTiming timing,
+        bool renamesSnapshots = true
+    )
     {
         var scheduledTool = renamesSnapshots && tool is "create_snapshot" ? ScheduledAction.SnapshotTool : tool;
+        if (timing.IsRecurring && scheduledTool is ScheduledAction.SnapshotTool)
+        {
+            arguments = StoredArguments.Edit(scheduledTool, arguments, SnapshotLimits.AddRetention) ?? arguments;
+        }
+
         var action = new ScheduledAction(scheduledTool, arguments);
         if (tool is "bulk_guests" && action.GetArgument("action") is "snapshot")
         {

@@ -3,7 +3,8 @@ using Jarvis.Server.Platform.Workers;
 namespace Jarvis.Server.Automation.Schedules;
 
 /// <summary>
-/// Queues due runs and records missed ones. Reads the database only after a change or when a run is due.
+/// Queues due runs and records missed ones. Reads the database only after a change, when a run is due, or when the
+/// clock was set back.
 /// </summary>
 internal sealed class ScheduleWorker(
     ScheduleStore store,
@@ -16,13 +17,21 @@ internal sealed class ScheduleWorker(
 {
     private long? _version;
     private DateTimeOffset? _nextDue;
+    private DateTimeOffset _lastTickAt;
     private bool _isRecovered;
+
+    /// <summary>Whether a missed single run would be due again if the clock were set back.</summary>
+    private bool _hasMissedSingleRun;
 
     protected override TimeSpan Period => TimeSpan.FromSeconds(10);
 
     // A run is handed to the recorder before it leaves the queue, so the order of the last two matters.
     protected override bool IsIdle =>
-        _version == store.Version && _nextDue is null && queue.IsEmpty && !recorder.HasPendingRuns;
+        _version == store.Version
+        && _nextDue is null
+        && !_hasMissedSingleRun
+        && queue.IsEmpty
+        && !recorder.HasPendingRuns;
 
     public override Task StartAsync(CancellationToken cancellationToken)
     {
@@ -35,6 +44,12 @@ internal sealed class ScheduleWorker(
         await recorder.ProcessPendingAsync();
         var version = store.Version;
         var now = time.GetUtcNow();
+        if (now < _lastTickAt)
+        {
+            _version = null;
+        }
+
+        _lastTickAt = now;
         if (version == _version && !(_nextDue <= now))
         {
             return;
@@ -47,10 +62,21 @@ internal sealed class ScheduleWorker(
         }
 
         var schedules = await store.ListAsync(cancellationToken);
-        foreach (var schedule in schedules.Where(s => s.NextRunAt <= now).OrderBy(s => s.NextRunAt))
+        var lastRuns = await store.GetLastRunsAsync(cancellationToken);
+        foreach (var schedule in schedules.OrderBy(s => s.NextRunAt))
         {
-            await StartDueRunAsync(schedule, now, cancellationToken);
+            var lastRun = lastRuns.GetValueOrDefault(schedule.Id);
+            if (schedule.NextRunAt <= now)
+            {
+                await StartDueRunAsync(schedule, lastRun, now, cancellationToken);
+            }
+            else if (DueRuns.FindEarlierRun(schedule, lastRun, now) is { } next)
+            {
+                await store.MoveNextRunAsync(schedule, next, cancellationToken);
+            }
         }
+
+        _hasMissedSingleRun = schedules.Exists(s => DueRuns.WasMissedForGood(s, lastRuns.GetValueOrDefault(s.Id)));
 
         // These are the times before the claims, so the next tick reads the new ones.
         (_version, _nextDue) = (version, schedules.Min(s => s.NextRunAt));
@@ -58,11 +84,12 @@ internal sealed class ScheduleWorker(
 
     private async Task StartDueRunAsync(
         ScheduleEntity schedule,
+        ScheduleRunEntity? lastRun,
         DateTimeOffset now,
         CancellationToken cancellationToken
     )
     {
-        var (runs, next) = CreateRuns(schedule, now);
+        var (runs, next) = CreateRuns(schedule, lastRun, now);
         if (!await store.ClaimAsync(schedule, next, runs, cancellationToken))
         {
             return;
@@ -81,13 +108,25 @@ internal sealed class ScheduleWorker(
         }
     }
 
-    private (List<ScheduleRunEntity> Runs, DateTimeOffset? Next) CreateRuns(ScheduleEntity schedule, DateTimeOffset now)
+    private (List<ScheduleRunEntity> Runs, DateTimeOffset? Next) CreateRuns(
+        ScheduleEntity schedule,
+        ScheduleRunEntity? lastRun,
+        DateTimeOffset now
+    )
     {
         var firstDue = schedule.NextRunAt!.Value;
         DueRuns due;
         try
         {
-            due = DueRuns.Find(schedule.GetTiming(), firstDue, now);
+            var timing = schedule.GetTiming();
+            // After a clock that was behind is corrected, the runs up to the last one are neither due nor missed.
+            var coveredUntil = lastRun?.DueAt ?? schedule.CreatedAt;
+            if (firstDue < coveredUntil && coveredUntil <= now)
+            {
+                firstDue = timing.GetNext(coveredUntil) ?? firstDue;
+            }
+
+            due = DueRuns.Find(timing, firstDue, now);
         }
         catch (FormatException e)
         {
@@ -99,7 +138,12 @@ internal sealed class ScheduleWorker(
         {
             var atLeast = due.Missed == DueRuns.MaxMissedCount ? "at least " : "";
             var count = due.Missed == 1 ? "the run was" : $"{atLeast}{due.Missed} runs were";
-            runs.Add(CreateRun(firstDue, $"The server was stopped or could not read its database when {count} due."));
+            runs.Add(
+                CreateRun(
+                    firstDue,
+                    $"The server was stopped, could not read its database or had its clock changed when {count} due."
+                )
+            );
         }
 
         if (due.RunAt is { } runAt)

@@ -21,6 +21,8 @@ internal sealed class ScheduledAction(string tool, string arguments)
 
     public string Tool => tool;
 
+    public string Arguments => arguments;
+
     public ToolFacts Facts => ToolFacts.Get(tool);
 
     public bool HasSelector => GetArgument("selector") is not null;
@@ -43,7 +45,7 @@ internal sealed class ScheduledAction(string tool, string arguments)
 
     public bool IsDrill => tool is "test_restore";
 
-    public bool IsUpdate => tool is "safe_update_guest" or "upgrade_container";
+    public bool IsUpdate => IsUpdateTool(tool);
 
     public bool IsPowerAction => Facts.Has(ToolTraits.ChangesGuestPower) || (tool is "bulk_guests" && !IsBackup);
 
@@ -58,6 +60,8 @@ internal sealed class ScheduledAction(string tool, string arguments)
             return TimeSpan.FromHours(keepsGuestsRunning ? 24 : 4);
         }
     }
+
+    public static bool IsUpdateTool(string name) => name is "safe_update_guest" or "upgrade_container";
 
     /// <summary>Returns an argument as text, or null if it is not set.</summary>
     public string? GetArgument(string name) => GetText(_arguments, name);

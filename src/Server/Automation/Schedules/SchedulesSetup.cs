@@ -21,6 +21,7 @@ internal static class SchedulesSetup
             .AddAccountData<ScheduleOwnership>()
             .AddGuestData<GuestScheduleCleanup>()
             .AddSingleton<ScheduleAdvisor>()
+            .AddSingleton<SnapshotLimits>()
             .AddSingleton<BackupJobTimetable>()
             .AddSingleton<GuestLockWaiter>()
             .AddSingleton<RunObstacleFinder>()

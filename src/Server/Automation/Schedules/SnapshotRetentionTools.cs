@@ -8,6 +8,7 @@ using Jarvis.Server.Automation.Bulk;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Gate.Targets;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Snapshots;
@@ -25,6 +26,7 @@ internal sealed class SnapshotRetentionTools(
     ManagedSnapshotStore records,
     GuestSnapshotLock snapshotLock,
     GuestLockWaiter lockWaiter,
+    ProtectionReader protections,
     TimeProvider time
 )
 {
@@ -59,7 +61,8 @@ internal sealed class SnapshotRetentionTools(
         ToolRun run,
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef? guest = null,
         GuestSelector? selector = null,
-        [Range(1, 365), Description("snapshots to keep per guest; default: all")] int? keep = null,
+        [Range(0, 365), Description("snapshots to keep per guest, 0 for all; default: 7 if recurring")]
+            int? keep = null,
         [Description("prefix, followed by the time; default: auto")] SnapshotName? name = null,
         [MaxLength(500)] string? description = null,
         [Description("include the RAM of a running VM")] bool withMemory = false,
@@ -109,7 +112,9 @@ internal sealed class SnapshotRetentionTools(
                 );
             }
 
-            if (keep is not { } count)
+            var vmid = PlanText.FormatNumber(handle.Vmid);
+            var mayDelete = run.Targets.Any(t => t.State.Target.Id == vmid && t.Effect is not Effect.Adds);
+            if (keep is not { } count || !mayDelete)
             {
                 return $"Created {snapshot}.";
             }
@@ -158,8 +163,7 @@ internal sealed class SnapshotRetentionTools(
         }
     }
 
-    private static Raised? RaiseForRetention(int? keep) =>
-        keep is null ? null : new(Tier.Red, "it deletes old snapshots");
+    private static Raised? RaiseForRetention(int? keep) => keep > 0 ? new(Tier.Red, "it deletes old snapshots") : null;
 
     private async Task<Plan> PlanCreateAsync(
         GuestRef? guest,
@@ -190,21 +194,28 @@ internal sealed class SnapshotRetentionTools(
         var subject = guest is null
             ? $"each guest that matches the selector ({handles.Count} now)"
             : handles[0].DisplayName;
-        var retention = keep is null ? "" : $" and keep the newest {keep}";
+        var retention = keep > 0 ? $" and keep the newest {keep}" : "";
+        // Protection forbids a deletion, which must not cost the guest, or the others in the selection, their snapshots.
+        var pruned = handles.FindAll(h => keep > 0 && !protections.IsProtected(h.Cluster, h.Guest));
         return new()
         {
             Summary = $"Create a snapshot of {subject}{retention}.",
             Touches =
             [
-                .. handles.Select(h => ToTarget(h.Cluster.Key, h.Vmid, keep is null ? Effect.Adds : Effect.Changes)),
+                .. handles.Select(h =>
+                    ToTarget(h.Cluster.Key, h.Vmid, pruned.Contains(h) ? Effect.Changes : Effect.Adds)
+                ),
             ],
             WarningDetails =
             [
-                keep is null
-                    ? PlanWarning.Note("No snapshots will be deleted. Set keep to limit the space that they use.")
-                    : PlanWarning.DataLoss(
+                keep > 0
+                    ? PlanWarning.DataLoss(
                         "Older snapshots of this schedule will be deleted. Other snapshots are never deleted."
-                    ),
+                    )
+                    : PlanWarning.Note("No snapshots will be deleted."),
+                .. from handle in handles
+                where keep > 0 && !pruned.Contains(handle)
+                select $"{handle.Guest.DisplayName} is protected, so Jarvis deletes none of its snapshots.",
                 .. await MigrationRules.WarnOfSnapshotsAsync(handles, cancellationToken),
             ],
         };

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
+using Jarvis.Server.Automation.Jobs;
 
 namespace Jarvis.Server.Automation.Schedules;
 
@@ -7,19 +8,41 @@ namespace Jarvis.Server.Automation.Schedules;
 internal static class StoredArguments
 {
     /// <summary>An approval stores every default, so it lacks an argument only if it is older than the argument.</summary>
-    public static ScheduleApproval WithEarlierBehavior(ScheduleApproval approval)
-    {
-        if (
-            approval.Tool is not "safe_update_guest"
-            || JsonNode.Parse(approval.Arguments) is not JsonObject arguments
-            || arguments.ContainsKey("backup_fallback")
-        )
+    public static ScheduleApproval WithEarlierBehavior(ScheduleApproval approval) =>
+        approval with
         {
-            return approval;
+            Arguments = Edit(approval.Tool, approval.Arguments, AddEarlierDefaults) ?? approval.Arguments,
+            Steps = approval.Steps?.Select(WithEarlierBehavior).ToList(),
+        };
+
+    /// <summary>Edits the arguments of a call, or those of each step of a job. Returns null if no edit changed any.</summary>
+    public static string? Edit(string tool, string arguments, Func<string, JsonObject, bool> edit)
+    {
+        var root = JsonNode.Parse(arguments)!.AsObject();
+        var isChanged = edit(tool, root);
+        if (tool is JobTools.RunTool)
+        {
+            foreach (var step in root["steps"]!.AsArray())
+            {
+                isChanged |= edit($"{step!["tool"]}", step["args"]!.AsObject());
+            }
         }
 
-        arguments["backup_fallback"] = false;
-        arguments["apt_only"] = true;
-        return approval with { Arguments = arguments.ToJsonString() };
+        return isChanged ? root.ToJsonString() : null;
+    }
+
+    private static bool AddEarlierDefaults(string tool, JsonObject arguments)
+    {
+        if (!ScheduledAction.IsUpdateTool(tool) || !arguments.TryAdd(SnapshotLimits.ReplaceArgument, false))
+        {
+            return false;
+        }
+
+        if (tool is "safe_update_guest" && arguments.TryAdd("backup_fallback", false))
+        {
+            arguments["apt_only"] = true;
+        }
+
+        return true;
     }
 }

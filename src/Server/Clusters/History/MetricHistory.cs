@@ -2,6 +2,7 @@ using System.Data.Common;
 using System.Threading.Channels;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Scheduling;
 using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Clusters.History;
@@ -420,7 +421,7 @@ internal sealed partial class MetricHistory(
 
     private bool TryOpen()
     {
-        if (time.GetUtcNow() < _retryAt)
+        if (WallClock.IsWaiting(_retryAt, time.GetUtcNow(), RetryInterval))
         {
             return false;
         }

@@ -36,7 +36,8 @@ internal static partial class NodeUpdateQuery
         )
         {
             CheckedAt = await FindLastRefreshAsync(client, target.Node),
-            UnknownBecause = rows.Count == 0 ? await FindRepositoryProblemAsync(client, target.Node) : null,
+            UnknownBecause =
+                rows.Count == 0 ? await FindRepositoryProblemAsync(client, target.Node, CancellationToken.None) : null,
         };
     }
 
@@ -44,12 +45,16 @@ internal static partial class NodeUpdateQuery
     public static bool IsProxmoxComponent(string component) => component.StartsWith("pve", StringComparison.Ordinal);
 
     /// <summary>Without its repository, Proxmox VE has no updates however old its packages are.</summary>
-    private static async Task<string?> FindRepositoryProblemAsync(ProxmoxClient client, string node)
+    public static async Task<string?> FindRepositoryProblemAsync(
+        ProxmoxClient client,
+        string node,
+        CancellationToken cancellationToken
+    )
     {
         AptRepositories repositories;
         try
         {
-            repositories = await client.GetRepositoriesNowAsync(node, CancellationToken.None);
+            repositories = await client.GetRepositoriesNowAsync(node, cancellationToken);
         }
         catch (ProxmoxException)
         {

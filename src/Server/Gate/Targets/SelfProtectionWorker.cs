@@ -3,6 +3,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Scheduling;
 using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Gate.Targets;
@@ -21,7 +22,7 @@ internal sealed partial class SelfProtectionWorker(
 ) : PeriodicWorker(supervisor, "self-protection")
 {
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMinutes(10);
-    private readonly Dictionary<LiveCluster, (DateTimeOffset NextLook, TargetRule? Own)> _results = [];
+    private readonly Dictionary<LiveCluster, (DateTimeOffset? NextLook, TargetRule? Own)> _results = [];
 
     protected override TimeSpan Period => TimeSpan.FromSeconds(5);
 
@@ -41,7 +42,10 @@ internal sealed partial class SelfProtectionWorker(
             )
         )
         {
-            if (!_results.TryGetValue(cluster, out var last) || last.NextLook <= time.GetUtcNow())
+            if (
+                !_results.TryGetValue(cluster, out var last)
+                || (last.NextLook is { } next && !WallClock.IsWaiting(next, time.GetUtcNow(), RetryInterval))
+            )
             {
                 await LocateAsync(cluster, cancellationToken);
             }
@@ -64,8 +68,7 @@ internal sealed partial class SelfProtectionWorker(
     private async Task LocateAsync(LiveCluster cluster, CancellationToken cancellationToken)
     {
         var location = await locator.FindAsync(cluster, cancellationToken);
-        var nextCheckAt =
-            location.Found || location.IsComplete ? DateTimeOffset.MaxValue : time.GetUtcNow() + RetryInterval;
+        DateTimeOffset? nextCheckAt = location.Found || location.IsComplete ? null : time.GetUtcNow() + RetryInterval;
         var (kind, id) = location.Node is { } node
             ? (Kind.Node, node)
             : (Kind.Guest, location.Guest?.ToString(CultureInfo.InvariantCulture));

@@ -89,7 +89,7 @@ internal sealed class PresenceTracker(
             PostStateChange(person);
         }
 
-        if (time.GetUtcNow() - _lastPruneAt < PruneInterval)
+        if ((time.GetUtcNow() - _lastPruneAt).Duration() < PruneInterval)
         {
             return;
         }

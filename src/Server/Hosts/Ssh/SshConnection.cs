@@ -1,4 +1,5 @@
 using Jarvis.Server.Platform.Outbound;
+using Jarvis.Server.Platform.Scheduling;
 using Renci.SshNet;
 
 namespace Jarvis.Server.Hosts.Ssh;
@@ -176,7 +177,11 @@ internal sealed class SshConnection(SshHost host, SshPurpose purpose, SshClientF
         {
             if (_client is { IsCompleted: true } previous && !IsConnected)
             {
-                if (previous.IsFaulted && LastError is { } error && time.GetUtcNow() < _nextAttemptAt)
+                if (
+                    previous.IsFaulted
+                    && LastError is { } error
+                    && WallClock.IsWaiting(_nextAttemptAt, time.GetUtcNow(), MaxRetryDelay)
+                )
                 {
                     throw new SshFailedException(error.Kind, error.Message);
                 }

@@ -43,7 +43,7 @@ internal sealed class DiskTracker(ListedDisk disk, DateTimeOffset listedAt)
     {
         var interval = Status is SourceStatus.Absent ? NoSensorInterval : Interval;
         var isAwake = !_disk.IsRotational || now - _ioAfter <= MaxTimeSinceIo;
-        return isAwake && (QueriedAt is null || now - QueriedAt >= interval);
+        return isAwake && (QueriedAt is null || (now - QueriedAt.Value).Duration() >= interval);
     }
 
     public void Update(ListedDisk listed, DiskSample? sample, DateTimeOffset now)

@@ -28,7 +28,7 @@ internal sealed class NodeSensorTracker
             var due = _disks.Values.Where(disk => disk.IsDue(now)).OrderBy(disk => disk.QueriedAt);
             return new(
                 [.. due.Take(MaxDisksPerQuery).Select(disk => disk.Device)],
-                Ipmi: _ipmiQueriedAt is null || now - _ipmiQueriedAt >= IpmiInterval
+                Ipmi: _ipmiQueriedAt is null || (now - _ipmiQueriedAt.Value).Duration() >= IpmiInterval
             );
         }
     }

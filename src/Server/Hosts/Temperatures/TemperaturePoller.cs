@@ -60,7 +60,9 @@ internal sealed partial class TemperaturePoller(
     }
 
     private bool IsDue(NodeTemperatures.Reading? last) =>
-        last is null || last.Sensors.Count + last.Hints.Count > 0 || time.GetUtcNow() - last.At >= RetryInterval;
+        last is null
+        || last.Sensors.Count + last.Hints.Count > 0
+        || (time.GetUtcNow() - last.At).Duration() >= RetryInterval;
 
     /// <summary>A simulated node has no host, and runs no command.</summary>
     private async ValueTask ReadAsync(

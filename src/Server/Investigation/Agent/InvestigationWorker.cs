@@ -147,7 +147,7 @@ internal sealed partial class InvestigationWorker(
         var now = time.GetUtcNow();
         lock (_lock)
         {
-            while (_automaticModelRuns.TryPeek(out var oldest) && now - oldest >= TimeSpan.FromHours(1))
+            while (_automaticModelRuns.TryPeek(out var oldest) && (now - oldest).Duration() >= TimeSpan.FromHours(1))
             {
                 _automaticModelRuns.Dequeue();
             }

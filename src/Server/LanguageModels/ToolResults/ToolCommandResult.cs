@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.LanguageModels.ToolResults;
 
@@ -10,6 +11,8 @@ namespace Jarvis.Server.LanguageModels.ToolResults;
 /// </summary>
 internal sealed partial record ToolCommandResult(string? ExitCode, string Output, string Errors)
 {
+    private const int MaxErrorOutputLength = 500;
+
     /// <summary>Describes the failure, or is null if the command succeeded.</summary>
     public string? Failure =>
         ExitCode switch
@@ -18,6 +21,18 @@ internal sealed partial record ToolCommandResult(string? ExitCode, string Output
             null => "Terminated before completion",
             _ => $"Failed with exit code {ExitCode}",
         };
+
+    /// <summary>Returns the failure of a command with its error output, or null. Viewers must see only <see cref="Failure"/>.</summary>
+    public static string? FindFailure(ToolOutput output)
+    {
+        if (FromOutput(output) is not { Failure: { } failure } command)
+        {
+            return null;
+        }
+
+        var printed = command.Errors.Trim().Length > 0 ? command.Errors : command.Output;
+        return $"{failure}. {ShortText.Truncate(printed.Trim(), MaxErrorOutputLength)}".TrimEnd();
+    }
 
     /// <inheritdoc cref="Parse"/>
     public static ToolCommandResult? FromOutput(ToolOutput output) =>

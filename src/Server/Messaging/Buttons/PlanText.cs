@@ -1,5 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Gate;
+using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Messaging.Buttons;
@@ -65,6 +66,8 @@ internal static class PlanText
         // An error can quote a command's output, so it stays in the dashboard.
         return outcome switch
         {
+            ToolOutcome.Completed completed
+                when ToolCommandResult.FromOutput(completed.Output)?.Failure is { } failure => $"{failure}: {title}.",
             ToolOutcome.Completed { Verification.State: VerificationState.NotConfirmed } =>
                 $"Ran: {title}. {outcome.Verification!.Describe()}",
             ToolOutcome.Completed => $"Done: {title}. {outcome.Verification?.Describe()}".TrimEnd(),

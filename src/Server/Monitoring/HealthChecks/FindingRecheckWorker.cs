@@ -36,7 +36,8 @@ internal sealed class FindingRecheckWorker(
         foreach (var cluster in keys.Select(clusters.Find).OfType<LiveCluster>().ToList())
         {
             // One check covers all runs that ended before it began.
-            if (_checkedAt.GetValueOrDefault(cluster.Key) <= row.At)
+            var checkedAt = _checkedAt.GetValueOrDefault(cluster.Key);
+            if (checkedAt <= row.At || checkedAt > time.GetUtcNow())
             {
                 _checkedAt[cluster.Key] = time.GetUtcNow();
                 await RunStepAsync(

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using Jarvis.Safety;
+using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.Incidents;
@@ -8,6 +9,7 @@ using Jarvis.Server.Monitoring.Runbooks;
 using Jarvis.Server.Monitoring.Runbooks.Custom;
 using Jarvis.Server.Monitoring.Storage;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Scheduling;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Monitoring.Remediation;
@@ -99,11 +101,7 @@ internal sealed class RemediationEngine(
             return await VerifyAsync(incident, context, cancellationToken);
         }
 
-        if (
-            _nextCheckAt.TryGetValue(incident.Id, out var until)
-            && (until - time.GetUtcNow()) is { Ticks: > 0 } remaining
-            && remaining <= ProposalRecheckInterval
-        )
+        if (IsCheckPostponed(incident))
         {
             return null;
         }
@@ -178,7 +176,7 @@ internal sealed class RemediationEngine(
         }
 
         var isEscalated = incident.State is IncidentState.Escalated;
-        if (isEscalated && _nextCheckAt.TryGetValue(incident.Id, out var until) && time.GetUtcNow() < until)
+        if (isEscalated && IsCheckPostponed(incident))
         {
             return true;
         }
@@ -213,6 +211,10 @@ internal sealed class RemediationEngine(
 
         return true;
     }
+
+    private bool IsCheckPostponed(Incident incident) =>
+        _nextCheckAt.TryGetValue(incident.Id, out var until)
+        && WallClock.IsWaiting(until, time.GetUtcNow(), ProposalRecheckInterval);
 
     public void ClearState(string id)
     {
@@ -497,6 +499,15 @@ internal sealed class RemediationEngine(
         outcome switch
         {
             ToolOutcome.Running => RecordRunningAsync(incident, attempt, outcome.AuditId, cancellationToken),
+            // Viewers see the incident, so it does not quote the command's output.
+            ToolOutcome.Completed completed
+                when ToolCommandResult.FromOutput(completed.Output)?.Failure is { } failure => RecordFailureAsync(
+                incident,
+                attempt,
+                outcome.AuditId,
+                $"{failure}.",
+                cancellationToken
+            ),
             // As with an unknown outcome, no further step runs, and the alert shows whether the fix worked.
             ToolOutcome.Completed { Verification: { State: VerificationState.NotConfirmed } verification } =>
                 BeginVerificationAsync(incident, attempt, outcome.AuditId, verification.Describe(), cancellationToken),

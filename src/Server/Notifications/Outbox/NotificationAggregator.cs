@@ -89,7 +89,7 @@ internal sealed class NotificationAggregator(
         var isWorse = isFirst || notification.Severity > previous!.Severity;
         var mustAlert = isWorse || previous!.SilencedUntil > now;
         var shouldAlert = !isSilenced && !notification.IsResolved && (mustAlert || notification.Urgent);
-        var isFollowUp = !mustAlert && !notification.IsAfterFix && now - row!.NotifiedAt < FollowUpWindow;
+        var isFollowUp = !mustAlert && !notification.IsAfterFix && (now - row!.NotifiedAt).Duration() < FollowUpWindow;
         if (!isFirst && notification.Title != previous!.Title)
         {
             notification = notification with { IsNews = true };
@@ -118,6 +118,17 @@ internal sealed class NotificationAggregator(
     /// <summary>Queues reminders for open problems that have not been acknowledged.</summary>
     public void AddReminders()
     {
+        // Only a silence puts a thread in the future. Otherwise the clock was set back, and the interval starts again.
+        var ahead = context
+            .Set<NotificationThreadEntity>()
+            .Where(e => e.IsOpen && e.NotifiedAt > now)
+            .Select(e => e.NotificationJson)
+            .ToList();
+        foreach (var notification in ahead.Select(Deserialize).Where(n => !(n.SilencedUntil > now)))
+        {
+            SaveThread(notification, now);
+        }
+
         var cutoff = now - ReminderInterval;
         var due = context
             .Set<NotificationThreadEntity>()

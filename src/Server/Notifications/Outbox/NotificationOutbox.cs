@@ -70,6 +70,7 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
     private const int MaxHistory = 5_000;
     private static readonly TimeSpan MaxRetryDuration = TimeSpan.FromDays(1);
     private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromHours(1);
+    private static readonly TimeSpan ClockTolerance = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan[] RetryDelays =
     [
         .. new[] { 10, 30, 60, 120, 300 }.Select(s => TimeSpan.FromSeconds(s)),
@@ -125,6 +126,26 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
     /// <summary>Returns the time until the next delivery is due, or null if none is pending.</summary>
     public Task<TimeSpan?> GetTimeUntilNextAsync(CancellationToken cancellationToken) =>
         db.ReadAsync(context => Waiting(context).Min(e => (DateTimeOffset?)e.DueAt) - Now, cancellationToken);
+
+    /// <summary>Makes the deliveries due that were queued or postponed before the clock was set back.</summary>
+    public async Task ReleaseStrandedAsync(CancellationToken cancellationToken)
+    {
+        var released = await db.WriteAsync(
+            context =>
+            {
+                var now = Now;
+                var (latestCreation, latestRetry) = (now + ClockTolerance, now + MaxRetryDelay);
+                return Waiting(context)
+                    .Where(e => e.CreatedAt > latestCreation || (e.Attempts > 0 && e.DueAt > latestRetry))
+                    .ExecuteUpdate(s => s.SetProperty(e => e.DueAt, now).SetProperty(e => e.CreatedAt, now));
+            },
+            cancellationToken
+        );
+        if (released > 0)
+        {
+            Wake();
+        }
+    }
 
     /// <summary>Waits until the outbox changes or <paramref name="timeout"/> has elapsed.</summary>
     public async Task WaitForChangeAsync(TimeSpan timeout, CancellationToken cancellationToken)

@@ -56,6 +56,11 @@ internal sealed partial class OutboxDispatcher(
 
         await DispatchDueAsync(cancellationToken);
         var next = await outbox.GetTimeUntilNextAsync(cancellationToken);
+        if (next > MaxPollInterval)
+        {
+            await outbox.ReleaseStrandedAsync(cancellationToken);
+        }
+
         return next < MaxPollInterval ? next.Value : MaxPollInterval;
     }
 

@@ -241,7 +241,7 @@ internal sealed class MaintenanceTools(
         }
         else if (upgrade)
         {
-            packages = await PackageUpgrader.CheckAsync(
+            packages = await upgrader.CheckAsync(
                 upgrader.GetHost(shellService.GetShell(node, cluster)),
                 options,
                 cancellationToken

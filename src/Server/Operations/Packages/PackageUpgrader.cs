@@ -1,5 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Tools;
 using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Platform.Formatting;
@@ -34,17 +35,28 @@ public sealed record UpgradeReport(
     /// <summary>The services that were restarted, and those that still use replaced files.</summary>
     public IReadOnlyList<string> RestartNotes { get; init; } = [];
 
+    /// <summary>Whether the node may lack updates of Proxmox VE because of its repositories. The notes say why.</summary>
+    public bool Incomplete { get; init; }
+
     internal string Describe(bool willReboot)
     {
         var count = Packages.Count + NotShown;
-        var summary = count == 0 ? "There were no updates to install." : $"Updated {Plural.Format(count, "package")}.";
+        var summary =
+            count == 0 && !Incomplete
+                ? "There were no updates to install."
+                : $"Updated {Plural.Format(count, "package")}.";
         var keptBack = KeptBack.Count > 0 ? $" Kept back: {string.Join(", ", KeptBack)}." : "";
         return string.Join(' ', [summary + keptBack, .. Notes, .. willReboot ? [] : RestartNotes]);
     }
 }
 
 /// <summary>Plans and runs the upgrades of nodes and their containers over SSH.</summary>
-internal sealed class PackageUpgrader(NodeShellService shellService, AptRunner apt, UpgradeHistory history)
+internal sealed class PackageUpgrader(
+    NodeShellService shellService,
+    TargetResolver resolver,
+    AptRunner apt,
+    UpgradeHistory history
+)
 {
     private const int MaxPackagesInView = 5;
     private const int MaxListedPackages = 200;
@@ -82,7 +94,7 @@ internal sealed class PackageUpgrader(NodeShellService shellService, AptRunner a
     /// <exception cref="WrongStateException">
     /// The simulation failed, packages are half-configured, or apt would remove an essential package.
     /// </exception>
-    public static async Task<PendingUpgrade> CheckAsync(
+    public async Task<PendingUpgrade> CheckAsync(
         SshAptHost host,
         UpgradeOptions options,
         CancellationToken cancellationToken
@@ -90,10 +102,11 @@ internal sealed class PackageUpgrader(NodeShellService shellService, AptRunner a
     {
         var preview = AptRunner.PreviewAsync(host, options, cancellationToken);
         var setupWarnings = GetSetupWarningsAsync(host, cancellationToken);
-        await Task.WhenAll(preview, setupWarnings);
+        var repositoryProblem = FindRepositoryProblemAsync(host, cancellationToken);
+        await Task.WhenAll(preview, setupWarnings, repositoryProblem);
         var pending = await preview;
         RequireEssentialPackages(host, pending);
-        return pending with { SetupWarnings = await setupWarnings };
+        return pending with { SetupWarnings = await setupWarnings, RepositoryProblem = await repositoryProblem };
     }
 
     /// <summary>Warns if the node's sudo rules are those of an earlier release.</summary>
@@ -107,18 +120,15 @@ internal sealed class PackageUpgrader(NodeShellService shellService, AptRunner a
             : [];
 
     /// <exception cref="WrongStateException">There is nothing to upgrade, or the upgrade is not safe.</exception>
-    public static async Task<Plan> PlanAsync(
-        SshAptHost host,
-        UpgradeOptions options,
-        CancellationToken cancellationToken
-    )
+    public async Task<Plan> PlanAsync(SshAptHost host, UpgradeOptions options, CancellationToken cancellationToken)
     {
         var pending = await CheckAsync(host, options, cancellationToken);
         if (pending.Steps.Count == 0 && !options.Refresh)
         {
             var problem = options.SecurityOnly ? "no security updates" : "nothing to upgrade";
             throw new WrongStateException(
-                $"{host.DisplayName} has {problem}. Refresh its package lists to check for new updates."
+                pending.RepositoryProblem
+                    ?? $"{host.DisplayName} has {problem}. Refresh its package lists to check for new updates."
             );
         }
 
@@ -155,7 +165,13 @@ internal sealed class PackageUpgrader(NodeShellService shellService, AptRunner a
             return [];
         }
 
-        List<PlanWarning> warnings = [.. pending.ReleaseWarnings, .. pending.SetupWarnings, .. options.Describe()];
+        List<PlanWarning> warnings =
+        [
+            .. WarnOfRepository(pending),
+            .. pending.ReleaseWarnings,
+            .. pending.SetupWarnings,
+            .. options.Describe(),
+        ];
         if (options.SecurityOnly && !isContainer)
         {
             warnings.Add("Proxmox does not mark security updates, so its own packages and its kernel are left out.");
@@ -198,6 +214,22 @@ internal sealed class PackageUpgrader(NodeShellService shellService, AptRunner a
         return warnings;
     }
 
+    public static IEnumerable<PlanWarning> WarnOfRepository(PendingUpgrade? pending) =>
+        pending?.RepositoryProblem is { } problem ? [new(problem) { Cause = CauseCode.NoRepository }] : [];
+
+    /// <summary>Keeps the run from counting as verified if the node may lack updates.</summary>
+    public static void ReportIfIncomplete(SshAptHost host, PendingUpgrade pending, ToolRun run)
+    {
+        if (pending.RepositoryProblem is not null)
+        {
+            run.Report(
+                Verification.Unverifiable(
+                    $"{host.TargetName} may lack updates of Proxmox VE, because of its repositories"
+                )
+            );
+        }
+    }
+
     /// <summary>Lists the upgrade as it is at run time, and checks it against the approved plan.</summary>
     /// <exception cref="WrongStateException">The upgrade is not safe, or exceeds the plan.</exception>
     /// <exception cref="ShellFailedException">The package lists could not be refreshed.</exception>
@@ -223,6 +255,7 @@ internal sealed class PackageUpgrader(NodeShellService shellService, AptRunner a
         return pending with
         {
             SetupWarnings = await GetSetupWarningsAsync(host, cancellationToken),
+            RepositoryProblem = await FindRepositoryProblemAsync(host, cancellationToken),
         };
     }
 
@@ -258,6 +291,7 @@ internal sealed class PackageUpgrader(NodeShellService shellService, AptRunner a
             }
         }
 
+        ReportIfIncomplete(host, pending, run);
         var statusOutput = await ReadStatusAsync(host, cancellationToken);
         var status = (statusOutput ?? "")
             .Split('\n')
@@ -281,9 +315,24 @@ internal sealed class PackageUpgrader(NodeShellService shellService, AptRunner a
             result.Output
         )
         {
+            Incomplete = pending.RepositoryProblem is not null,
             Notes = [.. pending.Remarks],
             RestartNotes = [.. restarts.Describe()],
         };
+    }
+
+    private async Task<string?> FindRepositoryProblemAsync(SshAptHost host, CancellationToken cancellationToken)
+    {
+        if (host.IsContainer)
+        {
+            return null;
+        }
+
+        var client = resolver.GetClient(host.Shell.Cluster);
+        return
+            await NodeUpdateQuery.FindRepositoryProblemAsync(client, host.Shell.Node, cancellationToken) is { } problem
+            ? $"{host.TargetName} may not get the updates of Proxmox VE. {problem}"
+            : null;
     }
 
     private async Task<AptResult> InstallAndVerifyAsync(

@@ -196,6 +196,7 @@ internal sealed class UpgradeTools(
         [Description(UpgradeOptions.SecurityOnlyDescription)] bool securityOnly = false,
         [Description(UpgradeOptions.SkipFailedRepositoriesDescription)] bool skipFailedRepositories = false,
         [Description(UpgradeOptions.RefreshDescription)] bool refresh = false,
+        [Description(ManagedSnapshotService.ReplaceDescription)] bool replaceSnapshots = true,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
@@ -203,12 +204,25 @@ internal sealed class UpgradeTools(
         var (handle, host) = ResolveContainer(guest, cluster);
         pendingUpdates.Invalidate(handle.Cluster, handle.Vmid);
         using var reservation = snapshots.Reserve(handle.Cluster.Key, handle.Vmid);
-        return await upgrader.RunAsync(
+        var report = await upgrader.RunAsync(
             host,
             new(securityOnly, skipFailedRepositories) { Refresh = refresh },
             run,
             cancellationToken
         );
+        if (!replaceSnapshots || run.Snapshot is not { } snapshot)
+        {
+            return report;
+        }
+
+        // A run that installs nothing must not take the undo of the last update.
+        var replaced = await snapshots.ReplaceEarlierAsync(
+            _ => Task.FromResult(handle),
+            new(handle.Cluster.Key, handle.Vmid, snapshot, IsVerified: report.Packages.Count > 0),
+            run,
+            cancellationToken
+        );
+        return replaced is null ? report : report with { Notes = [.. report.Notes, replaced] };
     }
 
     private static StepOutline OutlineUpgrade() => new() { NeedsPlan = true };
@@ -224,7 +238,7 @@ internal sealed class UpgradeTools(
     )
     {
         var shell = shellService.GetShell(node, cluster);
-        var plan = await PackageUpgrader.PlanAsync(
+        var plan = await upgrader.PlanAsync(
             upgrader.GetHost(shell),
             new(securityOnly, skipFailedRepositories) { Refresh = refresh },
             cancellationToken
@@ -250,12 +264,13 @@ internal sealed class UpgradeTools(
         bool securityOnly,
         bool skipFailedRepositories,
         bool refresh,
+        bool replaceSnapshots,
         ClusterKey? cluster,
         CancellationToken cancellationToken
     )
     {
         var (handle, host) = ResolveContainer(guest, cluster);
-        var plan = await PackageUpgrader.PlanAsync(
+        var plan = await upgrader.PlanAsync(
             host,
             new(securityOnly, skipFailedRepositories) { Refresh = refresh },
             cancellationToken
@@ -266,15 +281,15 @@ internal sealed class UpgradeTools(
             handle.Vmid,
             cancellationToken
         );
+        var retention = await snapshots.DescribeRetentionAsync(handle.Cluster.Key, replaceSnapshots, cancellationToken);
         return SnapshotRules.FindObstacle(handle, config) is null
             ? plan with
             {
                 WarningDetails =
                 [
                     .. plan.WarningDetails,
-                    PlanWarning.Note(
-                        $"The snapshot is kept {await snapshots.DescribeRetentionAsync(handle.Cluster.Key, cancellationToken)}."
-                    ),
+                    PlanWarning.Note($"The snapshot is kept {retention}."),
+                    .. replaceSnapshots ? await snapshots.WarnOfReplacementAsync(handle, cancellationToken) : [],
                     .. MigrationRules.WarnOfSnapshot(handle, config),
                 ],
             }

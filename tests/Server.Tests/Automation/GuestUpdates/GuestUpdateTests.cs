@@ -45,7 +45,11 @@ public sealed class GuestUpdateTests
         Assert.Contains("Skipped spare (105): It is not running.", plan, StringComparison.Ordinal);
         await rig.AssertRefusedAsync(Tool, new { guest = 105 }, "not running");
         await rig.AssertRefusedAsync(Tool, new { }, "either guest or selector");
-        Assert.Contains("The snapshot is kept until you delete it.", plan, StringComparison.Ordinal);
+        Assert.Contains(
+            "The snapshot is kept until you delete it, unless a later update replaces it.",
+            plan,
+            StringComparison.Ordinal
+        );
         Assert.Contains("While it has a snapshot, ci (104) cannot migrate", plan, StringComparison.Ordinal);
 
         var cleanup = new
@@ -214,6 +218,7 @@ public sealed class GuestUpdateTests
     public async Task A_schedule_rolls_back_only_the_guests_that_opted_in()
     {
         await using var rig = await StartAsync(102, 104);
+        rig.AccessGuest(102, guest => guest.Apps = [new() { Name = "nginx", Ports = ["80"] }]);
         await rig.FaultAsync("guest-bad-upgrade", "102");
         await rig.FaultAsync("guest-bad-upgrade", "104");
         var args = new

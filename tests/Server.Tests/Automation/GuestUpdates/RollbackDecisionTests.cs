@@ -56,6 +56,54 @@ public sealed class RollbackDecisionTests
         AssertResult(update, GuestUpdateState.Failed, "serves data to other computers on port 445");
     }
 
+    [Fact]
+    public async Task A_database_server_keeps_its_snapshot_and_is_not_rolled_back()
+    {
+        await using var rig = await StartAsync();
+        await rig.FaultAsync("guest-bad-upgrade", "102");
+
+        var update = await UpdateAsync(rig, new { guest = 102, check_timeout_s = 30 });
+
+        AssertResult(update, GuestUpdateState.Failed, "serves data to other computers on port 5432");
+        Assert.Equal(0, await CountRollbacksAsync(rig, "pve2"));
+        Assert.Contains(update.Snapshot!, await rig.GetSnapshotNamesAsync("/nodes/pve2/qemu/102/snapshot"));
+    }
+
+    [Theory]
+    [InlineData("mariadb", null, "3306", true)]
+    [InlineData("mariadb", null, "127.0.0.1:3306", false)]
+    [InlineData("dovecot", null, "993", true)]
+    [InlineData("postgres", null, "15432", true)]
+    [InlineData("objects", "minio/minio:latest", "9100", true)]
+    [InlineData("objects", "example/s3:1", "9000", true)]
+    [InlineData("db", "postgres:16", "127.0.0.1:5432", false)]
+    [InlineData("portainer", "portainer/portainer-ce:2", "9000", false)]
+    public async Task Data_that_other_computers_can_write_rules_out_a_rollback(
+        string name,
+        string? image,
+        string port,
+        bool isRuledOut
+    )
+    {
+        await using var rig = await StartAsync();
+        rig.AccessGuest(104, guest => guest.Apps = [
+                new()
+                {
+                    Name = name,
+                    Image = image,
+                    Ports = [port],
+                },
+            ]);
+
+        var plan = await rig.PlanTextAsync(Tool, new { guest = 104 });
+
+        Assert.Equal(
+            isRuledOut,
+            plan.Contains($"serves data to other computers on port {port}", StringComparison.Ordinal)
+        );
+        Assert.Equal(isRuledOut, plan.Contains("never rolls ci (104) back", StringComparison.Ordinal));
+    }
+
     [Theory]
     [InlineData("app-stopped", "shop")]
     [InlineData("app-exit", "shop")]

@@ -13,6 +13,8 @@ namespace Jarvis.Server.Tests.Automation.GuestUpdates;
 [Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class VerifiedUpdateTests
 {
+    private const string SnapshotsPath = "/nodes/pve3/qemu/104/snapshot";
+
     [Theory]
     [InlineData("debian", "Updated 2 packages and rebooted.")]
     [InlineData("alpine", "Updated 1 package and rebooted.")]
@@ -69,9 +71,10 @@ public sealed class VerifiedUpdateTests
     }
 
     [Fact]
-    public async Task A_schedule_of_an_earlier_release_only_reports_the_comparison()
+    public async Task A_schedule_of_an_earlier_release_stops_at_a_broken_guest_without_a_rollback()
     {
         await using var rig = await StartAsync();
+        rig.AccessGuest(102, guest => guest.Apps = [new() { Name = "nginx", Ports = ["80"] }]);
         await rig.FaultAsync("guest-bad-upgrade", "102");
         rig.ConfigureAsRoot(100, ("scsi1", "/dev/sdb,backup=0"));
         await ScheduleAsync(
@@ -97,6 +100,7 @@ public sealed class VerifiedUpdateTests
             "scheduled_comparison",
             "backup_fallback",
             "apt_only",
+            "replace_snapshots",
         ];
         Assert.All(added, name => Assert.True(arguments.Remove(name)));
         approval[key] = arguments.ToJsonString();
@@ -110,8 +114,77 @@ public sealed class VerifiedUpdateTests
             "only after a failed service check",
             "has failed"
         );
-        AssertResult(await WaitForEndAsync(rig, 104), GuestUpdateState.Updated, "is kept");
+        AssertResult(await WaitForEndAsync(rig, 104), GuestUpdateState.Skipped, "the update of db failed");
         Assert.Equal(0, await CountRollbacksAsync(rig, "pve2"));
+    }
+
+    [Fact]
+    public async Task A_scheduled_update_that_only_the_comparison_verifies_replaces_earlier_snapshots_but_keeps_its_own()
+    {
+        await using var rig = await StartAsync();
+        await rig.CreateSafetySnapshotAsync(104, "jarvis-00000001");
+        await rig.RunInProxmoxAsync(SnapshotsPath, ("snapname", "jarvis-by-hand"));
+        var args = new { guest = 104, delete_snapshot = true };
+        AssertContainsAll(
+            await rig.PlanTextAsync(Tool, args),
+            "deletes the earlier snapshot jarvis-00000001 of ci (104)"
+        );
+
+        await ScheduleAsync(rig, args);
+
+        var update = await WaitForEndAsync(rig, 104);
+        AssertResult(update, GuestUpdateState.Updated, "Deleted the earlier snapshot jarvis-00000001.", "is kept");
+        Assert.Equivalent(
+            new[] { "jarvis-by-hand", update.Snapshot },
+            await rig.GetSnapshotNamesAsync(SnapshotsPath),
+            strict: true
+        );
+    }
+
+    [Fact]
+    public async Task An_unverified_update_keeps_the_two_oldest_snapshots_and_its_own()
+    {
+        await using var rig = await StartAsync();
+        string[] earlier = ["jarvis-00000001", "jarvis-00000002", "jarvis-00000003"];
+        foreach (var name in earlier)
+        {
+            await rig.CreateSafetySnapshotAsync(104, name);
+        }
+
+        await rig.FaultAsync("app-engine-hang", "104");
+        var update = await UpdateAsync(rig, new { guest = 104, check_timeout_s = 30 });
+
+        AssertResult(update, GuestUpdateState.NotVerified);
+        Assert.Equivalent(
+            new[] { earlier[0], earlier[1], update.Snapshot },
+            await rig.GetSnapshotNamesAsync(SnapshotsPath),
+            strict: true
+        );
+    }
+
+    [Fact]
+    public async Task A_verified_update_keeps_the_snapshot_of_a_failed_one()
+    {
+        await using var rig = await StartAsync();
+        var args = new
+        {
+            guest = 104,
+            rollback = false,
+            check_timeout_s = 30,
+        };
+        var fault = await rig.FaultAsync("guest-bad-upgrade", "104");
+        var failed = await UpdateAsync(rig, args);
+        await rig.Cluster.Simulators[0].RemoveFaultAsync(fault, ToolRig.Cancellation);
+        rig.AccessGuest(104, guest => guest.Packages = PackageState.Outdated);
+
+        var update = await UpdateAsync(rig, args);
+
+        Assert.Equal((GuestUpdateState.Failed, GuestUpdateState.Updated), (failed.State, update.State));
+        Assert.Equivalent(
+            new[] { failed.Snapshot, update.Snapshot },
+            await rig.GetSnapshotNamesAsync(SnapshotsPath),
+            strict: true
+        );
     }
 
     [Fact]

@@ -1,5 +1,8 @@
 using System.Text.Json;
 using Jarvis.Server.Automation.RollingUpdates;
+using Jarvis.Server.Automation.Schedules;
+using Jarvis.Server.Notifications.Routing;
+using Jarvis.Server.Tests.Automation.Schedules;
 using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Automation.RollingUpdates;
@@ -38,6 +41,43 @@ public sealed class RollingUpdatePackageTests
         Assert.EndsWith("Skipped: node002.", update.Message, StringComparison.Ordinal);
         Assert.All(update.Nodes, node => Assert.Empty(node.MigratedGuests));
         Assert.Empty(await rig.GetRebootedNodesAsync());
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_scheduled_update_of_nodes_without_a_repository_is_incomplete()
+    {
+        await using var rig = await RollingUpdateRig.StartAsync(withSsh: true);
+        await File.WriteAllTextAsync(rig.GetAptFile("node002", "upgraded"), "", ToolRig.Cancellation);
+        var simulated = rig.Tools.Cluster.Simulators[0].Cluster;
+        using (simulated.Enter())
+        {
+            Array.ForEach(Nodes, node => simulated.GetNode(node).Repositories.Clear());
+        }
+
+        await rig.Tools.AssertRefusedAsync("upgrade_node", new { node = "node002" }, "No Proxmox VE repository");
+        var args = new
+        {
+            nodes = Nodes,
+            only_if_needed = true,
+            reboot = false,
+        };
+        var request = ScheduleTestSupport.Request("rolling_update", args, rig.Tools.InSeconds(60));
+        await rig.Tools.WaitForSuccessAsync(await rig.Tools.ApproveAsync("create_schedule", request));
+        var run = Assert.Single(await rig.Tools.FinishRunsAsync(1));
+
+        var update = (await rig.FindAsync())!;
+        Assert.StartsWith(
+            "The update is incomplete. Enable a Proxmox VE repository on node002, node003, and update again. Updated: node003.",
+            update.Message,
+            StringComparison.Ordinal
+        );
+        Assert.StartsWith("node002 may not get the updates", update.Nodes[0].Notes[0], StringComparison.Ordinal);
+        Assert.Equal(ScheduleRunStatus.Succeeded, run.Status);
+        Assert.Contains("node003 may not get the updates", run.Warning, StringComparison.Ordinal);
+        Assert.Contains("node002 may lack updates", run.Message, StringComparison.Ordinal);
+        var reported = Assert.Single(await rig.Tools.WaitForEventsAsync("rolling-update.completed", 1));
+        Assert.NotNull(NotificationFactory.FromEvent(reported));
     }
 
     [Fact]

@@ -17,6 +17,7 @@ public sealed class AuditCheckTests
         "fills",
         "lone-disks",
         "old-snapshot",
+        "schedule-keeps-snapshots",
         "oversized",
         "starved",
         "broken-reference",

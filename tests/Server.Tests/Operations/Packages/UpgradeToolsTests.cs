@@ -90,9 +90,14 @@ public sealed class UpgradeToolsTests
 
         await rig.RunAsync("refresh_container_updates", new { guest = 101 });
         Assert.Equal((1, null), await GetPendingAsync());
+        await rig.Tools.CreateSafetySnapshotAsync(101, "jarvis-00000001");
         var (plan, answer) = await rig.ApproveAsync("upgrade_container", new { guest = 101 }, step: Second);
 
         Assert.Equal(["alpha 1.0 → 1.1"], GetChanges(plan));
+        Assert.Equal(
+            [answer.GetProperty("snapshot").GetString()!],
+            await rig.Tools.GetSnapshotNamesAsync("/nodes/pve1/lxc/101/snapshot")
+        );
         Assert.True(answer.GetProperty("outcome").GetString() == "completed", answer.ToString());
         Assert.Equal("1.1", await apt.GetVersionAsync("alpha"));
         Assert.Equal((0, null), await GetPendingAsync());

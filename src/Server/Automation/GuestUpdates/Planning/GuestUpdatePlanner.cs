@@ -64,7 +64,7 @@ internal sealed class GuestUpdatePlanner(
     )
     {
         var candidates = guests.Select(handle => new GuestUpdateCandidate(handle)).ToList();
-        await ForEachAsync(candidates, (c, token) => ReadConfigAsync(c, fallback, token), cancellationToken);
+        await ForEachAsync(candidates, (c, token) => ReadConfigAsync(c, request, fallback, token), cancellationToken);
         var mapRequest = new MapRequest([.. guests.Select(handle => handle.Guest)], RollbackRisks.Parts);
         var map = maps.ReadAsync(guests[0].Cluster, mapRequest, cancellationToken);
         var inspection = OptionalPlanRead.TryAsync(
@@ -113,7 +113,11 @@ internal sealed class GuestUpdatePlanner(
             };
         }
 
-        var retention = await snapshots.DescribeRetentionAsync(guests[0].Cluster.Key, cancellationToken);
+        var retention = await snapshots.DescribeRetentionAsync(
+            guests[0].Cluster.Key,
+            request.ReplaceSnapshots,
+            cancellationToken
+        );
         var undo = planned.TrueForAll(c => c.BackupStorage is null)
             ? "roll back to the snapshot (jarvis-…)"
             : "roll back to the snapshot (jarvis-…), or restore the backup";
@@ -242,6 +246,7 @@ internal sealed class GuestUpdatePlanner(
 
     private async ValueTask ReadConfigAsync(
         GuestUpdateCandidate candidate,
+        GuestUpdateRequest request,
         BackupFallback fallback,
         CancellationToken cancellationToken
     )
@@ -278,6 +283,12 @@ internal sealed class GuestUpdatePlanner(
                 candidate.RestorePointWarnings.AddRange(
                     StorageSpace.WarnOfSnapshot(handle.Cluster.Current, handle.Guest.Node, GuestVolume.From(config))
                 );
+                if (request.ReplaceSnapshots)
+                {
+                    candidate.RestorePointWarnings.AddRange(
+                        await snapshots.WarnOfReplacementAsync(handle, cancellationToken)
+                    );
+                }
             }
             else if (fallback.IsAllowed)
             {

@@ -3,7 +3,7 @@ using Jarvis.Server.Operations.Snapshots;
 
 namespace Jarvis.Server.Automation.GuestUpdates.RestorePoints;
 
-/// <summary>Deletes the snapshot or backup of a verified update if that was approved, and otherwise reports that it is kept.</summary>
+/// <summary>Deletes the snapshots and the backup that an update makes obsolete, as far as that was approved.</summary>
 internal sealed class GuestUpdateSnapshotCleaner(
     GuestUpdateSteps steps,
     ManagedSnapshotService snapshots,
@@ -34,12 +34,19 @@ internal sealed class GuestUpdateSnapshotCleaner(
         }
 
         var name = result.DescribeRestorePoint();
-        if (
-            result is not { State: GuestUpdateState.Updated, Gap: null }
-            || !job.Request.DeleteSnapshot
-            || job.RebootPending
-            || job.IsResultAdvisory
-        )
+        var isVerified = result is { State: GuestUpdateState.Updated, Gap: null } && !job.RebootPending;
+        if (job.Request.ReplaceSnapshots && result.Snapshot is { } snapshot)
+        {
+            var replaced = await snapshots.ReplaceEarlierAsync(
+                token => steps.RequireChangeableAsync(job, token),
+                new(job.Cluster.Key, result.Vmid, snapshot, isVerified),
+                job.Run,
+                cancellationToken
+            );
+            result = result with { Message = UpdateText.JoinSentences(result.Message, replaced) };
+        }
+
+        if (!isVerified || !job.Request.DeleteSnapshot || job.IsResultAdvisory)
         {
             return result with { Message = $"{result.Message} The {name} is kept." };
         }

@@ -35,9 +35,9 @@ internal sealed class RollbackRisks(DependencyMapReader maps)
             return $"another guest also has its disk {shared.VolumeId}";
         }
 
-        if (ListOpenPorts(report).FirstOrDefault(port => Infrastructure.Contains("share", port)) is { } sharePort)
+        if (ListDataPorts(report).FirstOrDefault() is { } dataPort)
         {
-            return $"it serves data to other computers on port {sharePort}";
+            return $"it serves data to other computers on port {dataPort}";
         }
 
         var config = map.FindConfig(handle.Guest);
@@ -87,12 +87,41 @@ internal sealed class RollbackRisks(DependencyMapReader maps)
         }
     }
 
-    private static IEnumerable<string> ListOpenPorts(GuestReport? report) =>
-        from port in (report?.Ports.Items ?? [])
-            .Select(socket => new AppPort(socket.Protocol, socket.Address.ToString(), socket.Port, socket.Port))
-            .Concat(report?.Containers.SelectMany(container => container.Ports) ?? [])
-        where port.Protocol is "tcp" && !IPAddress.IsLoopback(IPAddress.Parse(port.Address))
-        select port.Port.ToString(CultureInfo.InvariantCulture);
+    /// <summary>Lists the ports on which other computers can store data, such as those of a share or a database.</summary>
+    private static IEnumerable<string> ListDataPorts(GuestReport? report)
+    {
+        var published = (
+            from container in report?.Containers ?? []
+            from port in container.Ports
+            select (Port: port, Program: ImageReference.Parse(container.Image).Repository.Split('/')[^1])
+        ).ToList();
+        // The process behind a published port is only the engine's proxy.
+        var sockets =
+            from socket in report?.Ports.Items ?? []
+            where
+                !Infrastructure.Contains("process", socket.Process)
+                || !published.Exists(p => p.Port.Port == socket.Port)
+            select (
+                Port: new AppPort(socket.Protocol, socket.Address.ToString(), socket.Port, socket.Port),
+                Program: socket.Process ?? ""
+            );
+        return from open in published.Concat(sockets)
+            where open.Port.Protocol is "tcp" && !IPAddress.IsLoopback(IPAddress.Parse(open.Port.Address))
+            where StoresData(open.Port, open.Program)
+            select FormatPort(open.Port.Port);
+    }
+
+    private static bool StoresData(AppPort port, string program)
+    {
+        var hasDataPort =
+            Infrastructure.Contains("share", FormatPort(port.Port))
+            || Infrastructure.Contains("share", FormatPort(port.InnerPort));
+        return Infrastructure.Contains("store", program)
+            || Infrastructure.Contains("database", program)
+            || (hasDataPort && !Infrastructure.Contains("stateless", program));
+    }
+
+    private static string FormatPort(int port) => port.ToString(CultureInfo.InvariantCulture);
 
     /// <summary>A guest with a folder or disk of its node cannot have a snapshot, so only its backup matters.</summary>
     private static IEnumerable<string> ListUncovered(GuestConfig config) =>

@@ -218,7 +218,11 @@ internal sealed class PowerPlanWorker(
         }
 
         var retryDelay = due is PowerPlanStep.Start ? StartRetryDelay : ShutdownRetryDelay;
-        if (_runs.GetValueOrDefault(cluster.Key) is { } last && last.Step == due && now - last.FailedAt < retryDelay)
+        if (
+            _runs.GetValueOrDefault(cluster.Key) is { } last
+            && last.Step == due
+            && (now - last.FailedAt)?.Duration() < retryDelay
+        )
         {
             return outage;
         }

@@ -144,7 +144,7 @@ internal sealed class NodePowerSteps(NodeWaker waker)
                     pending.TryRemove(node, out _);
                 }
             }
-            else if (pending[node] is not { } last || session.Now - last.At >= WakeInterval)
+            else if (pending[node] is not { } last || (session.Now - last.At).Duration() >= WakeInterval)
             {
                 pending[node] = new(session.Now, await TryWakeAsync(session, node, cancellationToken));
             }

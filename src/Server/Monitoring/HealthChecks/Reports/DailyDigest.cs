@@ -38,6 +38,7 @@ internal sealed class DailyDigest(
                     {
                         Type = "digest.ready",
                         From = due,
+                        To = due + MaxDigestDelay + NotificationScheduler.TickInterval,
                         Limit = 1,
                     },
                     cancellationToken

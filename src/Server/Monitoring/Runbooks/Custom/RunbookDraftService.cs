@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
+using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
 
@@ -99,5 +100,5 @@ internal sealed class RunbookDraftService(
     private bool HasSucceeded(AuditAction action, JsonObject arguments) =>
         !arguments.ContainsKey("command")
         || kernel.Invoker.Find(action.Id) is ToolOutcome.Completed completed
-            && RunbookDraftWriter.ExitedWithZero(completed.Output.Text);
+            && ToolCommandResult.FromOutput(completed.Output) is { Failure: null };
 }

@@ -38,9 +38,6 @@ internal static partial class RunbookDraftWriter
             : incident.Node is not null && call.Arguments["node"]?.ToString() == incident.Node;
     }
 
-    /// <summary>Whether a command's result has the exit code 0. A long result is cut off, so it is not parsed.</summary>
-    public static bool ExitedWithZero(string result) => ExitCode().Match(result).Groups["code"].Value is "0";
-
     public static string Write(Incident incident, IReadOnlyList<RecordedCall> calls)
     {
         var parts = incident.Target.Split('/');
@@ -135,9 +132,6 @@ internal static partial class RunbookDraftWriter
 
     // JSON is valid YAML and has no line breaks, so a value cannot add keys or steps.
     private static string Format(JsonNode value) => PlainText.Stripped(value.ToJsonString(ValueFormat));
-
-    [GeneratedRegex("""(?<!\\)"exitCode": ?(?<code>-?[0-9]+)""")]
-    private static partial Regex ExitCode();
 
     [GeneratedRegex("[^a-z0-9]+")]
     private static partial Regex NameSeparators();

@@ -41,6 +41,28 @@ public sealed class CustomRunbookScenarioTests
     }
 
     [Fact]
+    public async Task A_command_that_fails_stops_the_runbook_and_escalates()
+    {
+        await using var rig = await RemediationRig.StartAsync(level: 4);
+        await rig.Tools.SetKeywordAsync();
+        const string Command = "  - {tool: execute_in_guest, args: {guest: '${guest}', command: 'false'}}\n";
+        await CreateAsync(rig, Header + Start + Command + Snapshot);
+        await rig.FaultAsync("guest-crash", "102");
+        var proposed = await rig.WaitForIncidentAsync(Guest, i =>
+            i is { State: IncidentState.Proposed, Attempts: [_] }
+        );
+
+        await rig.ApproveAsync(proposed.Id, "correct horse");
+
+        var incident = await rig.WaitForIncidentAsync(Guest, i => i.State is IncidentState.Escalated || !i.IsOpen);
+        Assert.Equal(
+            (IncidentState.Escalated, "Failed with exit code 1."),
+            (incident.State, incident.Attempts[^1].Outcome)
+        );
+        Assert.Empty(await rig.GetToolCallersAsync("create_snapshot"));
+    }
+
+    [Fact]
     public async Task A_step_on_a_guest_that_stopped_without_proof_of_a_crash_waits_for_approval()
     {
         await using var rig = await RemediationRig.StartAsync(level: 4);

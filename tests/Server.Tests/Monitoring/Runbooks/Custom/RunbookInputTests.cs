@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Runbooks;
@@ -152,7 +153,7 @@ public sealed class RunbookInputTests
     [InlineData("""{"exitCode":127,"output":"\"exitCode\":0"}""", false)]
     [InlineData("""{"exitCode":null,"output":"\"exitCode\":0"}""", false)]
     public void Only_a_command_that_exited_with_zero_is_drafted(string result, bool isDrafted) =>
-        Assert.Equal(isDrafted, RunbookDraftWriter.ExitedWithZero(result));
+        Assert.Equal(isDrafted, ToolCommandResult.Parse(null, result) is { Failure: null });
 
     private static string Edit(string original, string replacement) =>
         SnapshotAndStart.Replace(original, replacement, StringComparison.Ordinal);

@@ -77,7 +77,7 @@ function SnapshotOffer({ run }: { readonly run: ToolRun }) {
   }
   return (
     <div className="inline">
-      <span>Safety snapshot {run.snapshot} uses storage until you delete it.</span>
+      <span>Safety snapshot {run.snapshot} uses storage.</span>
       <EntryButton
         label="Delete snapshot"
         onClick={() => start(`Delete snapshot ${run.snapshot}`, 'delete_snapshot', 'Delete snapshot')}

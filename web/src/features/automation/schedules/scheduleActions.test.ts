@@ -47,6 +47,7 @@ it('hides actions that are not connected, need a user or need a higher role', ()
 
 it('describes the arguments that the row does not show already', () => {
   expect(describeArguments({ cluster: 'lab', guest: 104, keep: 7 })).toBe('Keeps 7 snapshots')
+  expect(describeArguments({ keep: 0 })).toBe('Keeps all snapshots')
   expect(describeArguments({ selector: { tag: 'prod' }, prune: true, reboot: false, timeout_s: 60 })).toBe(
     'Tag: prod · Prune · Reboot: no · Timeout (seconds): 60',
   )

@@ -17,6 +17,7 @@ const HIDDEN_TOOLS = new Set([
   'create_snapshot',
   'delete_schedule',
   'forget',
+  'limit_schedule_snapshots',
   'pause_schedule',
   'remember',
   'resume_schedule',

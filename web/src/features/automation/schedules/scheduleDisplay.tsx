@@ -29,7 +29,7 @@ function describeArgument([name, value]: readonly [string, unknown]): string[] {
     return []
   }
   if (name === 'keep' && typeof value === 'number') {
-    return [`Keeps ${formatCount(value, 'snapshot')}`]
+    return [value === 0 ? 'Keeps all snapshots' : `Keeps ${formatCount(value, 'snapshot')}`]
   }
   if (typeof value === 'object' && !Array.isArray(value)) {
     return Object.entries(value).flatMap(describeArgument)

@@ -26,8 +26,12 @@ const stepLabels: Readonly<Record<RollingUpdateStep, string>> = {
   return: 'Bring guests back',
 }
 
-const describeState = ({ state, step }: RollingUpdateNode): string =>
-  state === 'inProgress' ? `At step: ${stepLabels[step ?? 'check']}` : capitalize(state)
+function describeState({ state, step, incomplete }: RollingUpdateNode): string {
+  if (state === 'inProgress') {
+    return `At step: ${stepLabels[step ?? 'check']}`
+  }
+  return incomplete ? 'Incomplete' : capitalize(state)
+}
 
 const columns: readonly Column<RollingUpdateNode>[] = [
   { id: 'name', header: 'Node', cell: (node) => node.name, rowHeader: true },
@@ -52,10 +56,13 @@ const columns: readonly Column<RollingUpdateNode>[] = [
 ]
 
 export function RollingUpdateHeading({ update }: { readonly update: RollingUpdate }) {
+  const isIncomplete = update.state === 'completed' && update.nodes.some((node) => node.incomplete)
   return (
     <>
-      <Badge tone={tones[update.state]}>{capitalize(update.state)}</Badge> Started{' '}
-      {formatTimestamp(update.startedAt)}
+      <Badge tone={isIncomplete ? 'warn' : tones[update.state]}>
+        {isIncomplete ? 'Incomplete' : capitalize(update.state)}
+      </Badge>{' '}
+      Started {formatTimestamp(update.startedAt)}
       {update.requestedBy && `, requested by ${update.requestedBy}`}
     </>
   )

@@ -1,0 +1,63 @@
+using System.Data.Common;
+using System.Text.Json.Nodes;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.HealthChecks;
+using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Automation.Schedules;
+
+/// <summary>Recommends a limit for each schedule that never deletes its snapshots.</summary>
+internal sealed class SnapshotLimitScan(ScheduleStore store, SnapshotLimits limits) : IHealthScanStep
+{
+    public const string Kind = "schedule-keeps-snapshots";
+    private const int MaxListed = 25;
+
+    public async Task RunAsync(HealthScan scan, CancellationToken cancellationToken)
+    {
+        List<ScheduleEntity> unlimited = [];
+        try
+        {
+            foreach (
+                var schedule in (await store.ListAsync(cancellationToken)).Where(s => s.Cluster == scan.Cluster.Key)
+            )
+            {
+                if (await limits.FindLimitedArgumentsAsync(schedule, cancellationToken) is not null)
+                {
+                    unlimited.Add(schedule);
+                }
+            }
+        }
+        catch (DbException)
+        {
+            // An earlier finding stays as it is.
+            return;
+        }
+
+        scan.Checked.Add((Kind, ResourceRef.Cluster));
+        if (unlimited.Count == 0)
+        {
+            return;
+        }
+
+        var summary = unlimited is [var only]
+            ? $"The schedule {ScheduleService.Describe(only)} never deletes its snapshots."
+            : $"{Plural.Format(unlimited.Count, "schedule")} never delete their snapshots.";
+        var listed = unlimited.Take(MaxListed).ToList();
+        scan.AddFinding(
+            Kind,
+            ResourceRef.Cluster,
+            summary,
+            [.. listed.Select(s => new Evidence("schedule", ScheduleService.Describe(s)))]
+        );
+        scan.Findings[^1] = scan.Findings[^1] with { Proposals = listed.ConvertAll(CreateFix) };
+    }
+
+    private static ProposedCall CreateFix(ScheduleEntity schedule) =>
+        new(
+            SnapshotLimitTools.ToolName,
+            new JsonObject { ["id"] = schedule.Id }.ToJsonString(),
+            $"Limit the snapshots of {ScheduleService.Describe(schedule.Tool, schedule.Targets)}"
+        );
+}

@@ -1,0 +1,78 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using System.Text.Json;
+using Jarvis.Safety;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Automation.Schedules;
+
+/// <summary>Gives a schedule a snapshot limit. That makes it delete snapshots, so it gets a new standing approval.</summary>
+internal sealed class SnapshotLimitTools(ScheduleStore store, SnapshotLimits limits)
+{
+    public const string ToolName = "limit_schedule_snapshots";
+
+    [Tool(Tier.Red, Outside = false, Plan = nameof(PlanLimitAsync)), ClusterWide]
+    [Description("Makes an existing schedule that keeps all of its snapshots delete old ones.")]
+    [Examples(
+        "limit the snapshots of the schedule",
+        "give the schedule a snapshot limit",
+        "stop the schedule from piling up snapshots",
+        "add a retention to the existing schedule"
+    )]
+    [ReadBack("the stored schedule")]
+    [Title("Limit snapshots of schedule")]
+    [Phrase("limit the snapshots of a schedule")]
+    [Traits(ToolTraits.NotSchedulable | ToolTraits.NotInRunbooks)]
+    public async Task<string> LimitScheduleSnapshotsAsync(
+        [Length(1, 64), Description("from get_schedules"), ValuesFrom("get_schedules")] string id,
+        ToolRun run,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var approval = run.ScheduleApproval
+            ?? throw new WrongStateException("A job cannot change a schedule. Run this action by itself.");
+        var schedule = await FindAsync(id, cancellationToken);
+        schedule.Approval = JsonSerializer.Serialize(
+            WithGuestsOf(schedule.GetApproval(), approval),
+            ScheduleApprovalJson.Default.ScheduleApproval
+        );
+        await store.SaveNarrowedAsync(schedule, cancellationToken);
+        await run.VerifyAsync(async token =>
+        {
+            var isLimited = await limits.FindLimitedArgumentsAsync(await FindAsync(id, token), token) is null;
+            return Verification.FromRead(isLimited, $"the schedule has {(isLimited ? "a" : "no")} snapshot limit");
+        });
+        return "Limited the snapshots of the schedule. Its next run deletes the old ones.";
+    }
+
+    /// <summary>The schedule stays bound to the guests that it was created for, also if one has been replaced since.</summary>
+    private static ScheduleApproval WithGuestsOf(ScheduleApproval earlier, ScheduleApproval approval) =>
+        approval with
+        {
+            Guests = earlier.Guests,
+            Steps = approval
+                .Steps?.Zip(earlier.Steps!, (step, earlierStep) => WithGuestsOf(earlierStep, step))
+                .ToList(),
+        };
+
+    private async Task<Plan> PlanLimitAsync(string id, CancellationToken cancellationToken)
+    {
+        var schedule = await FindAsync(id, cancellationToken);
+        var arguments = await limits.FindLimitedArgumentsAsync(schedule, cancellationToken)
+            ?? throw new WrongStateException("The schedule does not accumulate snapshots.", "id");
+        return new()
+        {
+            Summary = $"Limit the snapshots of the schedule {ScheduleService.DescribeWithoutTargets(schedule)}:",
+            WarningDetails =
+            [
+                PlanWarning.DataLoss("The limit also applies to the snapshots that the schedule has already created."),
+                "This approval covers every run until the schedule is deleted.",
+            ],
+            Schedules = new(schedule.Tool, arguments) { Title = $"“{ToolTitles.Describe(schedule.Tool)}”" },
+        };
+    }
+
+    private async Task<ScheduleEntity> FindAsync(string id, CancellationToken cancellationToken) =>
+        await store.FindAsync(id, cancellationToken)
+        ?? throw new WrongStateException("The schedule was not found. List the schedules to find its ID.", "id");
+}
