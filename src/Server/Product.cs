@@ -50,6 +50,7 @@ using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Realtime;
+using Jarvis.Server.Platform.Workers;
 using Jarvis.Server.Search;
 using Jarvis.Server.Setup;
 using Jarvis.Server.Showcase;
@@ -228,6 +229,7 @@ internal static class Product
         builder.AddMcp();
         builder.AddProviders();
         builder.Services.AddHealthChecks().AddCheck<StorageHealth>("storage", tags: ["ready"]);
+        builder.Services.AddSingleton<StorageHealth>().AddSingleton<DirectNotifier>().AddWorker<SelfMonitor>();
         builder.Services.AddExceptionHandler<StorageExceptionHandler>();
         builder.Services.AddSingleton<DemoShell>().AddHostedService(s => s.GetRequiredService<DemoShell>());
         builder.Services.AddSingleton<DemoNvr>();

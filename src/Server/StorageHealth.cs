@@ -7,8 +7,8 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 namespace Jarvis.Server;
 
 /// <summary>
-/// Reports every database that cannot be used. The result is Degraded, not Unhealthy: a restart would not help, and a
-/// proxy must keep routing to the live view and the emergency sign-in.
+/// Reports every database that cannot be used. Without the settings or the event log, Jarvis raises no alerts, so it is
+/// Unhealthy. Without the others, it is Degraded.
 /// </summary>
 internal sealed class StorageHealth(
     StorageGuard guard,
@@ -21,11 +21,13 @@ internal sealed class StorageHealth(
     public Task<HealthCheckResult> CheckHealthAsync(
         HealthCheckContext context,
         CancellationToken cancellationToken = default
-    )
+    ) => Task.FromResult(Check());
+
+    public HealthCheckResult Check()
     {
         (string Database, string? Problem)[] stores =
         [
-            (AppDb.Name, appDb.UnavailableReason),
+            (AppDb.Name, appDb.UnavailableReason ?? appDb.WriteError),
             (DataFiles.Safety, kernel.Audit.Trouble),
             (DataFiles.Events, events.Health is { Available: false } log ? log.Error : null),
             (DataFiles.History, history.Health is { Available: false } metrics ? metrics.Error : null),
@@ -34,10 +36,17 @@ internal sealed class StorageHealth(
             from store in stores
             let problem = guard.DescribeLoss(store.Database) ?? store.Problem
             where problem is not null
-            select $"{store.Database} is unavailable: {problem.TrimEnd('.')}."
+            select (store.Database, Text: $"{store.Database} is unavailable: {problem.TrimEnd('.')}.")
         ).ToList();
-        return Task.FromResult(
-            problems.Count == 0 ? HealthCheckResult.Healthy() : HealthCheckResult.Degraded(string.Join(' ', problems))
+        if (problems.Count == 0)
+        {
+            return HealthCheckResult.Healthy();
+        }
+
+        var stopsAlerts = problems.Exists(problem => problem.Database is AppDb.Name or DataFiles.Events);
+        return new(
+            stopsAlerts ? HealthStatus.Unhealthy : HealthStatus.Degraded,
+            string.Join(' ', problems.Select(problem => problem.Text))
         );
     }
 }

@@ -8,10 +8,10 @@ public sealed class MonitoringOptions
     internal const string Section = "Monitoring";
 
     /// <summary>
-    /// Whether SMART health is also read from spinning disks, every six hours. This wakes sleeping disks. SSDs are
-    /// always checked.
+    /// Whether SMART health is read from hard disks once a day, even if that wakes them. If false, a hard disk is read
+    /// only while the sensors show that it is in use, and is otherwise listed as not checked.
     /// </summary>
-    public bool SmartOfHardDisks { get; set; }
+    public bool SmartOfHardDisks { get; set; } = true;
 
     /// <summary>
     /// Whether a language model, if configured, suggests the likely cause of an incident. Fixes neither wait for nor

@@ -10,6 +10,9 @@ internal static class UpsFlags
     public const string Charging = "CHRG";
     public const string Discharging = "DISCHRG";
     public const string Calibrating = "CAL";
+
+    /// <summary>Jarvis also sets it while <c>ups.test.result</c> says that a test is in progress.</summary>
+    public const string Testing = "TEST";
     public const string Off = "OFF";
     public const string Overloaded = "OVER";
     public const string Bypass = "BYPASS";

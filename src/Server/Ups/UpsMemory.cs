@@ -10,6 +10,9 @@ internal sealed record UpsMemory(
     DateTimeOffset? ShutdownOrderedAt
 )
 {
+    /// <summary>The charge at the start of a power cut that only the falling charge shows.</summary>
+    public double? DrainedFrom { get; init; }
+
     public static UpsMemory Empty { get; } = new(false, null, null);
 
     public static UpsMemory From(UpsTrend trend) =>
@@ -17,7 +20,10 @@ internal sealed record UpsMemory(
             trend.MeasuresInput,
             trend.Flags.TryGetValue(UpsFlags.ForcedShutdown, out var since) ? since : null,
             trend.ShutdownOrderedAt
-        );
+        )
+        {
+            DrainedFrom = trend.Drain is { IsPowerCut: true } drain ? drain.From : null,
+        };
 
     public UpsTrend ToTrend() =>
         new()
@@ -26,6 +32,7 @@ internal sealed record UpsMemory(
                 ? UpsTrend.Empty.Flags.Add(UpsFlags.ForcedShutdown, since)
                 : UpsTrend.Empty.Flags,
             MeasuresInput = MeasuresInput,
+            Drain = DrainedFrom is { } charge ? new(charge, charge, null, IsPowerCut: true) : null,
             ShutdownOrderedAt = ShutdownOrderedAt,
         };
 }

@@ -30,6 +30,10 @@ internal static class UpsStatusFactory
 
     private const double MinMainsVolts = 50;
 
+    private static readonly string[] DrainedFlags = [UpsFlags.Online, UpsFlags.Discharging, UpsFlags.LowBattery];
+
+    private static readonly TimeSpan MaxTestStartDelay = TimeSpan.FromMinutes(1);
+
     /// <summary>NUT cuts the output within minutes of its order, but keeps the flag until its server restarts.</summary>
     private static readonly TimeSpan MaxOrderAge = TimeSpan.FromMinutes(10);
 
@@ -70,17 +74,40 @@ internal static class UpsStatusFactory
             .Split(' ', StringSplitOptions.RemoveEmptyEntries)
             .ToHashSet(StringComparer.OrdinalIgnoreCase);
         var volts = ReadNumber("input.voltage", 1_000);
-        var state = GetState(flags, hasLostInput: previous.Trend.MeasuresInput && volts < MinMainsVolts);
+        if (
+            variables.GetValueOrDefault("ups.test.result")?.Contains("progress", StringComparison.OrdinalIgnoreCase)
+            is true
+        )
+        {
+            flags.Add(UpsFlags.Testing);
+        }
+
+        var since = flags.ToImmutableDictionary(
+            flag => flag,
+            flag => previous.Trend.Flags.GetValueOrDefault(flag, now),
+            StringComparer.OrdinalIgnoreCase
+        );
         var charge = ReadNumber("battery.charge", 100);
+        var isTesting = IsTesting(since);
+        var hasMainsVoltage = volts >= Math.Max(MinMainsVolts, ReadNumber("input.transfer.low", 1_000) ?? 0);
+        var isInDoubt =
+            flags.IsSupersetOf([UpsFlags.Online, UpsFlags.Discharging])
+            && !flags.Contains(UpsFlags.Charging)
+            && !isTesting
+            && !hasMainsVoltage;
+        var drain =
+            isInDoubt && charge is { } percent
+                ? ChargeDrain.Update(previous.Trend.Drain, percent, flags.Contains(UpsFlags.LowBattery), now)
+                : null;
+        var isDraining = drain?.IsPowerCut ?? (isInDoubt && HasLastingLowBattery(since, now));
+        var hasLostInput = previous.Trend.MeasuresInput && volts < MinMainsVolts;
+        var state = GetState(flags, isTesting, hasLostInput || isDraining);
         var runtime = ReadNumber("battery.runtime", MaxRuntimeSeconds);
         runtime = runtime is UnavailableRuntime ? null : runtime;
         var trend = new UpsTrend
         {
-            Flags = flags.ToImmutableDictionary(
-                flag => flag,
-                flag => previous.Trend.Flags.GetValueOrDefault(flag, now),
-                StringComparer.OrdinalIgnoreCase
-            ),
+            Flags = since,
+            Drain = drain,
             Charge = ValueTrend.Update(previous.Trend.Charge, charge, state is UpsState.Online, now),
             Runtime = ValueTrend.Update(previous.Trend.Runtime, runtime, state is UpsState.Online, now),
             MeasuresInput = previous.Trend.MeasuresInput || volts >= MinMainsVolts,
@@ -92,7 +119,7 @@ internal static class UpsStatusFactory
         return Reset(previous, state, now) with
         {
             LastContactAt = now,
-            OnBatterySince = state is UpsState.OnBattery ? previous.OnBatterySince ?? now : null,
+            OnBatterySince = state is UpsState.OnBattery ? previous.OnBatterySince ?? drain?.FallingSince ?? now : null,
             Trend = trend,
             LowBattery = flags.Contains(UpsFlags.LowBattery),
             ReplaceBattery = flags.Contains(UpsFlags.ReplaceBattery),
@@ -143,12 +170,28 @@ internal static class UpsStatusFactory
             Trend = previous.Trend,
         };
 
-    /// <summary>Outside a test, a battery that discharges without input voltage is in a power cut, even if the UPS says OL.</summary>
-    private static UpsState GetState(HashSet<string> flags, bool hasLostInput) =>
+    /// <summary>A test that was "in progress" long before the discharge is a stuck value, and must not hide a power cut.</summary>
+    private static bool IsTesting(ImmutableDictionary<string, DateTimeOffset> since) =>
+        since.ContainsKey(UpsFlags.Calibrating)
+        || (
+            since.TryGetValue(UpsFlags.Testing, out var testSince)
+            && (
+                since.TryGetValue(UpsFlags.OnBattery, out var start)
+                || since.TryGetValue(UpsFlags.Discharging, out start)
+            )
+            && start - testSince <= MaxTestStartDelay
+        );
+
+    /// <summary>The only evidence of a UPS that reports no charge.</summary>
+    private static bool HasLastingLowBattery(ImmutableDictionary<string, DateTimeOffset> since, DateTimeOffset now) =>
+        DrainedFlags.All(flag => now - since.GetValueOrDefault(flag, now) >= ChargeDrain.MinDuration);
+
+    /// <summary>Outside a test, a battery that discharges without mains power is in a power cut, even if the UPS says OL.</summary>
+    private static UpsState GetState(HashSet<string> flags, bool isTesting, bool hasLostMains) =>
         flags switch
         {
-            _ when flags.Contains(UpsFlags.Calibrating) => UpsState.Calibrating,
-            _ when hasLostInput && flags.Contains(UpsFlags.Discharging) => UpsState.OnBattery,
+            _ when isTesting => UpsState.Calibrating,
+            _ when hasLostMains && flags.Contains(UpsFlags.Discharging) => UpsState.OnBattery,
             _ when flags.Contains(UpsFlags.OnBattery) => UpsState.OnBattery,
             _ when flags.Contains(UpsFlags.Off) => UpsState.Off,
             _ when flags.Overlaps([UpsFlags.Online, UpsFlags.Bypass]) => UpsState.Online,

@@ -13,6 +13,7 @@ internal sealed record UpsTrend
 
     public ValueTrend? Charge { get; init; }
     public ValueTrend? Runtime { get; init; }
+    public ChargeDrain? Drain { get; init; }
 
     /// <summary>Whether the UPS has ever reported a mains voltage. Some models always report 0.</summary>
     public bool MeasuresInput { get; init; }

@@ -211,6 +211,17 @@ internal sealed partial class ConsistencyChecks(ConsistencyWorld world, Measurem
                 .Where(guest => guest.GetText("lastResult") is "running")
                 .Select(guest => $"guest/{guest.GetProperty("vmid")}")
         );
+        var failedTests = coverage
+            .Where(guest =>
+                guest.GetProperty("causes").EnumerateArray().Any(c => c.GetText("kind") is "restoreTestFailed")
+            )
+            .Select(guest => $"guest/{guest.GetProperty("vmid")}")
+            .ToHashSet();
+        failedTests.SymmetricExceptWith(
+            (await world.ListAsync("/api/alerts?active=true"))
+                .Where(alert => alert.GetText("kind") is "backup-restore-test")
+                .Select(alert => alert.GetText("target")!)
+        );
         var isProtected = coverage
             .Where(guest => guest.GetText("protection") is "ok")
             .Select(guest => $"guest/{guest.GetProperty("vmid")}");
@@ -220,6 +231,7 @@ internal sealed partial class ConsistencyChecks(ConsistencyWorld world, Measurem
         return
         [
             .. failed.Select(guest => $"coverage and the alerts disagree on the last backup of {guest}"),
+            .. failedTests.Select(guest => $"coverage and the alerts disagree on the restore test of {guest}"),
             .. saidToHaveNone
                 .Intersect(isProtected)
                 .Select(guest => $"the health check says that {guest} has no backup"),

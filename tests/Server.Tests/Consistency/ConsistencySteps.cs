@@ -47,6 +47,8 @@ internal static class ConsistencySteps
         ScheduleSteps.DeleteUserAsync,
         ScheduleSteps.AddUserAsync,
         DeletionSteps.DeleteOrRestoreAsync,
+        LateProblemSteps.CrashDuringMaintenanceAsync,
+        LateProblemSteps.FailRestoreTestAsync,
         PatrolSteps.HangNetworkAdapterAsync,
         HaSteps.ToggleHaAsync,
         HaSteps.RunReplicationAsync,

@@ -145,6 +145,11 @@ public sealed class ConsistencyTests
         await PlayAsync(world, seed: 1, stepCount: 1, _ => w => ChatSteps.HandJobToModelAsync(w, llm));
     }
 
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public Task Failures_in_the_background_and_during_maintenance_become_problems() =>
+        PlaySequenceAsync(LateProblemSteps.FailRestoreTestAsync, LateProblemSteps.CrashDuringMaintenanceAsync);
+
     private static async Task PlaySequenceAsync(params Func<ConsistencyWorld, Task<string?>>[] steps)
     {
         await using var world = await ConsistencyWorld.StartAsync(seed: 1);

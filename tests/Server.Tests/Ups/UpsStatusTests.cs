@@ -80,6 +80,61 @@ public sealed class UpsStatusTests
         Assert.Equal(state, Read(online, words, ("input.voltage", volts)).State);
     }
 
+    /// <summary>Each charge is reported for 30 seconds.</summary>
+    [Theory]
+    [InlineData("OL DISCHRG", "100 90 80 70", null, null, UpsState.OnBattery)]
+    [InlineData("OL DISCHRG", "100 90 80 70 74", null, null, UpsState.OnBattery)]
+    [InlineData("OL DISCHRG", "100 90 80 70", "input.voltage", "0", UpsState.OnBattery)]
+    [InlineData("OL DISCHRG", "100 90 80 70", "ups.test.result", "Done and passed", UpsState.OnBattery)]
+    [InlineData("OL DISCHRG LB", "9 8 8 7", null, null, UpsState.OnBattery)]
+    [InlineData("OL DISCHRG LB", "- - -", null, null, UpsState.OnBattery)]
+    [InlineData("OL DISCHRG", "100 100 100 100", null, null, UpsState.Online)]
+    [InlineData("OL DISCHRG", "100 99 98 97", null, null, UpsState.Online)]
+    [InlineData("OL DISCHRG", "100 80 80 85 90", null, null, UpsState.Online)]
+    [InlineData("OL DISCHRG LB", "7 8 9 10", null, null, UpsState.Online)]
+    [InlineData("OL DISCHRG LB", "100 60 30 8", "input.voltage", "230", UpsState.Online)]
+    [InlineData("OL DISCHRG LB", "100 60 30 8", "ups.test.result", "In progress", UpsState.Calibrating)]
+    [InlineData("OB DISCHRG LB", "100 60 30 8", "ups.test.result", "In progress", UpsState.Calibrating)]
+    [InlineData("OL DISCHRG CAL LB", "100 60 30 8", null, null, UpsState.Calibrating)]
+    public void A_charge_that_keeps_falling_is_a_power_cut_unless_the_mains_or_a_test_explains_it(
+        string words,
+        string charges,
+        string? variable,
+        string? value,
+        UpsState state
+    ) => Assert.Equal(state, Drain(Unknown, words, charges, (variable ?? "ups.id", value ?? "")).State);
+
+    [Fact]
+    public void The_self_discharge_of_a_full_battery_is_no_power_cut()
+    {
+        var status = Enumerable
+            .Range(0, 10)
+            .Aggregate(Unknown, (last, i) => Poll(last, "OL DISCHRG", times: 200, ("battery.charge", $"{100 - i}")));
+
+        Assert.Equal(UpsState.Online, status.State);
+    }
+
+    [Fact]
+    public void A_test_result_that_is_stuck_does_not_hide_a_power_cut()
+    {
+        var stuck = ("ups.test.result", "In progress");
+        var online = Poll(Unknown, "OL", times: 20, stuck);
+
+        Assert.Equal(UpsState.Online, online.State);
+        Assert.Equal(UpsState.OnBattery, Read(online, "OB DISCHRG", stuck).State);
+    }
+
+    [Fact]
+    public void A_power_cut_that_only_the_charge_shows_outlasts_a_restart_and_ends_when_the_UPS_charges()
+    {
+        var draining = Drain(Unknown, "OL DISCHRG", "100 90 80 70");
+        var restarted = Unknown with { Trend = UpsMemory.From(draining.Trend).ToTrend() };
+
+        Assert.Equal(Noon.AddSeconds(35), draining.OnBatterySince);
+        Assert.Equal(UpsState.OnBattery, Read(restarted, "OL DISCHRG", ("battery.charge", "60")).State);
+        Assert.Equal(UpsState.Online, Read(draining, "OL CHRG", ("battery.charge", "70")).State);
+    }
+
     [Theory]
     [InlineData("100 0", "98 0", 98, null)]
     [InlineData("100 0", "20 0", 20, null)]
@@ -194,6 +249,18 @@ public sealed class UpsStatusTests
 
     private static UpsStatus Poll(UpsStatus previous, string words, int times, params (string, string)[] others) =>
         Enumerable.Range(0, times).Aggregate(previous, (status, _) => Read(status, words, others));
+
+    private static UpsStatus Drain(
+        UpsStatus previous,
+        string words,
+        string charges,
+        params (string, string)[] others
+    ) =>
+        charges
+            .Split(' ')
+            .Aggregate(previous, (status, charge) =>
+                Poll(status, words, times: 6, [("battery.charge", charge), .. others])
+            );
 
     private static string Describe(IEnumerable<AlertCondition> conditions) =>
         string.Join(", ", conditions.Select(condition => $"{condition.Kind} {condition.Severity}"));

@@ -156,6 +156,11 @@ internal sealed class BackupTools(
             settings["unique"] = "1";
         }
 
+        if (run.Plan?.Changes.Contains(GuestCopies.StartAtBootChange) is true)
+        {
+            GuestCopies.DisableStartAtBoot(settings);
+        }
+
         var type = backup.Type is GuestType.Container ? Jarvis.Proxmox.GuestType.Lxc : Jarvis.Proxmox.GuestType.Qemu;
         var report = await taskRunner.RunAsync(
             liveCluster,
@@ -420,6 +425,9 @@ internal sealed class BackupTools(
             Changes =
             [
                 new($"{kind} {vmid.ToString(CultureInfo.InvariantCulture)}", null, start ? "running" : "stopped"),
+                .. config?.OnBoot is not false && IsCopy(liveCluster, backup, config?.Name, keepMacAddresses)
+                    ? (Change[])[GuestCopies.StartAtBootChange]
+                    : [],
             ],
             WarningDetails =
             [
@@ -442,6 +450,13 @@ internal sealed class BackupTools(
         };
     }
 
+    /// <summary>The original can have another VMID after an earlier restore. A user keeps the MAC addresses if it is gone.</summary>
+    private static bool IsCopy(LiveCluster liveCluster, BackupVolume backup, string? name, bool keepMacAddresses) =>
+        (!keepMacAddresses && GetSubject(liveCluster, backup) is not null)
+        || liveCluster.Current.View.Guests.Any(guest =>
+            guest is { Missing: false, Template: false } && guest.Type == backup.Type && guest.Name == name
+        );
+
     private static string[] WarnOfOriginal(GuestView original, GuestConfig? config, bool keepMacAddresses)
     {
         var unchanged = $"{ResourceRef.FormatGuest(original.Name, original.Vmid)} will not be changed.";
@@ -456,7 +471,7 @@ internal sealed class BackupTools(
         return
         [
             $"{unchanged} The copy gets new MAC addresses, but keeps any static IP address.",
-            .. config is null ? [] : GuestCopyWarnings.Create(config),
+            .. config is null ? [] : GuestCopies.WarnOfAddresses(config),
         ];
     }
 

@@ -61,6 +61,7 @@ internal sealed class BackupAlertBuilder(
                 Add(overdue, failureParents[guest.Vmid]);
             }
 
+            Add(verdict.FailedRestoreTest, null);
             byStorage.Add(
                 WithStorage(verdict.FailedVerification, verdict.FailedVerificationStorage)
                     ?? Keep(BackupDamageCheck.VerificationKind, guest, mayHideDamage)

@@ -16,6 +16,7 @@ namespace Jarvis.Server.Backups.Alerts;
 [AlertKind(AlertKinds.BackupOverdue, "has an overdue backup")]
 [AlertKind(BackupDamageCheck.VerificationKind, "has a damaged backup")]
 [AlertKind(BackupDamageCheck.KeyKind, "has backups whose encryption key is missing")]
+[AlertKind(BackupDamageCheck.RestoreTestKind, "has failed a restore test")]
 [AlertKind(NoBackupsCondition.Kind, "has no backups")]
 internal sealed class BackupAlertCheck(
     BackupTaskHistory history,

@@ -8,6 +8,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations;
+using Jarvis.Server.Operations.Provisioning;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
@@ -311,9 +312,10 @@ internal sealed class DeletedGuestTools(
             if (mayExist)
             {
                 restore.Settings["unique"] = "1";
+                GuestCopies.DisableStartAtBoot(restore.Settings);
                 restore.Warnings.Add(
                     $"Guest {PlanText.FormatNumber(vmid)} may be a copy of this guest, so the restored one gets new MAC "
-                        + "addresses. It keeps any static IP address."
+                        + "addresses and does not start at boot. It keeps any static IP address."
                 );
                 return;
             }

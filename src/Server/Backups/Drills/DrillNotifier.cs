@@ -5,8 +5,9 @@ using Jarvis.Server.Platform.Http;
 
 namespace Jarvis.Server.Backups.Drills;
 
+/// <summary>A failed restore test is reported by its alert.</summary>
 internal sealed class DrillNotifier() : EventNotifier("drill")
 {
     public override Notification? Create(EventRow row) =>
-        CreateIfProblem(row, DashboardLinks.RestoreDrills(row.Event.Cluster));
+        row.Event.Type is "drill.failed" ? null : CreateIfProblem(row, DashboardLinks.RestoreDrills(row.Event.Cluster));
 }

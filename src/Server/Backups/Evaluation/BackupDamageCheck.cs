@@ -1,4 +1,5 @@
 using System.Globalization;
+using Jarvis.Server.Backups.Coverage;
 using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
@@ -14,6 +15,7 @@ internal static class BackupDamageCheck
 {
     public const string VerificationKind = "backup-verification";
     public const string KeyKind = "backup-key";
+    public const string RestoreTestKind = "backup-restore-test";
 
     public const string KeyAdvice = "Upload the original key under Datacenter → Storage → Encryption.";
 
@@ -58,6 +60,20 @@ internal static class BackupDamageCheck
                 Evidence.ForAdvice(KeyAdvice),
             ]
         );
+
+    /// <summary>A later backup can have the same fault, so only a restore test that passes ends the problem.</summary>
+    public static AlertCondition? CheckRestoreTest(GuestView guest, RestoreTestResult? latest) =>
+        latest?.Error is { } error
+            ? new(
+                RestoreTestKind,
+                guest.Ref,
+                guest.Node,
+                guest.DisplayName,
+                AlertSeverity.Warning,
+                $"The restore test of {guest.DisplayName} failed: {error}",
+                [Evidence.ForFailure("restore test", error, latest.FinishedAt)]
+            )
+            : null;
 
     public static string DescribeMissingKey(string guests, string storage) =>
         $"The backups of {guests} on {storage} cannot be restored: the storage does not have their encryption key.";

@@ -135,6 +135,7 @@ internal sealed class BackupEvaluator(
                 : last?.Storage,
             FailedVerification = failedVerification,
             FailedVerificationStorage = damaged?.Storage,
+            FailedRestoreTest = BackupDamageCheck.CheckRestoreTest(guest, tests.FirstOrDefault()),
             MissingKey = missingKey,
             MissingKeyStorage = withoutKey?.Storage,
             Missing = protection.Value is BackupProtection.Unknown ? null : missing,

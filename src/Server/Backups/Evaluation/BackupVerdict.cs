@@ -24,6 +24,8 @@ internal sealed record BackupVerdict(GuestView Guest, GuestBackupCoverage Covera
     /// <summary>The storage that holds the damaged backup.</summary>
     public string? FailedVerificationStorage { get; init; }
 
+    public AlertCondition? FailedRestoreTest { get; init; }
+
     public AlertCondition? MissingKey { get; init; }
 
     /// <summary>The storage that lacks the key.</summary>

@@ -12,15 +12,41 @@ internal sealed class DiskHealthCheck(
     TimeProvider time
 ) : NodeAlertCheck(time)
 {
+    /// <summary>Every fourth check, although checks can be a little early.</summary>
+    private static readonly TimeSpan WakeInterval = TimeSpan.FromHours(21);
+
+    private readonly Dictionary<string, long> _wokenAt = new(StringComparer.Ordinal);
+
     public override TimeSpan Interval => TimeSpan.FromHours(6);
 
     protected override async Task<IReadOnlyList<AlertCondition>?> EvaluateNodeAsync(
         AlertCheckContext context,
         string node,
         CancellationToken cancellationToken
-    ) =>
-        await healthData.GetDisksAsync(context.Cluster, node, options.Value.SmartOfHardDisks, cancellationToken)
-            is { } disks
-            ? ComponentConditions.Create(AlertKinds.DiskHealth, node, "disk", disks, context.Previous)
-            : null;
+    )
+    {
+        var sleepingDisks = ChooseHandling(node);
+        if (await healthData.GetDisksAsync(context.Cluster, node, sleepingDisks, cancellationToken) is not { } disks)
+        {
+            return null;
+        }
+
+        if (sleepingDisks is SleepingDisks.Wake)
+        {
+            _wokenAt[node] = Time.GetTimestamp();
+        }
+
+        return ComponentConditions.Create(AlertKinds.DiskHealth, node, "disk", disks, context.Previous);
+    }
+
+    private SleepingDisks ChooseHandling(string node)
+    {
+        if (!options.Value.SmartOfHardDisks)
+        {
+            return SleepingDisks.ListAsUnchecked;
+        }
+
+        var isRecent = _wokenAt.TryGetValue(node, out var wokenAt) && Time.GetElapsedTime(wokenAt) < WakeInterval;
+        return isRecent ? SleepingDisks.KeepLastResult : SleepingDisks.Wake;
+    }
 }

@@ -16,6 +16,14 @@ namespace Jarvis.Server.Monitoring.Checks;
 /// <summary>A node's certificate; <c>RenewalDays</c> is how many days before expiry Proxmox renews it, or null if it does not.</summary>
 internal sealed record NodeCertificate(string File, DateTimeOffset ExpiresAt, int? RenewalDays);
 
+/// <summary>What a read of SMART data does with a hard disk that is not known to be in use.</summary>
+internal enum SleepingDisks
+{
+    Wake,
+    KeepLastResult,
+    ListAsUnchecked,
+}
+
 internal sealed record ClockDrift(TimeSpan Offset);
 
 internal sealed record ExistingSnapshot(string Name, DateTimeOffset At);
@@ -46,6 +54,7 @@ internal sealed partial class HealthDataReader(
     private const int MaxPools = 20;
     private const string UpdatesCheck = "package updates";
     private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan MaxIdleTime = TimeSpan.FromMinutes(5);
 
     public CheckPacing Pacing => pacing;
 
@@ -141,17 +150,18 @@ internal sealed partial class HealthDataReader(
     public async Task<IReadOnlyList<ComponentHealth>?> GetDisksAsync(
         LiveCluster cluster,
         string node,
-        bool includeHardDisks,
+        SleepingDisks sleepingDisks,
         CancellationToken cancellationToken
     )
     {
         var target = ResourceRef.Node(node);
+        var wakesDisks = sleepingDisks is SleepingDisks.Wake;
         var disks = await reader.CheckAsync(
             cluster,
             target,
             "disks",
             1,
-            client => client.GetDisksAsync(node, withSmart: includeHardDisks, CancellationToken.None),
+            client => client.GetDisksAsync(node, withSmart: wakesDisks, CancellationToken.None),
             cancellationToken
         );
         if (disks is null)
@@ -163,12 +173,13 @@ internal sealed partial class HealthDataReader(
             check.Kind is CheckKind.Smart && disks.All(d => d.DevPath != check.Subject)
         );
         List<ComponentHealth> results = [];
-        foreach (var disk in disks.Where(d => includeHardDisks || d.Type is "ssd" or "nvme"))
+        foreach (var disk in disks)
         {
             var check = CheckName.ForSmart(disk.DevPath);
-            var smart = includeHardDisks
-                ? new SmartHealth { Health = disk.Health ?? "UNKNOWN", Wearout = disk.Wearout }
-                : await reader.CheckAsync(
+            SmartHealth? smart = null;
+            if (disk.Type is "ssd" or "nvme" || (!wakesDisks && IsInUse(cluster, node, disk)))
+            {
+                smart = await reader.CheckAsync(
                     cluster,
                     target,
                     check,
@@ -176,6 +187,18 @@ internal sealed partial class HealthDataReader(
                     client => client.GetSmartAsync(node, disk.DevPath, CancellationToken.None),
                     cancellationToken
                 );
+            }
+            else if (wakesDisks)
+            {
+                // The list has no verdict for a USB stick or a RAID volume, whose own request would fail.
+                smart = new() { Health = disk.Health ?? "UNKNOWN", Wearout = disk.Wearout };
+            }
+            else if (sleepingDisks is SleepingDisks.ListAsUnchecked)
+            {
+                const string reason = "The disk may be asleep, and Monitoring:SmartOfHardDisks is off.";
+                uncheckedItems.Add(cluster, target, check, reason, isError: false);
+            }
+
             var health = DiskHealth.Evaluate(disk, smart?.Health, smart is null ? null : DiskHealth.GetLifeLeft(smart));
             var layout = health.HasProblem
                 ? await reader.QueryAsync(
@@ -486,6 +509,17 @@ internal sealed partial class HealthDataReader(
                 ],
             cancellationToken
         );
+
+    /// <summary>The sensors query a hard disk only just after it has read or written.</summary>
+    private bool IsInUse(LiveCluster cluster, string node, DiskRow disk) =>
+        cluster
+            .Temperatures.Find(node)
+            ?.Sensors.Any(sensor =>
+                sensor is { Kind: SensorKind.Disk, Value: not null }
+                && sensor.Name == Path.GetFileName(disk.DevPath)
+                && clock.GetUtcNow() - sensor.QueriedAt < MaxIdleTime
+            )
+            is true;
 
     /// <summary>Proxmox's daily update job renews certificates from the cluster's own CA, and those ordered by ACME.</summary>
     private static int? GetRenewalDays(CertificateInfo certificate) =>

@@ -75,6 +75,7 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnly
 
     /// <summary>The states from before the server started. Each is removed when its guest or node is first seen.</summary>
     private readonly Dictionary<string, LastKnownState> _stored = lastKnown.ToDictionary(s => s.Target);
+    private HashSet<(string Kind, string Target)> _reported = [.. active.Select(a => (a.Kind, a.Target))];
     private DateTimeOffset? _lastObservedAt;
     private bool _isOutage = active.Any(a => a.Kind == AlertKinds.ClusterUnreachable);
     private bool _noQuorum = active.Any(a => a.Kind == AlertKinds.QuorumLost);
@@ -142,7 +143,8 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnly
                 node,
                 isNewPoll,
                 () =>
-                    context.FindMaintenance(node.Ref, node.Name) is not null
+                    context.FindShutdown(node.Ref, node.Name) is not null
+                    || (node.Missing && context.HasOwnWindow(node.Ref))
                     || _tasks.FindNodeShutdown(node.Name, context.Elapsed) is not null,
                 () => _tasks.IsBlockingStatistics(node.Name, context.Elapsed),
                 context
@@ -150,6 +152,11 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnly
             if (tracker.LastKnown is { } nodeState)
             {
                 expectedUp.Add(nodeState);
+            }
+
+            if (condition is not null && IsPostponed(condition, context))
+            {
+                condition = null;
             }
 
             // Without quorum, an offline node cannot be distinguished from a partitioned one, so all are grouped under
@@ -203,13 +210,24 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnly
                 expectedUp.Add(guestState);
             }
 
-            if (GuestConditions.Evaluate(guest, detector, unreachableNodes, context) is { } condition)
+            if (GuestConditions.Evaluate(guest, detector, unreachableNodes, context) is not { } condition)
             {
-                var isHidden = unreachableNodes.ContainsKey(guest.Node) || context.IsShutDown(guest.Ref, guest.Node);
-                var isEarlier = isHidden && detector.Problem == condition;
-                conditions.Add(isEarlier ? condition with { Measurement = Measurement.Missing } : condition);
+                continue;
             }
+
+            if (detector.Problem == condition && IsPostponed(condition, context))
+            {
+                // Stops during maintenance are no crash loop.
+                detector.Crashes.Clear();
+                continue;
+            }
+
+            var isHidden = unreachableNodes.ContainsKey(guest.Node) || context.IsShutDown(guest.Ref, guest.Node);
+            var isEarlier = isHidden && detector.Problem == condition;
+            conditions.Add(isEarlier ? condition with { Measurement = Measurement.Missing } : condition);
         }
+
+        _reported = [.. conditions.Select(condition => condition.Key)];
 
         if (unreachableNodes.Count > 0)
         {
@@ -244,6 +262,14 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnly
     /// <summary>Records whether a guest was paused intentionally. Takes effect in the next evaluation.</summary>
     public void CompleteProbe(int vmid, bool isIntentional) =>
         _guests.GetValueOrDefault(vmid)?.CompleteProbe(isIntentional);
+
+    /// <summary>
+    /// Nodes and guests are tracked during a maintenance window as at any other time, so a problem that outlasts the
+    /// window is reported at its end. An earlier alert stays, unless the window is for its own target.
+    /// </summary>
+    private bool IsPostponed(AlertCondition condition, EvaluationContext context) =>
+        context.IsInWindow(condition.Target, condition.Node)
+        && (!_reported.Contains(condition.Key) || context.HasOwnWindow(condition.Target));
 
     private NodeTracker RestoreNode(NodeView node)
     {
@@ -345,10 +371,10 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnly
                 or TrackedGuestState.Investigating
                 or TrackedGuestState.Interrupted
                 or TrackedGuestState.Halted;
-        var findWindow = hasRun ? context.FindOngoingMaintenance : context.FindMaintenance;
-        if (findWindow(guest.Ref, guest.Node) is { } window)
+        var findShutdown = hasRun ? context.FindOngoingShutdown : context.FindShutdown;
+        if (findShutdown(guest.Ref, guest.Node) is { } shutdown)
         {
-            return new(DowntimeReason.Requested, window);
+            return new(DowntimeReason.Requested, shutdown);
         }
 
         // No task explains a fault.

@@ -4,7 +4,7 @@ namespace Jarvis.Server.Monitoring.Detection;
 /// <param name="Elapsed">The monotonic time.</param>
 /// <param name="Now">The wall-clock time.</param>
 /// <param name="FindMaintenance">
-/// Given a target and its node, describes the active maintenance window, or returns null if there is none.
+/// Given a target and its node, describes the active maintenance window, reboot or shutdown, or returns null if there is none.
 /// </param>
 internal sealed record EvaluationContext(
     TimeSpan Elapsed,
@@ -24,8 +24,18 @@ internal sealed record EvaluationContext(
     /// <summary>Given a target and its node, whether a shutdown by Jarvis covers it.</summary>
     public Func<string, string?, bool> IsShutDown { get; init; } = static (_, _) => false;
 
-    /// <summary>Like <see cref="FindMaintenance"/>, but without the grace period after a completed start.</summary>
-    public Func<string, string?, string?> FindOngoingMaintenance { get; init; } = FindMaintenance;
+    /// <summary>Given a target and its node, describes the reboot or shutdown by Jarvis that explains why it is off.</summary>
+    public Func<string, string?, string?> FindShutdown { get; init; } = static (_, _) => null;
+
+    /// <summary>Like <see cref="FindShutdown"/>, but without the grace period after a completed start.</summary>
+    public Func<string, string?, string?> FindOngoingShutdown { get; init; } = static (_, _) => null;
+
+    /// <summary>Given a target and its node, whether a maintenance window covers it. A window only postpones an alert.</summary>
+    public Func<string, string?, bool> IsInWindow { get; init; } =
+        (target, node) => FindMaintenance(target, node) is not null;
+
+    /// <summary>Whether a one-time window names exactly this target, which says that a user knows about its state.</summary>
+    public Func<string, bool> HasOwnWindow { get; init; } = target => FindMaintenance(target, null) is not null;
 
     /// <summary>Whether Jarvis still tries to read the sensors of the given node.</summary>
     public Func<string, bool> ReadsSensors { get; init; } = static _ => false;

@@ -25,9 +25,16 @@ internal sealed class EvaluationContextFactory(
         var rebooting = downtime.RebootingNodes;
         var shutDown = downtime.GetCoverage(state.Cluster.Current, now);
         var ongoing = downtime with { Shutdowns = [.. downtime.Shutdowns.Where(shutdown => shutdown.IsOpen)] };
-        return new(time.GetElapsedTime(_startedAt), now, CreateLookup(shutDown))
+        var findShutdown = CreateLookup(shutDown);
+        return new(time.GetElapsedTime(_startedAt), now, (target, node) =>
+            FindWindow(target, node)?.Description ?? findShutdown(target, node)
+        )
         {
-            FindOngoingMaintenance = CreateLookup(ongoing.GetCoverage(state.Cluster.Current, now)),
+            IsInWindow = (target, node) => FindWindow(target, node) is not null,
+            HasOwnWindow = target =>
+                windows.Any(w => w.Target == target && w.Repeat is null && w.Covers(key, target, null, now)),
+            FindShutdown = findShutdown,
+            FindOngoingShutdown = CreateLookup(ongoing.GetCoverage(state.Cluster.Current, now)),
             HasServiceCheck = vmid =>
                 checks.Any(c => c.Definition.Vmid == vmid && c.Definition.Cluster == key && c.Settings.Enabled),
             RebootingNodes = rebooting,
@@ -36,11 +43,12 @@ internal sealed class EvaluationContextFactory(
             ReadsSensors = node => state.Cluster.Temperatures.IsPolled(node, now),
         };
 
+        MaintenanceWindow? FindWindow(string target, string? node) =>
+            windows.FirstOrDefault(w => w.Covers(key, target, node, now));
+
         Func<string, string?, string?> CreateLookup(ShutdownCoverage coverage) =>
             (target, node) =>
-                windows.FirstOrDefault(w => w.Covers(key, target, node, now))?.Description
-                ?? FindReboot(rebooting, target, node)
-                ?? (coverage.Covers(target, node) ? "a shutdown by Jarvis" : null);
+                FindReboot(rebooting, target, node) ?? (coverage.Covers(target, node) ? "a shutdown by Jarvis" : null);
     }
 
     /// <summary>

@@ -138,7 +138,7 @@ internal sealed class GuestCrashDetector
 
     /// <param name="guest">The current state of the guest.</param>
     /// <param name="observed">Its simplified status.</param>
-    /// <param name="explanation">The explanation from tasks and maintenance windows.</param>
+    /// <param name="explanation">The explanation from tasks and shutdowns.</param>
     /// <param name="nodeStartedAt">When the guest's node booted, or null if that is unknown.</param>
     /// <param name="context">The time and the service checks.</param>
     /// <returns>Whether the guest has just stopped or halted and needs a probe.</returns>

@@ -42,7 +42,7 @@ internal enum DowntimeReason
 {
     None,
 
-    /// <summary>Requested by a user, a tool, HA or a maintenance window, or the guest shut itself down.</summary>
+    /// <summary>Requested by a user, a tool or HA, or the guest shut itself down.</summary>
     Requested,
 
     /// <summary>
@@ -60,9 +60,9 @@ internal enum DowntimeReason
     Crashed,
 }
 
-/// <summary>The task or maintenance window that explains why a guest is not running.</summary>
+/// <summary>The task or shutdown that explains why a guest is not running.</summary>
 /// <param name="Reason">The kind of downtime.</param>
-/// <param name="Description">The task or window, formatted for display.</param>
+/// <param name="Description">The task or shutdown, formatted for display.</param>
 /// <param name="IsNodeBoot">Whether the task is the one with which a booting node starts its guests.</param>
 internal readonly record struct DowntimeExplanation(DowntimeReason Reason, string? Description, bool IsNodeBoot = false)
 {

@@ -34,7 +34,7 @@ internal sealed class NodeTracker(string name, bool wasUp, Alert? alert)
     /// <summary>Returns the node's problem, or null if it is online or intentionally off.</summary>
     /// <param name="node">The current state of the node.</param>
     /// <param name="isNewPoll">Whether the cluster was polled since the last evaluation.</param>
-    /// <param name="isDowntimePlanned">Whether a task or maintenance window explains that the node is down.</param>
+    /// <param name="isDowntimePlanned">Whether a task, a shutdown by Jarvis or a known removal explains that the node is down.</param>
     /// <param name="isStallExpected">Whether a task explains that the node's statistics stand still.</param>
     /// <param name="context">The time.</param>
     public AlertCondition? Evaluate(
@@ -73,7 +73,7 @@ internal sealed class NodeTracker(string name, bool wasUp, Alert? alert)
         _isDownForReboot |= context.RebootingNodes.Contains(name);
         // A node must return from a reboot, so its shutdown task is no excuse once the action has given up.
         var isPlanned = _isDownForReboot
-            ? context.RebootingNodes.Contains(name) || context.FindMaintenance(_online.Target, name) is not null
+            ? context.RebootingNodes.Contains(name) || context.FindShutdown(_online.Target, name) is not null
             : isDowntimePlanned();
         _isExpectedDown = isPlanned || (_isExpectedDown && !_isDownForReboot);
         // A node stays intentionally off after its shutdown, but a running member of the cluster must report.

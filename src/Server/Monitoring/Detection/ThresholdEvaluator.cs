@@ -358,9 +358,8 @@ internal sealed class ThresholdEvaluator(
         var unavailableCount = _unavailableCounts[storage.Id] = _unavailableCounts.GetValueOrDefault(storage.Id) + 1;
         if (context.FindMaintenance(resource.Id, storage.Node) is not null)
         {
-            // A storage that was removed during maintenance raises no alert, even after the window, until it is listed
-            // again.
-            if (!storage.Missing)
+            // A removed storage with a window of its own raises no alert, even after the window, until it is listed again.
+            if (!storage.Missing || !context.HasOwnWindow(resource.Id))
             {
                 return;
             }

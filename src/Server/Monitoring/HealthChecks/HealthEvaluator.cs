@@ -88,7 +88,7 @@ internal static class HealthEvaluator
 
         if (inputs.IsStoreUnavailable)
         {
-            return (HealthLevel.Unknown, "Alerts and incidents cannot be read.");
+            return (HealthLevel.Unknown, "Alerts are suspended: Jarvis cannot use its databases. Check its data disk.");
         }
 
         if (inputs.OpenShutdown is { } shutdown)

@@ -6,6 +6,7 @@ using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Problems;
 using Jarvis.Server.Notifications.Routing;
+using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Monitoring.HealthChecks;
@@ -20,6 +21,8 @@ internal sealed class HealthSource(
     ExpectedStorageStates expectedStates,
     SimulatedSources demo,
     WorkerSupervisor workers,
+    EventLog events,
+    AppDb db,
     TimeProvider time
 )
 {
@@ -67,7 +70,11 @@ internal sealed class HealthSource(
             Now = time.GetUtcNow(),
             IsPaused = cluster.Entry.Paused,
             FirstChecksFinished = firstChecksFinished,
-            IsStoreUnavailable = alerts.Error is not null || incidents.Error is not null,
+            IsStoreUnavailable =
+                alerts.Error is not null
+                || incidents.Error is not null
+                || !events.Health.Available
+                || db.WriteError is not null,
             Alerts = [.. byOwner[cluster.Key]],
             Incidents = [.. incidents.Open.Where(incident => incident.Cluster == cluster.Key)],
             DeviceProblems = GroupOutsideClusters(

@@ -27,9 +27,24 @@ internal sealed partial class ChannelSender(
     /// <exception cref="ChannelException">
     /// The message was not accepted. The exception message is safe to show.
     /// </exception>
-    public async Task<DeliveryReceipt> SendAsync(
+    public Task<DeliveryReceipt> SendAsync(
         StoredChannel target,
         OutboundMessage message,
+        CancellationToken cancellationToken
+    ) => SendAsync(target, message, RecordAttemptAsync, cancellationToken);
+
+    /// <summary>Sends a message without any write to disk.</summary>
+    /// <exception cref="ChannelException">The message was not accepted.</exception>
+    public Task<DeliveryReceipt> SendUnrecordedAsync(
+        StoredChannel target,
+        OutboundMessage message,
+        CancellationToken cancellationToken
+    ) => SendAsync(target, message, static (_, _, _) => Task.CompletedTask, cancellationToken);
+
+    private async Task<DeliveryReceipt> SendAsync(
+        StoredChannel target,
+        OutboundMessage message,
+        Func<StoredChannel, bool, string, Task> recordAttempt,
         CancellationToken cancellationToken
     )
     {
@@ -38,12 +53,12 @@ internal sealed partial class ChannelSender(
         {
             using var timeout = transport.StartTimeout(channel.SendTimeout, cancellationToken);
             var receipt = await channel.SendAsync(message, GetValues(target), timeout.Token);
-            await RecordAttemptAsync(target, accepted: true, receipt.Response);
+            await recordAttempt(target, true, receipt.Response);
             return receipt;
         }
         catch (ChannelException e)
         {
-            await RecordAttemptAsync(target, accepted: false, e.Message);
+            await recordAttempt(target, false, e.Message);
             throw;
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
@@ -51,7 +66,7 @@ internal sealed partial class ChannelSender(
             var timeoutError = new ChannelException(
                 $"{target.Name} did not respond within {Durations.FormatSeconds(channel.SendTimeout)}."
             );
-            await RecordAttemptAsync(target, accepted: false, timeoutError.Message);
+            await recordAttempt(target, false, timeoutError.Message);
             throw timeoutError;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or JsonException)
@@ -62,7 +77,7 @@ internal sealed partial class ChannelSender(
         catch (Exception e) when (e is not OperationCanceledException)
         {
             // Treat any other library error as a failed delivery.
-            await RecordAttemptAsync(target, accepted: false, e.Message);
+            await recordAttempt(target, false, e.Message);
             throw new ChannelException($"{target.Name} failed: {PlainText.Shown(e.Message, 200)}");
         }
     }

@@ -17,9 +17,9 @@ internal sealed class DigestNotifier() : EventNotifier("digest")
     }
 }
 
-/// <summary>Reports problems of the event log itself.</summary>
+/// <summary>Reports damage to the event log. An outage and its end are sent without the log.</summary>
 internal sealed class EventLogNotifier() : EventNotifier("events")
 {
     public override Notification? Create(EventRow row) =>
-        CreateIfProblem(row, DashboardLinks.Activity(row.Event.Cluster));
+        row.Event.Type is "events.recovered" ? null : CreateIfProblem(row, DashboardLinks.Activity(row.Event.Cluster));
 }

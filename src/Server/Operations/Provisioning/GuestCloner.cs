@@ -11,7 +11,11 @@ using StorageView = Jarvis.Server.Clusters.State.StorageView;
 namespace Jarvis.Server.Operations.Provisioning;
 
 /// <summary>The options of a clone. Null values select the next free VMID, and the source's node and storages.</summary>
-internal sealed record CloneOptions(string Name, VmId? NewVmid, NodeName? TargetNode, bool? Full, StorageId? Storage);
+internal sealed record CloneOptions(string Name, VmId? NewVmid, NodeName? TargetNode, bool? Full, StorageId? Storage)
+{
+    /// <summary>Whether the caller gives the clone its own IP address, or its own "Start at boot".</summary>
+    public bool KeepsStartAtBoot { get; init; }
+}
 
 /// <summary>Plans and creates clones.</summary>
 internal static class GuestCloner
@@ -44,7 +48,20 @@ internal static class GuestCloner
             run,
             cancellationToken
         );
-        var config = await run.RequireNewGuestAsync(handle.Client, request.Target ?? handle.Guest.Node, vmid);
+        var node = request.Target ?? handle.Guest.Node;
+        var config = await run.RequireNewGuestAsync(handle.Client, node, vmid);
+        if (run.Plan?.Changes.Contains(GuestCopies.StartAtBootChange) is true && !options.KeepsStartAtBoot)
+        {
+            // A clone request takes no settings.
+            Dictionary<string, string> settings = [];
+            GuestCopies.DisableStartAtBoot(settings);
+            await new NewGuestFinisher(taskRunner).FinishAsync(
+                new(handle.Cluster, handle.Client, node, handle.Type, vmid) { GetSettings = _ => settings },
+                run,
+                cancellationToken
+            );
+        }
+
         return new(vmid, report) { Undo = UndoCall.ForNewGuest(handle.Cluster, vmid, config) };
     }
 
@@ -165,6 +182,9 @@ internal static class GuestCloner
             [
                 new($"{name} ({vmid.ToString(CultureInfo.InvariantCulture)})", null, "stopped"),
                 .. targetStorage is null ? [] : (Change[])[new("storage", null, targetStorage.Name)],
+                .. GuestCopies.MustNotStartAtBoot(config) && !options.KeepsStartAtBoot
+                    ? (Change[])[GuestCopies.StartAtBootChange]
+                    : [],
             ],
             WarningDetails =
             [
@@ -182,7 +202,7 @@ internal static class GuestCloner
                             "The guest is running, so the clone's disks will be in the same state as after a power failure.",
                         ]
                     : [],
-                .. GuestCopyWarnings.Create(config),
+                .. GuestCopies.WarnOfAddresses(config),
                 .. snapshotWarnings,
                 .. space,
             ],

@@ -76,7 +76,10 @@ internal sealed class VmTemplateTools(TargetResolver resolver, ProxmoxTaskRunner
         var clone = await GuestCloner.CloneAsync(
             taskRunner,
             handle,
-            new(name, newVmid, targetNode, full, storage),
+            new(name, newVmid, targetNode, full, storage)
+            {
+                KeepsStartAtBoot = onboot is not null || ipAddress is not null,
+            },
             run,
             cancellationToken
         );
@@ -127,7 +130,10 @@ internal sealed class VmTemplateTools(TargetResolver resolver, ProxmoxTaskRunner
         login.Validate();
         var plan = await GuestCloner.PlanAsync(
             handle,
-            new(name, newVmid, targetNode, full, storage),
+            new(name, newVmid, targetNode, full, storage)
+            {
+                KeepsStartAtBoot = onboot is not null || ipAddress is not null,
+            },
             cancellationToken
         );
         var warnings = await network.ValidateAsync(

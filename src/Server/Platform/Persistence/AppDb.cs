@@ -31,6 +31,10 @@ public sealed partial class AppDb(DataFolder folder, TimeProvider time, ILogger<
     private SqliteConnection? _writer;
     private AppDbContext? _writeContext;
     private volatile string? _unavailableReason = "The database has not been opened yet.";
+    private volatile string? _writeError;
+
+    /// <summary>Why the open database cannot be written. It is set by a failed write, and lasts until a test write succeeds.</summary>
+    public string? WriteError => _writeError;
 
     /// <summary>Why the database is unavailable; null if it is available.</summary>
     public string? UnavailableReason => _unavailableReason;
@@ -71,8 +75,13 @@ public sealed partial class AppDb(DataFolder folder, TimeProvider time, ILogger<
             _writeContext ??= new(_writer!);
             return _writeContext.RunInTransaction(write);
         }
-        catch
+        catch (Exception e)
         {
+            if (_unavailableReason is null && StorageFailure.Describe(e) is { } cause)
+            {
+                _writeError = cause;
+            }
+
             // The context may still refer to a transaction that SQLite has already rolled back.
             _writeContext?.Dispose();
             _writeContext = null;
@@ -148,10 +157,40 @@ public sealed partial class AppDb(DataFolder folder, TimeProvider time, ILogger<
         if (_unavailableReason is null)
         {
             CheckpointIfNeeded();
+            RetestWriting();
         }
         else
         {
             TryOpen();
+        }
+    }
+
+    // On a full disk, a small write can still fit into the write-ahead log.
+    private void RetestWriting()
+    {
+        if (_writeError is null || folder.IsDiskFull() || !_writeLock.Wait(0))
+        {
+            return;
+        }
+
+        try
+        {
+            if (!_disposed)
+            {
+                // The pragma writes the file's header, although the value stays the same.
+                using var command = _writer!.CreateCommand();
+                command.CommandText = "PRAGMA application_id = 0";
+                command.ExecuteNonQuery();
+                _writeError = null;
+            }
+        }
+        catch (SqliteException e)
+        {
+            _writeError = StorageFailure.Describe(e) ?? e.Message;
+        }
+        finally
+        {
+            _writeLock.Release();
         }
     }
 

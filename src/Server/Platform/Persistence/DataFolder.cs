@@ -7,6 +7,20 @@ public sealed class DataFolder(string path)
 {
     public string Path { get; } = System.IO.Path.TrimEndingDirectorySeparator(System.IO.Path.GetFullPath(path));
 
+    /// <summary>Whether the disk has too little space left for the databases to keep working. False if that is unknown.</summary>
+    public bool IsDiskFull()
+    {
+        const long minFreeBytes = 4 << 20;
+        try
+        {
+            return new DriveInfo(Path).AvailableFreeSpace < minFreeBytes;
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return false;
+        }
+    }
+
     public string File(string name) => System.IO.Path.Combine(Path, name);
 
     /// <summary>Creates the folder with mode 700 if it does not exist.</summary>

@@ -55,6 +55,9 @@ internal static class StandbySetup
         );
         builder.AddDelivery();
 
+        // Only the main instance knows whether hard disks may be woken.
+        builder.Services.Configure<MonitoringOptions>(options => options.SmartOfHardDisks = false);
+
         // The demo is never started, and the service checks stay empty.
         builder
             .Services.AddSingleton<DemoSimulator>()

@@ -1,8 +1,11 @@
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Backups.Alerts;
 using Jarvis.Server.Clusters.Queries.Hardware;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
+using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Tests.Monitoring.Checks;
 
@@ -71,6 +74,41 @@ public sealed class HardwareCheckTests
             Assert.Single(alert.Evidence, item => item.IsFact)
         );
         Assert.Equal([("SMART data of /dev/nvme0n1", false)], lab.Unchecked.Select(item => (item.Check, item.IsError)));
+    }
+
+    [Fact]
+    public async Task A_hard_disk_is_read_once_a_day_and_keeps_its_result_in_between()
+    {
+        await using var lab = await CheckHarness.StartAsync();
+        await lab.FaultAsync("smart-fail", "pve1", ("disk", "/dev/sda"));
+        var first = Assert.Single(await lab.RunBackgroundAsync(), c => c.Kind == AlertKinds.DiskHealth);
+        Assert.Contains("/dev/sda", first.Summary, StringComparison.Ordinal);
+        Assert.Empty(lab.Unchecked);
+
+        await lab.FaultAsync("smart-fail", "pve1", ("disk", "/dev/sdb"));
+        await lab.AdvanceAsync(TimeSpan.FromHours(6));
+        var between = Assert.Single(await lab.RunBackgroundAsync(), c => c.Kind == AlertKinds.DiskHealth);
+        Assert.Equal((first.Summary, AlertSeverity.Critical), (between.Summary, between.Severity));
+
+        await lab.AdvanceAsync(TimeSpan.FromHours(18));
+        var next = Assert.Single(await lab.RunBackgroundAsync(), c => c.Kind == AlertKinds.DiskHealth);
+        Assert.Contains("/dev/sdb", next.Summary, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_hard_disk_that_may_not_be_woken_is_read_while_in_use_and_is_otherwise_unchecked()
+    {
+        await using var lab = await CheckHarness.StartAsync();
+        lab.Get<IOptions<MonitoringOptions>>().Value.SmartOfHardDisks = false;
+        await lab.FaultAsync("smart-fail", "pve1", ("disk", "/dev/sda"));
+        var now = lab.Rig.Server.Time.GetUtcNow();
+        var inUse = new SensorReading("a", SensorKind.Disk, "sda", 35) { QueriedAt = now };
+        lab.Cluster.Temperatures.Record("pve1", new(null, now) { Sensors = [inUse] });
+
+        var alert = Assert.Single(await lab.RunBackgroundAsync(), c => c.Kind == AlertKinds.DiskHealth);
+
+        Assert.Contains("/dev/sda", alert.Summary, StringComparison.Ordinal);
+        Assert.Equal([("SMART data of /dev/sdb", false)], lab.Unchecked.Select(item => (item.Check, item.IsError)));
     }
 
     [Theory]

@@ -300,16 +300,58 @@ public sealed class ClusterStateTrackerTests
         Assert.Equal([Crashed], harness.Evaluate(20));
     }
 
-    [Fact]
-    public void A_guest_stopped_during_a_maintenance_window_raises_no_alert_afterwards()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Only_a_guest_that_crashed_during_a_maintenance_window_is_reported_at_its_end(bool restarts)
     {
         var harness = new TrackerHarness();
         harness.Evaluate();
-        harness.FindMaintenance = (target, _) => target == "guest/101" ? "maintenance" : null;
+        harness.FindMaintenance = (_, _) => "maintenance";
+        harness.EndTask(harness.BeginTask("qmshutdown", "102"));
         harness.Set(101, GuestStatus.Stopped);
+        harness.Set(102, GuestStatus.Stopped);
         Assert.Empty(harness.Evaluate());
-        harness.FindMaintenance = (_, _) => null;
         Assert.Empty(harness.Evaluate(3600));
+        if (restarts)
+        {
+            harness.Restart();
+            Assert.Empty(harness.Evaluate());
+        }
+
+        harness.FindMaintenance = (_, _) => null;
+        Assert.Equal([Crashed], harness.Evaluate(20));
+    }
+
+    [Fact]
+    public void A_guest_that_runs_again_at_the_end_of_a_maintenance_window_has_no_crash_loop()
+    {
+        var harness = new TrackerHarness();
+        harness.Evaluate();
+        harness.FindMaintenance = (_, _) => "maintenance";
+        for (var i = 0; i < 4; i++)
+        {
+            harness.Set(101, GuestStatus.Stopped);
+            harness.Evaluate();
+            Assert.Empty(harness.Evaluate(20));
+            harness.Set(101, GuestStatus.Running);
+            harness.Evaluate();
+        }
+
+        harness.FindMaintenance = (_, _) => null;
+        Assert.Empty(harness.Evaluate());
+    }
+
+    [Fact]
+    public void A_maintenance_window_of_the_node_keeps_an_earlier_crash_alert()
+    {
+        var harness = new TrackerHarness();
+        harness.Evaluate();
+        harness.Set(101, GuestStatus.Stopped);
+        harness.Evaluate();
+        Assert.Equal([Crashed], harness.Evaluate(20));
+        harness.FindMaintenance = (_, node) => node == "pve1" ? "maintenance" : null;
+        Assert.Equal([Crashed], harness.Evaluate());
     }
 
     [Fact]

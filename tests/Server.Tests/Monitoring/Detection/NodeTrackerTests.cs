@@ -70,17 +70,34 @@ public sealed class NodeTrackerTests
     }
 
     [Theory]
-    [InlineData("stopall")]
-    [InlineData(null)]
-    public void A_planned_node_shutdown_raises_no_alert(string? task)
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_node_that_fails_during_a_maintenance_window_is_reported_at_its_end(bool restarts)
     {
         var harness = new TrackerHarness();
         harness.Evaluate();
-        if (task is not null)
+        harness.FindMaintenance = (_, node) => node == "pve1" ? "maintenance" : null;
+        harness.Set("pve1", NodeStatus.Offline);
+        Assert.Empty(harness.Evaluate());
+        if (restarts)
         {
-            harness.EndTask(harness.BeginTask(task, ""));
+            harness.Restart();
         }
-        else
+
+        Assert.Empty(harness.Evaluate(3600));
+        harness.FindMaintenance = (_, _) => null;
+        Assert.Contains("node-offline node/pve1", harness.Evaluate());
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_planned_node_shutdown_raises_no_alert(bool isInWindow)
+    {
+        var harness = new TrackerHarness();
+        harness.Evaluate();
+        harness.EndTask(harness.BeginTask("stopall", ""));
+        if (isInWindow)
         {
             harness.FindMaintenance = (target, node) => node == "pve1" ? "maintenance" : null;
         }

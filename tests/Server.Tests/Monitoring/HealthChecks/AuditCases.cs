@@ -395,6 +395,12 @@ internal static class AuditCases
             "'guest/100':{'scsi1':'local-lvm:vm-100-disk-1'}"
         ),
         (
+            "guest-copy-autostart",
+            "guest/200",
+            "'guest/100':{'ipconfig0':'ip=10.0.0.9/24'},'guest/200':{'stopped':1,'net0':'name=eth0,bridge=vmbr0,ip=10.0.0.9/24'}",
+            "'guest/100':{'ipconfig0':'ip=10.0.0.9/24'},'guest/200':{'stopped':1,'net0':'name=eth0,bridge=vmbr0,tag=5,ip=10.0.0.9/24'}"
+        ),
+        (
             "guest-no-autostart",
             "cluster",
             "'guest/100':{'onboot':null}",

@@ -65,6 +65,7 @@ public sealed class AuditCheckTests
 
     [Theory]
     [InlineData("guest-no-autostart", "update_guest")]
+    [InlineData("guest-copy-autostart", "update_guest")]
     [InlineData("guest-unused-disk", "attach_disk")]
     [InlineData("backup-disk-excluded", "include_disk_in_backup")]
     [InlineData("vm-iothread-ignored", "update_guest")]

@@ -74,7 +74,10 @@ internal static class AuditFixture
         }
         """;
 
-    /// <summary>Each patch maps responses to replacements. Two objects are merged, and null removes an entry.</summary>
+    /// <summary>
+    /// Each patch maps responses to replacements. Two objects are merged, and null removes an entry. A guest with the
+    /// setting <c>stopped</c> is not running.
+    /// </summary>
     public static AuditFacts Create(params string[] patches)
     {
         var view = CreateView();
@@ -93,7 +96,10 @@ internal static class AuditFixture
         }
 
         var values = responses.ToDictionary(entry => entry.Key, entry => Parse(entry.Value!.ToJsonString()));
-        return new(view, Now, values) { SeesAllGuests = true };
+        var guests = view.Guests.Select(guest =>
+            responses[guest.Ref]?["stopped"] is null ? guest : guest with { Status = GuestStatus.Stopped }
+        );
+        return new(view with { Guests = [.. guests] }, Now, values) { SeesAllGuests = true };
     }
 
     public static ApiValue Parse(string json) => new(JsonElement.Parse(json.Replace('\'', '"')));

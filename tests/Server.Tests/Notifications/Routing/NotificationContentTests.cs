@@ -108,7 +108,7 @@ public sealed class NotificationContentTests
             var summary = $"Problem of {cluster} {target}";
             var problem = new NewEvent
             {
-                Type = "drill.failed",
+                Type = "drill.inconclusive",
                 Severity = Severity.Error,
                 Source = Source.System,
                 Summary = summary,

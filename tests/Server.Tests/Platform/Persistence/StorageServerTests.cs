@@ -34,7 +34,8 @@ public sealed class StorageServerTests : IDisposable
         await using var server = await TestServer.StartAsync(data: Data);
         var access = (await server.SignInAsync()).Access;
 
-        Assert.Equal("""{"status":"degraded"}""", await server.Http.GetStringAsync("/api/health/ready", Cancellation));
+        using var ready = await server.SendAsync(HttpMethod.Get, "/api/health/ready");
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, ready.StatusCode);
         using var health = await server.SendAsync(HttpMethod.Get, "/api/health", access);
         var text = await health.Content.ReadAsStringAsync(Cancellation);
         Assert.Contains("safety.db is empty", text, StringComparison.Ordinal);

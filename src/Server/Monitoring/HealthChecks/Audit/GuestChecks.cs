@@ -26,6 +26,11 @@ internal sealed class GuestChecks : IAuditCheckSet
                     When(RunsPermanently(c, g.Guest) && !g["onboot"].IsOn && !IsHaManaged(c, g), "start at boot", "off")
                 )
                 .Merged(),
+            ForGuests("guest-copy-autostart", null, (c, g) =>
+                g.Guest is { Status: GuestStatus.Stopped, Template: false } && g["onboot"].IsOn
+                    ? FindOriginals(c, g)
+                    : []
+            ),
             ForGuests("ha-local-disk", null, (c, g) =>
                 from disk in g.Volumes
                 where disk.IsDisk && IsHaManaged(c, g) && IsOnlyOnItsNode(c, g, disk)
@@ -54,6 +59,31 @@ internal sealed class GuestChecks : IAuditCheckSet
         where bridge.StartsWith("vmbr", StringComparison.Ordinal)
         where !context.List(AuditSource.Network).Any(item => item["iface"].Text == bridge)
         select new Evidence(network.Key, bridge);
+
+    /// <summary>A restored copy has its original's name, and a clone its static address.</summary>
+    private static IEnumerable<Evidence> FindOriginals(AuditContext context, GuestSettings copy)
+    {
+        var addresses = ListStaticAddresses(copy).ToList();
+        foreach (var other in context.Facts.Guests.Where(other => other.Status is GuestStatus.Running))
+        {
+            if (other.Type == copy.Guest.Type && other.Name == copy.Guest.Name)
+            {
+                yield return new("same name as", other.DisplayName);
+            }
+            else if (addresses.Count > 0 && ListStaticAddresses(context.ReadSettings(other)).Intersect(addresses).Any())
+            {
+                yield return new("same IP address as", other.DisplayName);
+            }
+        }
+    }
+
+    private static IEnumerable<(string Bridge, string Vlan, string Address)> ListStaticAddresses(GuestSettings guest) =>
+        from network in guest.Networks
+        let cloudInit = guest[$"ipconfig{network.Key["net".Length..]}"]
+        let options = cloudInit.Exists ? cloudInit : network.Value
+        from address in new[] { options.GetOption("ip"), options.GetOption("ip6") }
+        where address.Contains('/', StringComparison.Ordinal)
+        select (network.Value.GetOption("bridge"), network.Value.GetOption("tag"), address);
 
     private static bool RunsPermanently(AuditContext context, GuestView guest) =>
         guest.Status is GuestStatus.Running

@@ -16,6 +16,7 @@ internal static class HardwareFixes
         return kind switch
         {
             "guest-no-autostart" => Update(guest, "Enable Start at boot for", new() { ["onboot"] = true }),
+            "guest-copy-autostart" => Update(guest, "Disable Start at boot for", new() { ["onboot"] = false }),
             "vm-no-agent" => Update(guest, "Enable the guest agent for", new() { ["agent"] = true }),
             "vm-no-kvm" => Update(guest, "Enable KVM for", new() { ["kvm"] = true }),
             "vm-legacy-cpu" => Update(guest, "Change the CPU type of", new() { ["cpu_type"] = "x86-64-v2-AES" }),

@@ -56,7 +56,7 @@ export function MaintenanceWindows() {
   )
   return (
     <Panel title="Maintenance windows" actions={isOperator && addButton}>
-      <p className="dim">Alerts and automatic fixes pause during maintenance.</p>
+      <p className="dim">Alerts and automatic fixes wait until a window ends.</p>
       <QueryBoundary subject="maintenance windows" query={windows} lines={2}>
         {(items) => (
           <ul className="rows">
