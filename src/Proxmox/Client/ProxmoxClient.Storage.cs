@@ -29,6 +29,13 @@ public sealed partial class ProxmoxClient
             cancellationToken
         );
 
+    /// <summary>Returns the status and usage of one storage, bypassing the cache and requests in flight.</summary>
+    public Task<StorageStatus> GetStorageNowAsync(string node, string storage, CancellationToken cancellationToken) =>
+        ReadUncachedAsync<StorageStatus>(
+            ApiPath.Create("/nodes/{node}/storage/{storage}/status", node, storage),
+            cancellationToken
+        );
+
     /// <summary>Returns the volumes on a storage.</summary>
     /// <param name="node">A node that has the storage.</param>
     /// <param name="storage">The storage ID.</param>

@@ -8,20 +8,23 @@ namespace Jarvis.Server.Backups.Actions;
 internal sealed class BackupRetention(string? setting)
 {
     /// <summary>In the order in which Proxmox applies them. Each rule keeps the newest backup of a period.</summary>
-    private static readonly (string Name, Func<DateTime, long> Period)[] Rules =
+    private static readonly (string Name, int Days, Func<DateTime, long> Period)[] Rules =
     [
-        ("keep-last", t => t.Ticks),
-        ("keep-hourly", t => t.Ticks / TimeSpan.TicksPerHour),
-        ("keep-daily", t => t.Date.Ticks),
-        ("keep-weekly", t => (ISOWeek.GetYear(t) * 100) + ISOWeek.GetWeekOfYear(t)),
-        ("keep-monthly", t => (t.Year * 100) + t.Month),
-        ("keep-yearly", t => t.Year),
+        ("keep-last", 1, t => t.Ticks),
+        ("keep-hourly", 1, t => t.Ticks / TimeSpan.TicksPerHour),
+        ("keep-daily", 1, t => t.Date.Ticks),
+        ("keep-weekly", 7, t => (ISOWeek.GetYear(t) * 100) + ISOWeek.GetWeekOfYear(t)),
+        ("keep-monthly", 30, t => (t.Year * 100) + t.Month),
+        ("keep-yearly", 365, t => t.Year),
     ];
 
     private readonly PropertyString _options = PropertyString.Parse(setting ?? "", "keep-all");
 
     /// <summary>The number of unprotected backups of a guest at which a backup without pruning fails; 0 means no limit.</summary>
     public int Limit => GetCount("keep-all") > 0 ? 0 : Rules.Sum(rule => GetCount(rule.Name));
+
+    /// <summary>Roughly how far back the kept backups reach if there is one a day. Infinite if all are kept.</summary>
+    public double Days => Limit == 0 ? double.PositiveInfinity : Rules.Sum(rule => rule.Days * GetCount(rule.Name));
 
     /// <summary>Returns the backups that pruning deletes after one more backup. Periods follow the node's local time.</summary>
     public IReadOnlyList<StorageVolume> SelectPruned(IEnumerable<StorageVolume> unprotected, NodeTime clock)
@@ -36,7 +39,7 @@ internal sealed class BackupRetention(string? setting)
         var times = dated.Select(b => b.CTime!.Value).Append(clock.Time).OrderDescending().ToList();
         HashSet<long> kept = [];
         HashSet<long> superseded = [];
-        foreach (var (name, period) in Rules)
+        foreach (var (name, _, period) in Rules)
         {
             long PeriodOf(long time) => period(DateTime.UnixEpoch.AddSeconds(time + offset));
 

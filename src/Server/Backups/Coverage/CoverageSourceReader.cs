@@ -63,7 +63,7 @@ internal sealed class CoverageSourceReader(
         return new(_merger.Merge(status, cluster.Current.View, locations, servers))
         {
             Runs = history.GetRuns(cluster),
-            SharedGroups = sharedNamespaces.Find(cluster, locations),
+            SharedGroups = sharedNamespaces.Find(cluster, status, locations),
             RestoreTests = tests.OrderByDescending(test => test.FinishedAt).ToLookup(test => test.Vmid),
         };
     }

@@ -366,8 +366,8 @@ internal sealed class BackupEvaluator(
 
     private string? DescribeSharedGroup(GuestView guest, List<BackupFile> backups) =>
         backups is [var newest, ..] && sources.SharedGroups.Contains(new(newest.Storage, guest.Type, guest.Vmid))
-            ? $"Another cluster uses the same namespace as {newest.Storage} and also has a guest {guest.Vmid}, so the "
-                + "backups may be of that guest. Give each cluster its own namespace."
+            ? $"Another cluster also writes to {newest.Storage} and has a guest {guest.Vmid}, so the "
+                + "backups may be of that guest. Give each cluster its own namespace or directory."
             : null;
 
     /// <summary>Describes a storage that the guest's state depends on but that could not be listed.</summary>

@@ -377,6 +377,8 @@ internal sealed class BackupJobTools(
                 .Select(name => new PrivilegeRequirement($"/storage/{name}", ["Datastore.Allocate"])),
         ];
         await privileges.RequireAsync(cluster, new("update_backup_job", requirements), cancellationToken);
+        var client = resolver.GetClient(cluster);
+        await SharedRetentionCheck.RequireNoLossAsync(before, after, cluster.Current.View, client, cancellationToken);
         return plan;
     }
 

@@ -509,7 +509,7 @@ internal sealed class ProxmoxTaskRunner(
         try
         {
             var log = new Queue<string>();
-            var result = await client.WaitAsync(
+            var waiting = client.WaitAsync(
                 upid,
                 line =>
                 {
@@ -522,9 +522,19 @@ internal sealed class ProxmoxTaskRunner(
                 },
                 cancellationToken
             );
+            var guard = ThinPoolGuard.Create(cluster, client, run.Plan, upid, time);
+            var shortage = await guard.WatchAsync(waiting, cancellationToken);
+            if (shortage is not null)
+            {
+                await StopAsync(client, upid);
+            }
+
+            var result = await waiting;
             await RefreshAfterAsync(cluster, client, upid);
             return result.Outcome switch
             {
+                TaskOutcome.Error or TaskOutcome.Unknown when shortage is not null =>
+                    throw TaskFailedException.FromStep(operation, shortage),
                 TaskOutcome.Unknown => throw OutcomeUnknownException.FromStep(
                     operation,
                     $"the outcome of its task is unknown: {result.ExitStatus}"

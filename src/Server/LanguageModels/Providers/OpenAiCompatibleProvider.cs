@@ -18,6 +18,9 @@ internal sealed class OpenAiCompatibleProvider(
 ) : ModelProvider, IDisposable
 {
     private const int OllamaPort = 11434;
+
+    /// <summary>Costs about as much as the default daily spending cap at the prices of a large model.</summary>
+    private const int UnpricedDailyTokens = 500_000;
     private static readonly TimeSpan OllamaTimeout = TimeSpan.FromSeconds(2);
 
     private readonly Lazy<ProviderHttpHandler> _http = new(() =>
@@ -64,7 +67,11 @@ internal sealed class OpenAiCompatibleProvider(
                     options.InputPerMillion,
                     options.InputPerMillion
                 );
-            if (price.IsFree && options.DailyTokens is not null)
+
+            // A public service that needs a key is not free just because no price was entered.
+            var isUnpriced = price.IsFree && key.IsConfigured && !ExternalAddress.IsPrivateHost(_endpoint.Host);
+            var dailyTokens = options.DailyTokens ?? (isUnpriced ? UnpricedDailyTokens : null);
+            if (price.IsFree && dailyTokens is not null)
             {
                 price = Price.Unknown;
             }
@@ -80,7 +87,7 @@ internal sealed class OpenAiCompatibleProvider(
                 new(options.Model, context, output, price, options.CallsTools)
                 {
                     Thinking = options.Thinking,
-                    DailyTokens = options.DailyTokens,
+                    DailyTokens = dailyTokens,
                 },
             ];
         }

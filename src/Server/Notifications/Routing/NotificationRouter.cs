@@ -133,6 +133,11 @@ internal static class NotificationRouter
             route.Clusters.Count == 0
             || notification.Cluster is null or ['_', ..]
             || route.Clusters.Contains(IsFromDemo(notification) ? DemoSimulator.Key : notification.Cluster)
+            // A real backup server or UPS is listed with every real cluster.
+            || (
+                notification is { Cluster: ['_', ..], Simulated: false }
+                && route.Clusters.Any(key => key != DemoSimulator.Key)
+            )
         )
         && (
             route.Tags.Count == 0

@@ -246,6 +246,17 @@ public sealed class RoutingTests
         );
     }
 
+    [Theory]
+    [InlineData("_ups")]
+    [InlineData("_pbs")]
+    public void The_problems_of_a_real_device_follow_the_routes_of_real_clusters(string cluster)
+    {
+        var problem = Warning with { Cluster = cluster };
+
+        Assert.Equal(["1", "2"], GetPathKeys(problem, new NotificationRoute { Name = "Lab", Clusters = ["lab"] }));
+        Assert.Empty(GetPathKeys(problem, new NotificationRoute { Name = "Demo", Clusters = ["demo"] }));
+    }
+
     [Fact]
     public void A_route_for_one_cluster_also_carries_the_problems_of_a_UPS() =>
         Assert.Equal(
