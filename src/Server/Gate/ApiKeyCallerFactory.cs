@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Auth.ApiKeys;
@@ -85,13 +86,27 @@ internal sealed class ApiKeyCallerFactory(ApiKeyService keys, CallerFactory call
         var role = permissions.Role == Role.Operator ? Jarvis.Safety.Role.Operator : Jarvis.Safety.Role.Viewer;
         var scope = AccessScope.Intersect(permissions.Scope, owner.Scope);
         var grants = permissions
-            .Grants.Select(grant => grant with { Targets = [.. grant.Targets.Where(target => !IsChangingHands(target))] })
+            .Grants.Select(grant =>
+                grant with
+                {
+                    Targets = [.. grant.Targets.Where(target => !IsChangingHands(target))],
+                }
+            )
             .Where(grant => grant.Targets.Count > 0);
-        return (owner.Role < role ? owner.Role : role, permissions with { Scope = scope, Grants = [.. grants] }, owner.AccountId);
+        return (
+            owner.Role < role ? owner.Role : role,
+            permissions with
+            {
+                Scope = scope,
+                Grants = [.. grants],
+            },
+            owner.AccountId
+        );
     }
 
     /// <summary>A grant does not apply while its VMID may have passed to another guest.</summary>
     private bool IsChangingHands(Target target) =>
         target.Kind is Kind.Guest
-        && clusters.Find(target.Cluster)?.Ledger.IsChangingHands(ResourceRef.Parse($"guest/{target.Id}").Vmid) is true;
+        && int.TryParse(target.Id, CultureInfo.InvariantCulture, out var vmid)
+        && clusters.Find(target.Cluster)?.Ledger.IsChangingHands(vmid) is true;
 }

@@ -15,7 +15,8 @@ internal sealed class GuestGrantCleanup(ApiKeyStore keys) : IGuestData
         CancellationToken cancellationToken
     ) => (await FindAsync(guest, cancellationToken)).Count == 0 ? [] : [new("API key grants for this guest")];
 
-    public Task RevokeAsync(GuestKey guest, CancellationToken cancellationToken) => DeleteAsync(guest, cancellationToken);
+    public Task RevokeAsync(GuestKey guest, CancellationToken cancellationToken) =>
+        DeleteAsync(guest, cancellationToken);
 
     public async Task DeleteAsync(GuestKey guest, CancellationToken cancellationToken)
     {

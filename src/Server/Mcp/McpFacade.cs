@@ -2,7 +2,6 @@ using System.Runtime.InteropServices;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
-using Jarvis.Server.Platform.Tools;
 using Jarvis.Server.Search;
 using ModelContextProtocol.Protocol;
 using ModelContextProtocol.Server;

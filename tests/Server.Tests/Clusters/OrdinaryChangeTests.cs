@@ -1,6 +1,5 @@
 using System.Globalization;
 using Jarvis.Server.Clusters.Identity;
-using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Monitoring.Checks;
 using Jarvis.Server.Tests.Backups.Deletion;
 using Jarvis.Server.Tests.Monitoring;
@@ -115,13 +114,15 @@ public sealed class OrdinaryChangeTests
         Assert.Equal(Identify(""), Identify("rtime=1731600000123,uid=aaaa"));
 
         static string Identify(string meta) =>
-            GuestMarks.From(
-                new Dictionary<string, string>
-                {
-                    ["rootfs"] = "local:1",
-                    ["net0"] = "hwaddr=AA",
-                    ["meta"] = meta,
-                }
-            ).Hash;
+            GuestMarks
+                .From(
+                    new Dictionary<string, string>
+                    {
+                        ["rootfs"] = "local:1",
+                        ["net0"] = "hwaddr=AA",
+                        ["meta"] = meta,
+                    }
+                )
+                .Hash;
     }
 }

@@ -261,6 +261,7 @@ export interface GuestView {
   readonly lock: string | null;
   readonly haState: string | null;
   readonly template: boolean;
+  readonly vmidSince: string | null;
   readonly missing: boolean;
 }
 

@@ -3,15 +3,6 @@
 import type * as Hubs from './hubs.gen.ts'
 
 export interface paths {
-    readonly "/api/references": {
-        readonly parameters: { readonly query?: never; readonly header?: never; readonly path?: never; readonly cookie?: never };
-        readonly get: {
-            readonly parameters: { readonly query: { readonly kind: string; readonly id: readonly string[] }; readonly header?: never; readonly path?: never; readonly cookie?: never };
-            readonly requestBody?: never;
-            readonly responses: { readonly 200: { headers: { readonly [name: string]: unknown }; content: { readonly "application/json": readonly { readonly setting: string; readonly effect: string }[] } } };
-        };
-        readonly put?: never; readonly post?: never; readonly delete?: never; readonly options?: never; readonly head?: never; readonly patch?: never; readonly trace?: never;
-    };
     readonly "/api/health/live": {
         readonly parameters: {
             readonly query?: never;
@@ -105,6 +96,45 @@ export interface paths {
                     };
                     content: {
                         readonly "application/json": components["schemas"]["HealthView"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/references": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Lists the settings that refer to an object, and what its removal does to them. */
+        readonly get: {
+            readonly parameters: {
+                readonly query: {
+                    readonly kind: string;
+                    readonly id: readonly string[];
+                };
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": readonly components["schemas"]["ReferenceView"][];
                     };
                 };
             };
@@ -330,7 +360,7 @@ export interface paths {
         };
         readonly get?: never;
         readonly put?: never;
-        /** Downloads a file from a node. */
+        /** Downloads a file from a node, without redaction. */
         readonly post: {
             readonly parameters: {
                 readonly query?: never;
@@ -2212,7 +2242,6 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
-    readonly "/api/users/{name}/removal": { readonly parameters: { readonly query?: never; readonly header?: never; readonly path?: never; readonly cookie?: never }; readonly get: { readonly parameters: { readonly query?: never; readonly header?: never; readonly path: { readonly name: string }; readonly cookie?: never }; readonly requestBody?: never; readonly responses: { readonly 200: { headers: { readonly [name: string]: unknown }; content: { readonly "application/json": components["schemas"]["UserRemoval"] } } } }; readonly put?: never; readonly post?: never; readonly delete?: never; readonly patch?: never };
     readonly "/api/users/{name}": {
         readonly parameters: {
             readonly query?: never;
@@ -2223,9 +2252,12 @@ export interface paths {
         readonly get?: never;
         readonly put?: never;
         readonly post?: never;
+        /** Removes an account. With takeWallLinks=true, its wall links pass to you instead of being revoked. */
         readonly delete: {
             readonly parameters: {
-                readonly query?: { readonly takeWallLinks?: boolean };
+                readonly query?: {
+                    readonly takeWallLinks?: boolean | null;
+                };
                 readonly header?: never;
                 readonly path: {
                     readonly name: string;
@@ -2271,6 +2303,44 @@ export interface paths {
                 };
             };
         };
+        readonly trace?: never;
+    };
+    readonly "/api/users/{name}/removal": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Lists what removing the account would change. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path: {
+                    readonly name: string;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["UserRemoval"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
         readonly trace?: never;
     };
     readonly "/api/wall": {
@@ -9751,6 +9821,118 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/api/recovery-key": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Returns whether an administrator has stored the recovery key. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["RecoveryKeyStatus"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/recovery-key/confirm": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        /** Records that the recovery key is stored outside this machine. */
+        readonly post: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody: {
+                readonly content: {
+                    readonly "application/json": components["schemas"]["ConfirmRecoveryKeyRequest"];
+                };
+            };
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["RecoveryKeyStatus"];
+                    };
+                };
+            };
+        };
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/recovery-key/reveal": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        readonly put?: never;
+        /** Returns the recovery key, and creates it if necessary. Requires a recent sign-in. */
+        readonly post: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["RecoveryKeyView"];
+                    };
+                };
+            };
+        };
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/api/notifications": {
         readonly parameters: {
             readonly query?: never;
@@ -12856,7 +13038,7 @@ export interface components {
             readonly monthlyFixed: boolean;
         };
         /** @enum {string} */
-        readonly CauseCode: "targetUnreadable" | "storeUnavailable" | "targetsChanged" | "runInProgress" | "guestLocked" | "nodeOffline" | "noQuorum" | "storageUnavailable" | "sideEffect" | "unknownTool" | "forbiddenTool" | "sshNotSetUp" | "sshUnreachable" | "sshRejected" | "snapshotsBlock" | "cancelled" | "interrupted" | "dependents" | "freeSpace" | "missingPrivilege";
+        readonly CauseCode: "targetUnreadable" | "storeUnavailable" | "targetsChanged" | "runInProgress" | "guestLocked" | "nodeOffline" | "noQuorum" | "storageUnavailable" | "sideEffect" | "unknownTool" | "forbiddenTool" | "sshNotSetUp" | "sshUnreachable" | "sshRejected" | "snapshotsBlock" | "cancelled" | "interrupted" | "dependents" | "freeSpace" | "missingPrivilege" | "noRepository";
         /** @description Two words shown in the web UI. Saying them next approves one tool call. */
         readonly Challenge: {
             readonly approvalId: string;
@@ -13172,6 +13354,10 @@ export interface components {
         readonly ConfigurationWarningsView: {
             /** @description One message for each, without the values of unknown settings. */
             readonly warnings: readonly string[];
+        };
+        readonly ConfirmRecoveryKeyRequest: {
+            /** @description The ID of the key that was stored. */
+            readonly id: string;
         };
         /** @description Confirms the user's password before a sensitive action. */
         readonly ConfirmRequest: {
@@ -14425,7 +14611,9 @@ export interface components {
             readonly steps: readonly components["schemas"]["JobStepReport"][];
             readonly stopReason?: null | string;
             readonly undo?: null | components["schemas"]["UndoCall"];
+            /** @description Why the job offers no undo although its steps had one, such as that it was already undone. */
             readonly noUndoReason?: null | string;
+            /** @description The ID of the job that has undone this one, or some of its steps. */
             readonly undoneBy?: null | string;
             /** @description The numbers of the steps that changed something, or may have, and that the undo leaves out. */
             readonly stepsWithoutUndo: readonly number[];
@@ -14726,7 +14914,7 @@ export interface components {
             readonly linkedAt: string;
             /** @description Whether a notification channel sends to this chat through the bot. */
             readonly getsNotifications: boolean;
-            /** @description Whether the link gives no access, because the account lacks a required second factor. */
+            /** @description Whether the link gives no access, because the account lacks a required second factor or is overdue for a single sign-on. */
             readonly isSuspended: boolean;
         };
         /** @description Turns the two-way chat on or off. The chat service can read all of its messages. */
@@ -14815,8 +15003,13 @@ export interface components {
             readonly inputPerMillion?: null | number;
             /** Format: double */
             readonly outputPerMillion?: null | number;
-            /** @description Replaces resource names and network addresses with aliases in everything sent to the model. */
-            readonly hideNames?: boolean;
+            /**
+             * @description Replaces resource names and network addresses with aliases in everything sent to the model. By default, names are
+             *     hidden if the address is outside the private network.
+             */
+            readonly hideNames?: null | boolean;
+            /** @description Lets a hosted model receive cluster data for automatic investigations, summaries and standing requests. */
+            readonly allowBackground?: boolean;
             /** @description Whether the model may think before it answers in the chat. */
             readonly thinking?: components["schemas"]["ThinkingMode"];
             /**
@@ -14838,7 +15031,8 @@ export interface components {
         };
         /**
          * @description A configured model. The API key is never returned. `trouble` is the reason why the model is unavailable, or
-         *     null if it is available.
+         *     null if it is available. `hideNamesByAddress` says that `hideNames` is the default for the address. A
+         *     `hosted` model does background work only with `allowBackground`.
          */
         readonly ModelView: {
             readonly name: string;
@@ -14863,6 +15057,9 @@ export interface components {
             readonly dailyTokens: null | number;
             /** Format: int32 */
             readonly reportedContextTokens: null | number;
+            readonly hideNamesByAddress: boolean;
+            readonly hosted: boolean;
+            readonly allowBackground: boolean;
         };
         /** @description The configured models in fallback order, and the spending caps. */
         readonly ModelsView: {
@@ -15439,9 +15636,10 @@ export interface components {
             readonly lockedUntil: null | string;
         };
         readonly PasswordRequest: {
-            readonly keepAccess?: null | boolean;
             readonly current: string;
             readonly next: string;
+            /** @description Keeps your connected apps, which a new password revokes by default. */
+            readonly keepAccess?: null | boolean;
         };
         /**
          * @description A datastore. `EstimatedFullAt` is null if usage is not growing or its history is too short. With
@@ -16092,8 +16290,27 @@ export interface components {
         };
         /** @enum {string} */
         readonly RecoveryFix: "addToHa" | "createReplicationJob" | "runReplication" | "moveDisk";
+        /** @description The state of the recovery key. */
+        readonly RecoveryKeyStatus: {
+            /** @description Identifies the key without revealing it. Null until the key is first shown or used. */
+            readonly id: null | string;
+            /** @description Whether an administrator has confirmed that the key is stored. */
+            readonly stored: boolean;
+            /** @description Whether the key is not stored although it exists or the daily backup is on. */
+            readonly needsReminder: boolean;
+        };
+        /** @description The recovery key with its ID. */
+        readonly RecoveryKeyView: {
+            readonly id: string;
+            readonly key: string;
+        };
         /** @enum {string} */
         readonly RecoveryOutcome: "down" | "unknown" | "restarts" | "stopped";
+        /** @description A setting that refers to an object, and what the object's removal does to it. */
+        readonly ReferenceView: {
+            readonly setting: string;
+            readonly effect: string;
+        };
         readonly RefreshAppsRequest: {
             /** Format: int32 */
             readonly vmid: number;
@@ -16264,6 +16481,7 @@ export interface components {
             /** @description The VMIDs of the guests that cannot migrate and shut down with the node. */
             readonly shutDownGuests: readonly number[];
             readonly upgradeStarted: boolean;
+            /** @description Whether the node may lack updates of Proxmox VE because of its repositories. The notes say why. */
             readonly incomplete: boolean;
             readonly needsReboot: boolean;
             /** Format: date-time */
@@ -17064,7 +17282,7 @@ export interface components {
         };
         /** @description The rule for requests that grant or change access that outlives the session. */
         readonly SignInPolicy: {
-            /** @description Whether they need a recent sign-in. Recommended. It is off after an upgrade until it is turned on. */
+            /** @description Whether they need a recent sign-in. On by default. */
             readonly requireRecentSignIn: boolean;
         };
         /** @description A new or renewed session. The refresh token is sent as a cookie. */
@@ -17095,7 +17313,7 @@ export interface components {
         /** @description How long to suppress notifications. Null ends the silence. The reason is shown with the problem. */
         readonly SilenceRequest: {
             /** Format: int32 */
-            readonly minutes?: null | number;
+            readonly minutes: null | number;
             readonly reason?: null | string;
         };
         /**
@@ -17895,7 +18113,10 @@ export interface components {
         readonly UncheckedPage: {
             readonly items: readonly components["schemas"]["UncheckedItem"][];
         };
-        /** @description The tool call that reverses a change. It passes the safety gate like any other call. */
+        /**
+         * @description The tool call that reverses a change. In a result's `Undo`, the gate stores its exact values, hides those that
+         *     cannot be shown, and adds the argument `undo_of`, by which it runs the call only once and over the same state.
+         */
         readonly UndoCall: {
             readonly tool: string;
             readonly args: components["schemas"]["JsonElement"];
@@ -17940,9 +18161,10 @@ export interface components {
             readonly targets: readonly components["schemas"]["NamedTarget"][];
         };
         readonly UpdateUserRequest: {
-            readonly keepAccess?: null | boolean;
             readonly role?: null | string;
             readonly password?: null | string;
+            /** @description Keeps the account's API keys, connected apps and wall links, which a new password revokes by default. */
+            readonly keepAccess?: null | boolean;
             readonly scope?: null | components["schemas"]["AccessScopeInput"];
         };
         /** @description A UPS on a NUT server, and the nodes that it powers. */
@@ -18091,10 +18313,15 @@ export interface components {
             readonly status: null | components["schemas"]["UpsStatus"];
         };
         readonly Usage: Hubs.Usage;
+        /** @description What removing an account changes, besides deleting its sessions, chats, memories and standing requests. */
+        readonly UserRemoval: {
+            /** @description One sentence for each effect. */
+            readonly effects: readonly string[];
+            /** @description The names of the wall links that are revoked, unless the administrator takes them over. */
+            readonly wallLinks: readonly string[];
+        };
         /** @description An account as shown to administrators. */
-        readonly UserRemoval: { readonly effects: readonly string[]; readonly wallLinks: readonly string[] };
         readonly UserView: {
-            readonly signInDueAt: null | string;
             /** @description The lowercase account name. */
             readonly name: string;
             /** @description The account's role. */
@@ -18123,6 +18350,11 @@ export interface components {
             readonly you: boolean;
             /** @description Whether the account has no password and signs in only through single sign-on. */
             readonly sso: boolean;
+            /**
+             * Format: date-time
+             * @description When the API keys, connected apps and links of a single sign-on account are suspended without a sign-in.
+             */
+            readonly signInDueAt: null | string;
             readonly scope: null | components["schemas"]["AccessScope"];
             /** @description Only in the response to a change: the parts of the scope that match nothing. */
             readonly warnings?: null | readonly string[];
@@ -18221,8 +18453,6 @@ export interface components {
         };
         /** @description A wall token without its secret. */
         readonly WallTokenView: {
-            readonly owner: null | string;
-            readonly isSuspended: boolean;
             /** Format: uuid */
             readonly id: string;
             readonly name: string;
@@ -18232,6 +18462,10 @@ export interface components {
             readonly usedAt: null | string;
             /** Format: date-time */
             readonly expiresAt: null | string;
+            /** @description The account that created the link or took it over, or null if that is unknown. */
+            readonly owner: null | string;
+            /** @description Whether the link gives no access, because its owner has a scope or is overdue for a single sign-on. */
+            readonly isSuspended: boolean;
         };
         /**
          * @description How much a warning matters for the decision to approve a plan.
@@ -18572,7 +18806,10 @@ export interface components {
              */
             readonly daysUntilFull: null | number;
         };
-        /** @description A new maintenance window. Without a start it begins now, and without an end it lasts until a user ends it. */
+        /**
+         * @description A new maintenance window. Without a start it begins now, and without an end it needs a target, and lasts until a user
+         *     ends it.
+         */
         readonly WindowRequest: {
             readonly cluster?: null | string;
             readonly target?: null | string;
@@ -18702,6 +18939,7 @@ export type ClusterResponse = components['schemas']['ClusterResponse'];
 export type ClusterSettings = components['schemas']['ClusterSettings'];
 export type ConfigEntry = components['schemas']['ConfigEntry'];
 export type ConfigurationWarningsView = components['schemas']['ConfigurationWarningsView'];
+export type ConfirmRecoveryKeyRequest = components['schemas']['ConfirmRecoveryKeyRequest'];
 export type ConfirmRequest = components['schemas']['ConfirmRequest'];
 export type ConnectHomeRequest = components['schemas']['ConnectHomeRequest'];
 export type ConnectionTestNode = components['schemas']['ConnectionTestNode'];
@@ -18975,7 +19213,10 @@ export type ReadBackDeclaration = components['schemas']['ReadBackDeclaration'];
 export type ReadBackKind = components['schemas']['ReadBackKind'];
 export type RecoveryCodesResponse = components['schemas']['RecoveryCodesResponse'];
 export type RecoveryFix = components['schemas']['RecoveryFix'];
+export type RecoveryKeyStatus = components['schemas']['RecoveryKeyStatus'];
+export type RecoveryKeyView = components['schemas']['RecoveryKeyView'];
 export type RecoveryOutcome = components['schemas']['RecoveryOutcome'];
+export type ReferenceView = components['schemas']['ReferenceView'];
 export type RefreshAppsRequest = components['schemas']['RefreshAppsRequest'];
 export type RemediationAttempt = components['schemas']['RemediationAttempt'];
 export type RemovalOption = components['schemas']['RemovalOption'];
@@ -19152,6 +19393,7 @@ export type UpsStatus = components['schemas']['UpsStatus'];
 export type UpsTestRequest = components['schemas']['UpsTestRequest'];
 export type UpsTestResult = components['schemas']['UpsTestResult'];
 export type Usage = components['schemas']['Usage'];
+export type UserRemoval = components['schemas']['UserRemoval'];
 export type UserView = components['schemas']['UserView'];
 export type Verification = components['schemas']['Verification'];
 export type VerificationState = components['schemas']['VerificationState'];
@@ -19254,4 +19496,3 @@ export interface operations {
         };
     };
 }
-export type UserRemoval = components['schemas']['UserRemoval'];

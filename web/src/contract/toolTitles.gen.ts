@@ -15,6 +15,7 @@ export const toolTitles: Readonly<Record<string, string>> = {
   get_pbs_status: "Backup server status",
   insert_iso: "Insert ISO",
   inspect_guest: "Run read-only command in guest",
+  limit_schedule_snapshots: "Limit snapshots of schedule",
   maintain_node: "Run node maintenance",
   notify: "Send a notification",
   remember: "Save a memory",

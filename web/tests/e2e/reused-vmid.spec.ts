@@ -49,8 +49,12 @@ for (const { name, vmid, type, settings } of [
     await runTask('POST', `/${type}`, { vmid: `${vmid}`, ...settings })
 
     await expect(page.getByRole('heading', { name: /later/ })).toBeVisible(TASK)
-    await expect(main.getByRole('row').or(main.getByRole('listitem')).filter({ hasText: 'Creat' })).toHaveCount(1)
-    await expect(main.getByRole('row').or(main.getByRole('listitem')).filter({ hasText: 'Backup' })).toHaveCount(0)
+    await expect(
+      main.getByRole('row').or(main.getByRole('listitem')).filter({ hasText: 'Creat' }),
+    ).toHaveCount(1)
+    await expect(
+      main.getByRole('row').or(main.getByRole('listitem')).filter({ hasText: 'Backup' }),
+    ).toHaveCount(0)
     await page.goto(`${server.url}/c/lab/guest/${vmid}/backups`)
     await expect(main).toContainText('The backups with its ID are of an earlier guest.', TASK)
 

@@ -1,7 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Power;
 using Jarvis.Server.Operations.Snapshots;

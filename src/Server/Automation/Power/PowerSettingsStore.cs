@@ -79,14 +79,22 @@ internal sealed class PowerSettingsStore(AppDb db) : IClusterData, IAccountData,
     async Task IClusterData.OnDeletedAsync(string key) =>
         (await LoadAsync(CancellationToken.None)).TryRemove(key, out _);
 
-    async Task<IReadOnlyList<GuestDataItem>> IGuestData.DescribeAsync(GuestKey guest, CancellationToken cancellationToken) =>
+    async Task<IReadOnlyList<GuestDataItem>> IGuestData.DescribeAsync(
+        GuestKey guest,
+        CancellationToken cancellationToken
+    ) =>
         Names((await GetAsync(guest.Cluster, cancellationToken)).Shutdown, guest.Vmid)
             ? [new("Its place in the shutdown order")]
             : [];
 
     Task IGuestData.DeleteAsync(GuestKey guest, CancellationToken cancellationToken) =>
         UpdateAsync(guest.Cluster, settings =>
-            Names(settings.Shutdown, guest.Vmid) ? settings with { Shutdown = Without(settings.Shutdown, guest.Vmid) } : settings
+            Names(settings.Shutdown, guest.Vmid)
+                ? settings with
+                {
+                    Shutdown = Without(settings.Shutdown, guest.Vmid),
+                }
+                : settings
         );
 
     /// <summary>A later account with the same name must not revive the approval.</summary>
@@ -113,7 +121,10 @@ internal sealed class PowerSettingsStore(AppDb db) : IClusterData, IAccountData,
 
     private static ShutdownSettings Without(ShutdownSettings shutdown, int vmid)
     {
-        List<int[]> stages = [.. shutdown.Stages!.Select(stage => stage.Except([vmid]).ToArray()).Where(stage => stage.Length > 0)];
+        List<int[]> stages =
+        [
+            .. shutdown.Stages!.Select(stage => stage.Except([vmid]).ToArray()).Where(stage => stage.Length > 0),
+        ];
         return shutdown with { Stages = stages.Count == 0 ? null : stages };
     }
 

@@ -595,7 +595,7 @@ internal sealed class BackupTools(
 
     /// <summary>Returns null if the backup's guest is gone, also if another guest has its VMID now.</summary>
     internal static PlanSubject? GetSubject(LiveCluster liveCluster, BackupVolume backup) =>
-        !backup.IsOfDeletedGuest && FindOriginalGuest(liveCluster, backup) is { } guest
+        !backup.IsOfEarlierGuest && FindOriginalGuest(liveCluster, backup) is { } guest
             ? new(guest.Name, guest.Vmid)
             : null;
 

@@ -145,7 +145,8 @@ internal sealed class ReclaimStorage(IUndoSnapshotSource undoSnapshots, LiveClus
     /// <summary>The guest that has the backup's VMID now is not named if the backup is of an earlier one.</summary>
     private string DescribeOwner(RunbookContext context, Backup backup)
     {
-        var isFormer = clusters.Find(context.Snapshot.View.Key)?.Ledger.IsOfEarlierGuest(backup.Vmid, backup.At) is true;
+        var isFormer =
+            clusters.Find(context.Snapshot.View.Key)?.Ledger.IsOfEarlierGuest(backup.Vmid, backup.At) is true;
         var guest = isFormer ? null : context.Snapshot.Guest(backup.Vmid ?? 0);
         return guest?.DisplayName ?? FormattableString.Invariant($"guest {backup.Vmid}");
     }

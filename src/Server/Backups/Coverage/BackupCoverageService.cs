@@ -25,9 +25,12 @@ internal sealed class BackupCoverageService(CoverageSourceReader sourceReader, B
             absent.AddRange(
                 from backups in BackupGroup
                     .List(cluster, sources.Status.Inventory)
-                    .Where(backups => backups.Holder is null && !backups.IsOfDeletedGuest)
+                    .Where(backups => backups.Holder is null && !backups.IsOfEarlierGuest)
                     .DistinctBy(backups => (backups.Vmid, backups.Type))
-                where !cluster.Current.View.Guests.Any(guest => backups.IsNamedAfter(guest) && backups.MayLiveOnAs(cluster, guest))
+                where
+                    !cluster.Current.View.Guests.Any(guest =>
+                        backups.IsNamedAfter(guest) && backups.MayLiveOnAs(cluster, guest)
+                    )
                 select new AbsentGuest(cluster.Key, backups.Vmid, backups.Type, backups.Files[0].CreatedAt!.Value)
             );
         }

@@ -34,7 +34,10 @@ internal sealed class DeletionRecorder(
         var type = row.Type == "lxc" ? GuestType.Lxc : GuestType.Qemu;
         var config = await client.GetGuestConfigNowAsync(node, type, vmid, cancellationToken);
         var marks = GuestMarks.From(config.Settings);
-        var known = cluster.Ledger.Find(guest.Vmid)?.Tenures.FindLast(tenure => tenure.Identity == guest.Identity)?.Marks;
+        var known = cluster
+            .Ledger.Find(guest.Vmid)
+            ?.Tenures.FindLast(tenure => tenure.Identity == guest.Identity)
+            ?.Marks;
         return marks.Hash == guest.Identity || known?.Compare(marks) is MarkMatch.Same;
     }
 

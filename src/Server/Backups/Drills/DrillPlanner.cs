@@ -99,7 +99,7 @@ internal sealed class DrillPlanner(BackupVolumeReader backups)
         var onNode = node is null ? "" : $" that {node} can read";
         return candidates.FirstOrDefault(backup =>
             backup.Type == source.Guest.Type
-            && !backup.IsOfDeletedGuest
+            && !backup.IsOfEarlierGuest
             && (volume is null || backup.VolId == volume)
             && (node is null || (backup.Storage.Node ?? node) == node)
         )

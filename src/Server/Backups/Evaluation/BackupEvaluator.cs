@@ -273,7 +273,10 @@ internal sealed class BackupEvaluator(
         var remark = jobCause is null ? "" : $" {jobCause.Message}";
         return (subject.Restorable.Count, flaw, overdue ?? missing) switch
         {
-            (0, _, _) => new(BackupProtection.None, flaw ?? $"{missing}{remark}{BackupOwnerText.DescribeEarlierBackups(_status.Inventory, subject.Guest)}"),
+            (0, _, _) => new(
+                BackupProtection.None,
+                flaw ?? $"{missing}{remark}{BackupOwnerText.DescribeEarlierBackups(_status.Inventory, subject.Guest)}"
+            ),
             (_, not null, _) => new(BackupProtection.Damaged, flaw),
             (_, _, { } late) => new(BackupProtection.Overdue, $"{late}{remark}"),
             _ => new(BackupProtection.Ok, null),

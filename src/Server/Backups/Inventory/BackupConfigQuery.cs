@@ -23,7 +23,12 @@ internal static class BackupConfigQuery
             $"configuration in {storage.Id} {backup.VolumeId}",
             MaxAge,
             1,
-            client => client.GetBackupConfigAsync(storage.Node ?? storage.QueryNode!, backup.VolumeId, CancellationToken.None),
+            client =>
+                client.GetBackupConfigAsync(
+                    storage.Node ?? storage.QueryNode!,
+                    backup.VolumeId,
+                    CancellationToken.None
+                ),
             cancellationToken
         );
 }

@@ -36,7 +36,8 @@ internal sealed class BackupInventory(IReadOnlyList<BackupFile> files, IReadOnly
 
     /// <summary>The backups with the guest's VMID and type that are not its own, newest first.</summary>
     public IEnumerable<BackupFile> GetEarlierBackups(GuestView guest) =>
-        _byVmid[guest.Vmid].Where(f => BackupOwner.HasIdAndType(f.Volume, guest) && !BackupOwner.Find(f.Volume, Ledger).IsCurrent);
+        _byVmid[guest.Vmid]
+            .Where(f => BackupOwner.HasIdAndType(f.Volume, guest) && !BackupOwner.Find(f.Volume, Ledger).IsCurrent);
 
     /// <summary>When the guest's backups were taken, newest first, without those that cannot be restored.</summary>
     public IReadOnlyList<DateTimeOffset> GetRestorableTimes(GuestView guest) =>

@@ -27,7 +27,10 @@ internal sealed class BackupOwnerChecker(LookupService lookups, ClusterClients c
     public async Task CheckAsync(LiveCluster cluster, BackupInventory inventory, CancellationToken cancellationToken)
     {
         using var unscoped = AmbientScope.Enter(null);
-        if (BackupStatusReader.DescribeUnavailable(cluster, cluster.Key) is not null || clients.Find(cluster) is not { } connection)
+        if (
+            BackupStatusReader.DescribeUnavailable(cluster, cluster.Key) is not null
+            || clients.Find(cluster) is not { } connection
+        )
         {
             return;
         }
@@ -60,12 +63,10 @@ internal sealed class BackupOwnerChecker(LookupService lookups, ClusterClients c
                 continue;
             }
 
-            cluster.Ledger.Update(
-                guest.Vmid,
-                record =>
-                    record.Last.FirstSeenAt == tenure.FirstSeenAt && record.Last.Succession == tenure.Succession
-                        ? SuccessionRules.ApplyBackup(record, match, backup.CreatedAt!.Value)
-                        : record
+            cluster.Ledger.Update(guest.Vmid, record =>
+                record.Last.FirstSeenAt == tenure.FirstSeenAt && record.Last.Succession == tenure.Succession
+                    ? SuccessionRules.ApplyBackup(record, match, backup.CreatedAt!.Value)
+                    : record
             );
         }
     }
@@ -83,7 +84,9 @@ internal sealed class BackupOwnerChecker(LookupService lookups, ClusterClients c
             return null;
         }
 
-        var newest = inventory.GetBackups(guest).FirstOrDefault(file => file.IsRestorable && file.CreatedAt < tenure.FirstSeenAt);
+        var newest = inventory
+            .GetBackups(guest)
+            .FirstOrDefault(file => file.IsRestorable && file.CreatedAt < tenure.FirstSeenAt);
         return newest?.Volume.Notes?.Trim() == guest.Name ? null : newest;
     }
 

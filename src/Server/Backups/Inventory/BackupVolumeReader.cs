@@ -23,7 +23,7 @@ internal sealed record BackupVolume(
 )
 {
     /// <summary>If set, a guest that has the VMID now is a different guest.</summary>
-    public bool IsOfDeletedGuest { get; init; }
+    public bool IsOfEarlierGuest { get; init; }
 }
 
 /// <summary>Reads backup volumes directly from the storages, without caching.</summary>
@@ -147,7 +147,7 @@ internal sealed class BackupVolumeReader(LiveStateReader guestReader, LookupServ
                 UnfinishedBackup.Matches(r)
             )
             {
-                IsOfDeletedGuest = !BackupOwner.Find(r, cluster.Ledger).IsCurrent,
+                IsOfEarlierGuest = !BackupOwner.Find(r, cluster.Ledger).IsCurrent,
             }),
         ];
     }

@@ -47,7 +47,9 @@ internal sealed class GuestRestorePlanner(
             try
             {
                 // A restore under the old ID keeps the MAC addresses.
-                var mayKeepVmid = !candidate.NeedsNewAddresses && ReferenceEquals(candidate, candidates.First(other => other.Vmid == candidate.Vmid));
+                var mayKeepVmid =
+                    !candidate.NeedsNewAddresses
+                    && ReferenceEquals(candidate, candidates.First(other => other.Vmid == candidate.Vmid));
                 var vmid = await ChooseVmidAsync(candidate, mayKeepVmid, cancellationToken);
                 _placements.Add(await PlaceAsync(candidate, vmid, cancellationToken));
             }

@@ -66,7 +66,13 @@ internal sealed class RestoreCandidateFinder(LiveClusters clusters, LookupServic
                 continue;
             }
 
-            var config = await BackupConfigQuery.ReadAsync(lookupService, cluster, storage!, backup!, cancellationToken);
+            var config = await BackupConfigQuery.ReadAsync(
+                lookupService,
+                cluster,
+                storage!,
+                backup!,
+                cancellationToken
+            );
             if (config.Value is null)
             {
                 leftOut.Add(
@@ -96,7 +102,7 @@ internal sealed class RestoreCandidateFinder(LiveClusters clusters, LookupServic
     }
 
     private static bool MayBeLost(LiveCluster cluster, BackupGroup group) =>
-        !group.IsOfDeletedGuest && (group.Holder is null || !IsOnline(cluster, group.Holder));
+        !group.IsOfEarlierGuest && (group.Holder is null || !IsOnline(cluster, group.Holder));
 
     private static bool IsOnline(LiveCluster cluster, GuestView guest) =>
         cluster.Current.Node(guest.Node) is { Status: NodeStatus.Online };
@@ -116,7 +122,7 @@ internal sealed class RestoreCandidateFinder(LiveClusters clusters, LookupServic
         StorageView? storage
     )
     {
-        if (group.IsOfDeletedGuest)
+        if (group.IsOfEarlierGuest)
         {
             return "A user deleted it. Restore it under Backups → Recently deleted, or restore one of its backups.";
         }

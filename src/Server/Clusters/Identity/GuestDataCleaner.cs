@@ -24,20 +24,17 @@ internal sealed class GuestDataCleaner(Lazy<IEnumerable<IGuestData>> guestData, 
             }
         }
 
-        cluster?.Ledger.Update(
-            guest.Vmid,
-            record =>
+        cluster?.Ledger.Update(guest.Vmid, record =>
+        {
+            var index = record.Tenures.FindLastIndex(tenure => (tenure.Identity ?? identity) == identity);
+            if (index < 0)
             {
-                var index = record.Tenures.FindLastIndex(tenure => (tenure.Identity ?? identity) == identity);
-                if (index < 0)
-                {
-                    return record;
-                }
-
-                var deleted = record.Tenures[index] with { Identity = identity, WasDeleted = true, GoneAt = Afterwards };
-                return record with { Tenures = record.Tenures.SetItem(index, deleted) };
+                return record;
             }
-        );
+
+            var deleted = record.Tenures[index] with { Identity = identity, WasDeleted = true, GoneAt = Afterwards };
+            return record with { Tenures = record.Tenures.SetItem(index, deleted) };
+        });
     }
 
     /// <summary>Cleans up after the VMID has passed to another guest, and reports what that has ended.</summary>
@@ -68,9 +65,11 @@ internal sealed class GuestDataCleaner(Lazy<IEnumerable<IGuestData>> guestData, 
                 Summary = Describe(record, earlier, items),
             }
         );
-        cluster.Ledger.Update(
-            record.Vmid,
-            current => current.WithLast(current.Last with { RecordsSince = Afterwards }) with { Cleanup = GuestCleanup.None }
+        cluster.Ledger.Update(record.Vmid, current =>
+            current.WithLast(current.Last with { RecordsSince = Afterwards }) with
+            {
+                Cleanup = GuestCleanup.None,
+            }
         );
     }
 
@@ -83,7 +82,8 @@ internal sealed class GuestDataCleaner(Lazy<IEnumerable<IGuestData>> guestData, 
                 + "it, and its API key grants and maintenance windows have ended.";
         }
 
-        var summary = $"{guest} is a new guest with the ID of {earlier.Name}, whose backups and history do not count for it.";
+        var summary =
+            $"{guest} is a new guest with the ID of {earlier.Name}, whose backups and history do not count for it.";
         return items.Count == 0
             ? summary
             : $"{summary} {string.Join(' ', items.Select(item => $"{item.Label}: {item.Outcome}."))}";

@@ -63,30 +63,28 @@ internal sealed class GuestLedger
     {
         var marks = GuestMarks.From(settings);
         var isKnown = false;
-        Update(
-            vmid,
-            record =>
+        Update(vmid, record =>
+        {
+            if (record.NeedsReading || !record.IsListed || IsUnfinished(settings))
             {
-                if (record.NeedsReading || !record.IsListed || IsUnfinished(settings))
-                {
-                    return record;
-                }
-
-                isKnown = record.Last.Marks is not { } known || known.Compare(marks) is MarkMatch.Same;
-                if (!isKnown)
-                {
-                    return record with { HasChanged = true };
-                }
-
-                _watched[vmid] = true;
-                return record.Last.Marks?.Covers(marks) is true ? record : record.WithLast(record.Last.With(marks));
+                return record;
             }
-        );
+
+            isKnown = record.Last.Marks is not { } known || known.Compare(marks) is MarkMatch.Same;
+            if (!isKnown)
+            {
+                return record with { HasChanged = true };
+            }
+
+            _watched[vmid] = true;
+            return record.Last.Marks?.Covers(marks) is true ? record : record.WithLast(record.Last.With(marks));
+        });
         return isKnown;
     }
 
     /// <summary>A guest that is being created, cloned or restored does not have its final settings yet.</summary>
-    public static bool IsUnfinished(IReadOnlyDictionary<string, string> settings) => settings.GetValueOrDefault("lock") is "create" or "clone";
+    public static bool IsUnfinished(IReadOnlyDictionary<string, string> settings) =>
+        settings.GetValueOrDefault("lock") is "create" or "clone";
 
     /// <summary>Changes a record, if there is one. The change runs under a lock.</summary>
     public void Update(int vmid, Func<VmidRecord, VmidRecord> change)
@@ -190,7 +188,9 @@ internal sealed class GuestLedger
     {
         var name = guest.Name == record.ListedName ? guest.Name : GetName(guest) ?? record.ListedName;
         var hasChanged =
-            record.HasChanged || guest.Type != record.Last.Type || (record.ListedName is not null && name != record.ListedName);
+            record.HasChanged
+            || guest.Type != record.Last.Type
+            || (record.ListedName is not null && name != record.ListedName);
         if (record.IsListed && name == record.ListedName && hasChanged == record.HasChanged)
         {
             return record;

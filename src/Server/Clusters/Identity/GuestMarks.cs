@@ -35,8 +35,12 @@ internal sealed record GuestMarks(
     {
         var created = GetField("meta", "ctime=");
         var firmware = GetField("smbios1", "uuid=");
-        var uid = created is not null && firmware is null && settings.ContainsKey("rootfs") ? GetField("meta", "uid=") : null;
-        var networks = settings.Keys.Where(key => key.StartsWith("net", StringComparison.Ordinal)).Order(StringComparer.Ordinal).ToList();
+        var uid =
+            created is not null && firmware is null && settings.ContainsKey("rootfs") ? GetField("meta", "uid=") : null;
+        var networks = settings
+            .Keys.Where(key => key.StartsWith("net", StringComparison.Ordinal))
+            .Order(StringComparer.Ordinal)
+            .ToList();
         var identity = uid ?? $"{firmware}{created}";
         if (identity.Length == 0)
         {

@@ -218,16 +218,12 @@ internal sealed class GuestTracker(
         );
         var filter = new TaskFilter { Limit = MaxHistoryTasks };
         ConcurrentBag<LifecycleTask> tasks = [];
-        await Parallel.ForEachAsync(
-            due.ToList(),
-            cancellationToken,
-            async (node, token) =>
-            {
-                var rows = await TryReadAsync(() => client.GetNodeTasksAsync(node.Name, filter, token));
-                tracking.HistoryReads[node.Name] = rows is null ? Freshness.FromNow(clock) : null;
-                Parse(rows ?? []).ForEach(tasks.Add);
-            }
-        );
+        await Parallel.ForEachAsync(due.ToList(), cancellationToken, async (node, token) =>
+        {
+            var rows = await TryReadAsync(() => client.GetNodeTasksAsync(node.Name, filter, token));
+            tracking.HistoryReads[node.Name] = rows is null ? Freshness.FromNow(clock) : null;
+            Parse(rows ?? []).ForEach(tasks.Add);
+        });
         cluster.Ledger.ObserveTasks(tasks);
     }
 
@@ -265,12 +261,16 @@ internal sealed class GuestTracker(
         var seesTasks = cluster.Unfiltered.View.Header.Access?.CanSeeNodes is true;
         var isWatched = seesTasks && cluster.Ledger.IsWatched(vmid);
         // Evidence that arrived during the read needs a new one.
-        cluster.Ledger.Update(
-            vmid,
-            current =>
-                ReferenceEquals(current, record)
-                    ? SuccessionRules.Settle(record, guest.Type, GuestMarks.From(config.Settings), isWatched, clock.GetUtcNow())
-                    : current
+        cluster.Ledger.Update(vmid, current =>
+            ReferenceEquals(current, record)
+                ? SuccessionRules.Settle(
+                    record,
+                    guest.Type,
+                    GuestMarks.From(config.Settings),
+                    isWatched,
+                    clock.GetUtcNow()
+                )
+                : current
         );
         cluster.Ledger.Recognize(vmid, config.Settings);
         Wake();

@@ -83,7 +83,12 @@ internal sealed record VmidRecord(int Vmid, ImmutableList<GuestTenure> Tenures)
     }
 
     /// <summary>Whether another guest has got the VMID since an earlier state of this record.</summary>
-    public bool Succeeds(VmidRecord earlier) => Tenures.Count > earlier.Tenures.Count || Last.FirstSeenAt > earlier.Last.FirstSeenAt;
+    public bool Succeeds(VmidRecord earlier) =>
+        Tenures.Count > earlier.Tenures.Count || Last.FirstSeenAt > earlier.Last.FirstSeenAt;
 
-    public VmidRecord WithLast(GuestTenure tenure) => this with { Tenures = Tenures.SetItem(Tenures.Count - 1, tenure) };
+    public VmidRecord WithLast(GuestTenure tenure) =>
+        this with
+        {
+            Tenures = Tenures.SetItem(Tenures.Count - 1, tenure),
+        };
 }

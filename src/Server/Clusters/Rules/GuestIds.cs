@@ -15,7 +15,12 @@ internal static class GuestIds
 
     /// <summary>Returns the requested VMID, or else a free one without backups.</summary>
     /// <exception cref="WrongStateException">The option forbids the requested VMID.</exception>
-    public static async Task<int> ChooseAsync(LiveCluster cluster, ProxmoxClient client, int? requested, CancellationToken cancellationToken)
+    public static async Task<int> ChooseAsync(
+        LiveCluster cluster,
+        ProxmoxClient client,
+        int? requested,
+        CancellationToken cancellationToken
+    )
     {
         if (requested is not { } vmid)
         {
@@ -32,8 +37,11 @@ internal static class GuestIds
     }
 
     /// <inheritdoc cref="FindFreeAsync"/>
-    public static Task<int> SuggestAsync(LiveCluster cluster, ProxmoxClient client, CancellationToken cancellationToken) =>
-        FindFreeAsync(cluster, client, new HashSet<int>(), cancellationToken);
+    public static Task<int> SuggestAsync(
+        LiveCluster cluster,
+        ProxmoxClient client,
+        CancellationToken cancellationToken
+    ) => FindFreeAsync(cluster, client, new HashSet<int>(), cancellationToken);
 
     /// <summary>
     /// Returns the first VMID from Proxmox's suggestion on that is free, allowed and not reserved. It skips those with

@@ -95,7 +95,14 @@ internal static class ScopedState
                     .Select(s => FilterNodes(s, node => scope.IncludesNode(view.Key, node)))
                     .OfType<StorageView>(),
             ],
-            Tasks = [.. view.Tasks.Where(t => GetVmid(t.Type, t.Target) is { } vmid && since.TryGetValue(vmid, out var from) && t.StartedAt >= from)],
+            Tasks =
+            [
+                .. view.Tasks.Where(t =>
+                    GetVmid(t.Type, t.Target) is { } vmid
+                    && since.TryGetValue(vmid, out var from)
+                    && t.StartedAt >= from
+                ),
+            ],
         };
     }
 

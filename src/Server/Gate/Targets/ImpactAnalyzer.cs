@@ -184,7 +184,7 @@ internal sealed class ImpactAnalyzer(
         }
 
         var others = (await backups.GetForGuestAsync(cluster, vmid, cancellationToken))
-            .Where(b => b.IsOfDeletedGuest == backup.IsOfDeletedGuest)
+            .Where(b => b.IsOfEarlierGuest == backup.IsOfEarlierGuest)
             .Where(b => b.Type == backup.Type && (b.VolId, b.Storage.Id) != (backup.VolId, backup.Storage.Id))
             .ToList();
         if (others.Exists(b => b.At > backup.At))
@@ -195,7 +195,7 @@ internal sealed class ImpactAnalyzer(
         var fallback = others.Find(b => b.At is not null) is { At: { } at }
             ? $"the next newest is from {Timestamps.Format(at)}"
             : "there is no other backup";
-        var guest = backup.IsOfDeletedGuest
+        var guest = backup.IsOfEarlierGuest
             ? $"the deleted guest {vmid}"
             : ResourceRef.Guest(vmid).Describe(cluster.Current);
         return new(ConsequenceKind.DeletesNewestBackup, $"This is the newest backup of {guest}; {fallback}.");

@@ -190,7 +190,7 @@ internal sealed class TargetStateProvider(
             Node = backup.Storage.Node,
             Fingerprint = $"{backup.Storage.Id}|{backup.At:u}|{backup.Bytes}|{backup.Protected}",
             Holds =
-                backup is { IsOfDeletedGuest: false, Vmid: { } vmid }
+                backup is { IsOfEarlierGuest: false, Vmid: { } vmid }
                 && cluster.Current.Guest(vmid) is { Missing: false } owner
                     ? [ToState(cluster, backup.Storage), ToState(cluster, owner)]
                     : [ToState(cluster, backup.Storage)],

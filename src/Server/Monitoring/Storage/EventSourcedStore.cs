@@ -203,7 +203,10 @@ internal sealed class EventSourcedStore<T>(Projection<T> projection, AppDb db, E
     /// <summary>Returns the record as the current caller may see it, or null.</summary>
     private T? Filter(T? entry)
     {
-        if (entry is null || !events.Visibility.CanSee(entry.Cluster, entry.Target, entry.IsOpen ? null : entry.GetOpenedAt()))
+        if (
+            entry is null
+            || !events.Visibility.CanSee(entry.Cluster, entry.Target, entry.IsOpen ? null : entry.GetOpenedAt())
+        )
         {
             return null;
         }

@@ -36,7 +36,9 @@ internal sealed class ProvisioningChoicesReader(LookupService lookupService, Tim
                 "next vmid",
                 CacheDuration,
                 1,
-                async client => new StrongBox<int>(await GuestIds.SuggestAsync(cluster, client, CancellationToken.None)),
+                async client => new StrongBox<int>(
+                    await GuestIds.SuggestAsync(cluster, client, CancellationToken.None)
+                ),
                 cancellationToken
             ),
             cancellationToken

@@ -28,7 +28,8 @@ internal static class GuestCloner
         CancellationToken cancellationToken
     )
     {
-        var vmid = options.NewVmid?.Value ?? await GuestIds.SuggestAsync(handle.Cluster, handle.Client, cancellationToken);
+        var vmid = options.NewVmid?.Value
+            ?? await GuestIds.SuggestAsync(handle.Cluster, handle.Client, cancellationToken);
         var request = new CloneRequest
         {
             NewId = vmid,

@@ -24,7 +24,7 @@ internal sealed record ReadBackBody(JsonElement Body, JsonTypeInfo? ReadType)
         var responses = endpoints
             .Endpoints.OfType<RouteEndpoint>()
             .Where(other => other.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods.Contains("GET") is true)
-            .Where(read => path.StartsWith(GetPath(read).Replace("/settings/", "/"), StringComparison.Ordinal))
+            .Where(read => path.StartsWith(GetPath(read).Replace("settings/", ""), StringComparison.Ordinal))
             .Append(write)
             .SelectMany(endpoint => endpoint.Metadata.GetOrderedMetadata<IProducesResponseTypeMetadata>())
             .Where(response => response.StatusCode < 300 && response.ContentTypes.Contains("application/json"))

@@ -42,7 +42,8 @@ internal static class RestoredConfig
 
             if (config["smbios1"] is not null)
             {
-                config["smbios1"] = $"uuid={Guid.ParseExact(cluster.Random.NextHex(16) + cluster.Random.NextHex(16), "N")}";
+                config["smbios1"] =
+                    $"uuid={Guid.ParseExact(cluster.Random.NextHex(16) + cluster.Random.NextHex(16), "N")}";
             }
         }
 

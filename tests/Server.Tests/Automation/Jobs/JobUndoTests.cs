@@ -136,7 +136,7 @@ public sealed class JobUndoTests
     public async Task A_restart_during_a_shutdown_is_reported_with_its_reason_and_can_be_undone()
     {
         await using var rig = await ToolRig.StartAsync();
-        var run = await rig.ApproveAsync(Tool, Job(ShutDown, MoreCores, Start));
+        var run = await rig.ApproveAsync(JobTestSupport.Tool, Job(ShutDown, MoreCores, Start));
         await rig.Cluster.Server.Time.WaitUntilIdleAsync();
         Assert.Equal(["running", "pending", "pending"], (await rig.GetReportAsync(run)).ListSteps("state"));
 
@@ -161,7 +161,7 @@ public sealed class JobUndoTests
     {
         await using var rig = await ToolRig.StartAsync();
         var run = await rig.ApproveAsync(
-            Tool,
+            JobTestSupport.Tool,
             Job(ShutDown, ("wait_seconds", new { seconds = 120 }), MoreCores, Start)
         );
         while ((await rig.GetReportAsync(run)).ListSteps("state").First() is not "completed")
@@ -170,7 +170,12 @@ public sealed class JobUndoTests
         }
 
         const string Reason = "The job “Upkeep” is still working on ci (104)";
-        await AssertRefusedAsync(rig, Tool, Job(("update_guest", new { guest = 104, cores = 6 }), Start), Reason);
+        await AssertRefusedAsync(
+            rig,
+            JobTestSupport.Tool,
+            Job(("update_guest", new { guest = 104, cores = 6 }), Start),
+            Reason
+        );
         await AssertRefusedAsync(rig, "start_vm", new { guest = 104 }, Reason);
 
         Assert.Equal("completed", (await rig.FinishJobAsync(run)).GetProperty("outcome").GetString());

@@ -20,10 +20,15 @@ internal static class ReuseRig
     {
         await rig.RunInProxmoxAsync(HttpMethod.Post, "/nodes/pve3/vzdump", ("vmid", $"{vmid}"), ("storage", "nfs"));
         var backups = await rig.GetFromProxmoxAsync($"/nodes/pve3/storage/nfs/content?content=backup&vmid={vmid}");
-        return backups.EnumerateArray().MaxBy(row => row.GetProperty("ctime").GetInt64()).GetProperty("volid").GetString()!;
+        return backups
+            .EnumerateArray()
+            .MaxBy(row => row.GetProperty("ctime").GetInt64())
+            .GetProperty("volid")
+            .GetString()!;
     }
 
-    public static Task DestroyAsync(this ToolRig rig, int vmid) => rig.RunInProxmoxAsync(HttpMethod.Delete, GetPath(vmid));
+    public static Task DestroyAsync(this ToolRig rig, int vmid) =>
+        rig.RunInProxmoxAsync(HttpMethod.Delete, GetPath(vmid));
 
     /// <summary>Creates a guest in the pool prod.</summary>
     public static Task CreateAsync(this ToolRig rig, int vmid, string name, params (string, string)[] more)
@@ -39,7 +44,13 @@ internal static class ReuseRig
         );
     }
 
-    public static Task RestoreAsync(this ToolRig rig, int original, string volume, int vmid, params (string, string)[] more)
+    public static Task RestoreAsync(
+        this ToolRig rig,
+        int original,
+        string volume,
+        int vmid,
+        params (string, string)[] more
+    )
     {
         (string, string)[] source = original == Vm ? [("archive", volume)] : [("ostemplate", volume), ("restore", "1")];
         return rig.RunInProxmoxAsync(
@@ -56,7 +67,8 @@ internal static class ReuseRig
     }
 
     /// <summary>Makes Jarvis read the guest's configuration, as its background work does within minutes.</summary>
-    public static Task LookAtAsync(this ToolRig rig, int vmid) => rig.GetAsync($"/api/clusters/lab1/changes?vmid={vmid}");
+    public static Task LookAtAsync(this ToolRig rig, int vmid) =>
+        rig.GetAsync($"/api/clusters/lab1/changes?vmid={vmid}");
 
     public static async Task<JsonElement> GetAsync(this ToolRig rig, string path, string? bearer = null)
     {
@@ -66,10 +78,16 @@ internal static class ReuseRig
     }
 
     public static async Task<JsonElement> GetCoverageAsync(this ToolRig rig, int vmid) =>
-        (await rig.GetAsync("/api/backups/coverage")).List().Single(guest => guest.GetProperty("vmid").GetInt32() == vmid);
+        (await rig.GetAsync("/api/backups/coverage"))
+            .List()
+            .Single(guest => guest.GetProperty("vmid").GetInt32() == vmid);
 
     public static async Task<List<int>> ListLostAsync(this ToolRig rig) =>
-        [.. (await rig.GetAsync("/api/backups/coverage")).List("absentGuests").Select(guest => guest.GetProperty("vmid").GetInt32())];
+        [
+            .. (await rig.GetAsync("/api/backups/coverage"))
+                .List("absentGuests")
+                .Select(guest => guest.GetProperty("vmid").GetInt32()),
+        ];
 
     public static List<JsonElement> List(this JsonElement answer, string name = "items") =>
         [.. answer.GetProperty(name).EnumerateArray()];

@@ -38,15 +38,26 @@ public sealed class ReusedVmidTests
         await rig.AdvanceOneMinuteAsync();
 
         var coverage = await rig.GetCoverageAsync(vmid);
-        Assert.Equal(("none", 0), (coverage.GetProperty("state").GetString(), coverage.GetProperty("copies").GetInt32()));
-        Assert.EndsWith("are of an earlier guest.", coverage.GetProperty("reason").GetString(), StringComparison.Ordinal);
+        Assert.Equal(
+            ("none", 0),
+            (coverage.GetProperty("state").GetString(), coverage.GetProperty("copies").GetInt32())
+        );
+        Assert.EndsWith(
+            "are of an earlier guest.",
+            coverage.GetProperty("reason").GetString(),
+            StringComparison.Ordinal
+        );
         Assert.Empty((await rig.GetAsync("/api/service-checks")).List());
         Assert.DoesNotContain("Rebuilding", $"{await rig.GetAsync("/api/monitor/status")}", StringComparison.Ordinal);
         Assert.Empty((await rig.GetAsync("/api/schedules")).List());
         var (_, granted) = await rig.CallAsync(GetStopTool(vmid), new { guest = vmid }, bearer: key, dryRun: true);
         Assert.Equal("NEEDS_HUMAN", granted.GetProperty("verdict").GetString());
         var report = Assert.Single((await rig.GetAsync("/api/events?type=vmid.reused")).List());
-        Assert.Contains($"later ({vmid}) is a new guest with the ID of {GetName(vmid)}", $"{report}", StringComparison.Ordinal);
+        Assert.Contains(
+            $"later ({vmid}) is a new guest with the ID of {GetName(vmid)}",
+            $"{report}",
+            StringComparison.Ordinal
+        );
 
         var pat = await AddScopedUserAsync(rig);
         foreach (var bearer in new[] { null, pat })
@@ -58,7 +69,11 @@ public sealed class ReusedVmidTests
             Assert.All(events, row => Assert.True(row.GetProperty("id").GetInt64() > oldEvent));
             foreach (var path in new[] { $"activity?target=guest/{vmid}", $"clusters/lab1/changes?vmid={vmid}" })
             {
-                Assert.DoesNotContain(GetName(vmid), $"{await rig.GetAsync($"/api/{path}", bearer)}", StringComparison.Ordinal);
+                Assert.DoesNotContain(
+                    GetName(vmid),
+                    $"{await rig.GetAsync($"/api/{path}", bearer)}",
+                    StringComparison.Ordinal
+                );
             }
 
             var metrics = await rig.GetAsync($"/api/clusters/lab1/metrics/guest/{vmid}?range=hour", bearer);
@@ -72,7 +87,12 @@ public sealed class ReusedVmidTests
             Assert.DoesNotContain($"{oldTask}", text, StringComparison.Ordinal);
         }
 
-        var (logStatus, _) = await rig.SendAsync("", pat, $"/api/clusters/lab1/tasks/{oldTask}/log", method: HttpMethod.Get);
+        var (logStatus, _) = await rig.SendAsync(
+            "",
+            pat,
+            $"/api/clusters/lab1/tasks/{oldTask}/log",
+            method: HttpMethod.Get
+        );
         Assert.Equal(HttpStatusCode.NotFound, logStatus);
         var (_, refusal) = await rig.CallAsync("delete_backup", new { volume }, confirmed: true, pat);
         Assert.StartsWith("There is no volume", refusal.GetProperty("detail").GetString(), StringComparison.Ordinal);
@@ -167,7 +187,11 @@ public sealed class ReusedVmidTests
 
         var coverage = await rig.GetCoverageAsync(Container);
         Assert.Equal("none", coverage.GetProperty("state").GetString());
-        Assert.Contains("Jarvis cannot tell whether", coverage.GetProperty("reason").GetString(), StringComparison.Ordinal);
+        Assert.Contains(
+            "Jarvis cannot tell whether",
+            coverage.GetProperty("reason").GetString(),
+            StringComparison.Ordinal
+        );
         var (_, granted) = await rig.CallAsync("stop_container", new { guest = Container }, bearer: key, dryRun: true);
         Assert.Equal("NEEDS_HUMAN", granted.GetProperty("verdict").GetString());
         Assert.Single((await rig.GetAsync("/api/service-checks")).List());
@@ -187,7 +211,12 @@ public sealed class ReusedVmidTests
             await (
                 isRestored
                     ? rig.RestoreAsync(Container, volume, 120)
-                    : rig.RunInProxmoxAsync(HttpMethod.Post, $"{GetPath(Container)}/clone", ("newid", "120"), ("full", "1"))
+                    : rig.RunInProxmoxAsync(
+                        HttpMethod.Post,
+                        $"{GetPath(Container)}/clone",
+                        ("newid", "120"),
+                        ("full", "1")
+                    )
             );
         });
         await rig.AdvanceOneMinuteAsync();
@@ -202,18 +231,23 @@ public sealed class ReusedVmidTests
         await rig.LookAtAsync(Vm);
 
         // Changing the configuration takes no time, so no poll can notice it.
-        rig.Cluster.Simulators[0].Cluster.Read(cluster =>
-        {
-            var guest = cluster.Guests[Vm];
-            guest.Config["meta"] = $"ctime={cluster.UnixTime}";
-            guest.Config["net0"] = null;
-            guest.SetUuids(1);
-            return guest;
-        });
+        rig.Cluster.Simulators[0]
+            .Cluster.Read(cluster =>
+            {
+                var guest = cluster.Guests[Vm];
+                guest.Config["meta"] = $"ctime={cluster.UnixTime}";
+                guest.Config["net0"] = null;
+                guest.SetUuids(1);
+                return guest;
+            });
         var (status, answer) = await rig.CallAsync("start_vm", new { guest = Vm });
 
         Assert.True(status >= HttpStatusCode.BadRequest, $"{answer}");
-        Assert.Contains("spare (105) no longer exists, and another guest has its ID", $"{answer}", StringComparison.Ordinal);
+        Assert.Contains(
+            "spare (105) no longer exists, and another guest has its ID",
+            $"{answer}",
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -237,22 +271,44 @@ public sealed class ReusedVmidTests
     /// <summary>Gives the guest a service check, a maintenance window, a schedule and a grant. Returns the API key.</summary>
     private static async Task<string> ConfigureAsync(ToolRig rig, int vmid)
     {
-        var check = new { name = "Web", kind = "systemd", target = "nginx" };
+        var check = new
+        {
+            name = "Web",
+            kind = "systemd",
+            target = "nginx",
+        };
         await rig.RequireAsync(HttpMethod.Post, "/api/service-checks", new { vmid, settings = check });
-        var window = new { cluster = "lab1", target = $"guest/{vmid}", reason = "Rebuilding" };
+        var window = new
+        {
+            cluster = "lab1",
+            target = $"guest/{vmid}",
+            reason = "Rebuilding",
+        };
         await rig.RequireAsync(HttpMethod.Post, "/api/monitor/windows", window);
         await rig.ScheduleAsync("backup_guest", new { guest = vmid, storage = "nfs" }, "every night");
         var grants = JsonElement.Parse(
             $$"""[{"tool":"{{GetStopTool(vmid)}}","targets":[{"cluster":"lab1","kind":"guest","id":"{{vmid}}"}]}]"""
         );
-        var key = new { name = "script", role = "operator", ceiling = "green", grants };
+        var key = new
+        {
+            name = "script",
+            role = "operator",
+            ceiling = "green",
+            grants,
+        };
         return await ApiKeyTests.AddAsync(rig.Cluster.Server, rig.Cluster.Signed.Access, key);
     }
 
     private static async Task<string> AddScopedUserAsync(ToolRig rig)
     {
         var scope = new { pools = (string[])["prod"] };
-        var user = new { name = "pat", role = "operator", password = TestServer.Password, scope };
+        var user = new
+        {
+            name = "pat",
+            role = "operator",
+            password = TestServer.Password,
+            scope,
+        };
         await rig.RequireAsync(HttpMethod.Post, "/api/users", user);
         return (await rig.Cluster.Server.SignInAsync("pat")).Access;
     }

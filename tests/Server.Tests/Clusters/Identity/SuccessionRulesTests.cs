@@ -39,7 +39,10 @@ public sealed class SuccessionRulesTests
         record = Settle(record, First, 22);
 
         int[] minutes = [5, 15, 25];
-        Assert.Equal([true, false, true], minutes.Select(minute => record.FindOwner(Start.AddMinutes(minute)).IsCurrent));
+        Assert.Equal(
+            [true, false, true],
+            minutes.Select(minute => record.FindOwner(Start.AddMinutes(minute)).IsCurrent)
+        );
         Assert.Equal(First.Hash, record.Last.Identity);
     }
 
@@ -74,13 +77,20 @@ public sealed class SuccessionRulesTests
         var record = JsonSerializer.Deserialize((string)query.ExecuteScalar()!, VmidRecordJson.Default.VmidRecord)!;
         record = Settle(record with { IsListed = true }, First, 30);
         int[] minutes = [5, 15, 25];
-        Assert.Equal([true, false, true], minutes.Select(minute => record.FindOwner(Start.AddMinutes(minute)).IsCurrent));
+        Assert.Equal(
+            [true, false, true],
+            minutes.Select(minute => record.FindOwner(Start.AddMinutes(minute)).IsCurrent)
+        );
         Assert.Equal(GuestCleanup.None, record.Cleanup);
     }
 
     private static GuestMarks CreateMarks(string address, string name) =>
         GuestMarks.From(
-            new Dictionary<string, string> { ["hostname"] = name, ["net0"] = $"name=eth0,hwaddr=BC:24:11:00:00:{address}" }
+            new Dictionary<string, string>
+            {
+                ["hostname"] = name,
+                ["net0"] = $"name=eth0,hwaddr=BC:24:11:00:00:{address}",
+            }
         );
 
     private static VmidRecord CreateRecord() =>

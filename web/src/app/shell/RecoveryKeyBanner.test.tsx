@@ -16,7 +16,10 @@ it('reminds until the key has been shown and confirmed', async () => {
   const requests = mockFetch({
     'GET /api/recovery-key': { status: 200, body: { id: 'ab12', stored: false, needsReminder: true } },
     'POST /api/recovery-key/reveal': { status: 200, body: { id: 'ab12', key: KEY } },
-    'POST /api/recovery-key/confirm': { status: 200, body: { id: 'ab12', stored: true, needsReminder: false } },
+    'POST /api/recovery-key/confirm': {
+      status: 200,
+      body: { id: 'ab12', stored: true, needsReminder: false },
+    },
   })
   renderWithProviders(
     <>

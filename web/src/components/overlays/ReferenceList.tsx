@@ -12,7 +12,8 @@ export interface ReferenceTarget {
 export const useReferences = (target: ReferenceTarget | undefined) =>
   useQuery({
     queryKey: ['references', target?.kind, target?.id],
-    queryFn: () => (target ? api.get('/api/references', { query: { kind: target.kind, id: [target.id].flat() } }) : []),
+    queryFn: () =>
+      target ? api.get('/api/references', { query: { kind: target.kind, id: [target.id].flat() } }) : [],
     enabled: target !== undefined,
     gcTime: 0,
   })

@@ -78,7 +78,11 @@ export function ModelForm({ kind, known, existing = null, children, prepare, onD
       />
       <Checkbox
         label="Allow background work"
-        hint={kind === 'claude' ? BACKGROUND_HINT : `${BACKGROUND_HINT} A free model on your private network always may.`}
+        hint={
+          kind === 'claude'
+            ? BACKGROUND_HINT
+            : `${BACKGROUND_HINT} A free model on your private network always may.`
+        }
         checked={draft.background}
         onChange={(background) => update({ background })}
       />

@@ -41,7 +41,8 @@ export function RecoveryKeyForm({ onStored }: { readonly onStored?: () => void }
         <>
           {status.data?.stored && (
             <p>
-              <StatusIcon shape="disc" tone="good" /> An administrator has stored the key (ID {status.data.id}).
+              <StatusIcon shape="disc" tone="good" /> An administrator has stored the key (ID {status.data.id}
+              ).
             </p>
           )}
           <div className="inline">

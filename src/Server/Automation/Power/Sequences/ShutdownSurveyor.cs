@@ -5,7 +5,6 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Dependencies;
 using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Nodes;
@@ -79,7 +78,13 @@ internal sealed class ShutdownSurveyor(
 
         var (ownNode, ownGuest) = FindJarvis(cluster, settings);
         var guests = views.ConvertAll(view =>
-            CreateGuest(cluster, view, map, settings, isRunning.GetValueOrDefault(view.Vmid, !view.WasLastSeenOff())) with
+            CreateGuest(
+                cluster,
+                view,
+                map,
+                settings,
+                isRunning.GetValueOrDefault(view.Vmid, !view.WasLastSeenOff())
+            ) with
             {
                 RunsJarvis = view.Vmid == ownGuest,
             }
