@@ -70,6 +70,7 @@ export const buildGuest = (vmid: number, change: Partial<GuestView> = {}): Guest
   haState: null,
   template: false,
   missing: false,
+  vmidSince: null,
   ...change,
 })
 

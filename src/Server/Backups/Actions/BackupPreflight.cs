@@ -3,6 +3,7 @@ using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Snapshots;
 using GuestType = Jarvis.Proxmox.GuestType;
 
@@ -11,6 +12,9 @@ namespace Jarvis.Server.Backups.Actions;
 /// <summary>A storage's retention and the unprotected backups of one guest that count against it.</summary>
 internal sealed record RetentionUsage(string Storage, BackupRetention Retention, IReadOnlyList<StorageVolume> Backups)
 {
+    /// <summary>The last backups of earlier guests with this ID, which are protected before pruning.</summary>
+    public IReadOnlyList<StorageVolume> AtRisk { get; init; } = [];
+
     public bool IsFull => Retention.Limit > 0 && Backups.Count >= Retention.Limit;
 
     public string Describe() =>
@@ -43,7 +47,11 @@ internal static class BackupPreflight
             handle.Vmid,
             cancellationToken
         );
-        return new(storage, retention, [.. backups.Where(b => b.Protected is not true && (b.SubType ?? type) == type)]);
+        var ofType = backups.Where(b => (b.SubType ?? type) == type).ToList();
+        return new(storage, retention, [.. ofType.Where(b => b.Protected is not true)])
+        {
+            AtRisk = BackupOwner.ListAtRisk(ofType, handle.Cluster.Ledger),
+        };
     }
 
     /// <summary>Explains why vzdump would switch a running container from snapshot to suspend mode; null if it would not.</summary>

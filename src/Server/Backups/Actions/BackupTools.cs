@@ -90,6 +90,7 @@ internal sealed class BackupTools(
             Compress = compress is BackupCompression.None ? "0" : compress.ToString().ToLowerInvariant(),
             Prune = prune,
         };
+        await BackupPruning.ProtectAsync(run.Plan, handle, request.Storage, cancellationToken);
         var report = await taskRunner.RunAsync(
             handle,
             $"Backing up {handle.DisplayName}",
@@ -298,67 +299,7 @@ internal sealed class BackupTools(
             WarningDetails = warnings,
             Undo = OutlineBackupGuest(mode).Undo,
         };
-        return await AddRetentionAsync(plan, handle, targetStorage, prune, cancellationToken);
-    }
-
-    /// <summary>Refuses a backup that would exceed the retention limit, or adds the backups that pruning deletes to the plan.</summary>
-    private static async Task<Plan> AddRetentionAsync(
-        Plan plan,
-        GuestHandle handle,
-        StorageView storage,
-        bool prune,
-        CancellationToken cancellationToken
-    )
-    {
-        Task<RetentionUsage> ReadAsync(CancellationToken token) =>
-            BackupPreflight.ReadRetentionAsync(handle, storage.Name, token);
-
-        // Pruning has to name what it deletes, so there the listing is required.
-        var (usage, error) = prune
-            ? (await ReadAsync(cancellationToken), null)
-            : await OptionalPlanRead.TryAsync(
-                ReadAsync,
-                OptionalPlanRead.Timeout,
-                handle.Client.TimeoutClock,
-                cancellationToken
-            );
-        if (usage is null)
-        {
-            return plan with
-            {
-                WarningDetails = [.. plan.WarningDetails, $"Could not check the retention of {storage.Name}: {error}"],
-            };
-        }
-
-        if (!prune)
-        {
-            BackupPreflight.RequireRoomInRetention(handle, usage);
-            return plan;
-        }
-
-        var pruned = usage.Retention.SelectPruned(
-            usage.Backups,
-            await handle.Client.GetNodeTimeAsync(handle.Guest.Node, cancellationToken)
-        );
-        return plan with
-        {
-            Summary =
-                $"{plan.Summary} The storage keeps {usage.Retention}, so pruning will then delete "
-                + $"{Plural.Format(pruned.Count, "old backup")}.",
-            Changes = [.. pruned.Select(b => new Change(b.VolId, Sizes.FormatGib(b.Size), null))],
-            Touches =
-            [
-                .. plan.Touches,
-                .. pruned.Select(b => new PlannedTarget(
-                    new(Kind.Volume, b.VolId, handle.Cluster.Key, storage.Node),
-                    Effect.Removes
-                )),
-            ],
-            WarningDetails =
-                pruned.Count == 0
-                    ? plan.WarningDetails
-                    : [.. plan.WarningDetails, PlanWarning.DataLoss("Pruned backups cannot be recovered.")],
-        };
+        return await BackupPruning.AddToPlanAsync(plan, handle, targetStorage, prune, cancellationToken);
     }
 
     private async Task<Plan> PlanRestoreBackupAsync(

@@ -24,6 +24,7 @@ internal sealed class MissingBackupScan(
             return;
         }
 
+        EarlierGuestBackupFinding.AddTo(scan, sources.Status.Inventory);
         var evaluator = await evaluators.CreateAsync(cluster, sources, cancellationToken);
         var verdicts = evaluator.EvaluateAll(cluster.Current.View).ToList();
         // Without any job or any backup, one entry covers all guests.

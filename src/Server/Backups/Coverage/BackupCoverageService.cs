@@ -25,7 +25,7 @@ internal sealed class BackupCoverageService(CoverageSourceReader sourceReader, B
             absent.AddRange(
                 from backups in BackupGroup
                     .List(cluster, sources.Status.Inventory)
-                    .Where(backups => backups.Holder is null && !backups.IsOfEarlierGuest)
+                    .Where(backups => backups.Holder is null && !backups.IsOfDeletedGuest)
                     .DistinctBy(backups => (backups.Vmid, backups.Type))
                 where
                     !cluster.Current.View.Guests.Any(guest =>

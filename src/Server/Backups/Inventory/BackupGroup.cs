@@ -13,7 +13,7 @@ internal sealed record BackupGroup(int Vmid, GuestType Type, IReadOnlyList<Backu
     public GuestTenure? Tenure { get; init; }
 
     /// <summary>Whether a user deleted the guest in Jarvis.</summary>
-    public bool IsOfEarlierGuest => Holder is null && Tenure?.WasDeleted is true;
+    public bool IsOfDeletedGuest => Holder is null && Tenure?.WasDeleted is true;
 
     /// <summary>Whether the newest backup's notes are the guest's name, which is Proxmox's default for them.</summary>
     public bool IsNamedAfter(GuestView guest) => guest.Type == Type && Files[0].Volume.Notes?.Trim() == guest.Name;

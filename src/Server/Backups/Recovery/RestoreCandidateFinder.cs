@@ -102,7 +102,7 @@ internal sealed class RestoreCandidateFinder(LiveClusters clusters, LookupServic
     }
 
     private static bool MayBeLost(LiveCluster cluster, BackupGroup group) =>
-        !group.IsOfEarlierGuest && (group.Holder is null || !IsOnline(cluster, group.Holder));
+        !group.IsOfDeletedGuest && (group.Holder is null || !IsOnline(cluster, group.Holder));
 
     private static bool IsOnline(LiveCluster cluster, GuestView guest) =>
         cluster.Current.Node(guest.Node) is { Status: NodeStatus.Online };
@@ -122,7 +122,7 @@ internal sealed class RestoreCandidateFinder(LiveClusters clusters, LookupServic
         StorageView? storage
     )
     {
-        if (group.IsOfEarlierGuest)
+        if (group.IsOfDeletedGuest)
         {
             return "A user deleted it. Restore it under Backups → Recently deleted, or restore one of its backups.";
         }

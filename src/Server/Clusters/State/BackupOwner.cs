@@ -36,6 +36,20 @@ internal static class BackupOwner
                 : null
         );
 
+    /// <summary>
+    /// Proxmox prunes by VMID, so a later guest's backups would replace all of an earlier one. Returns the newest backup
+    /// of each earlier guest that has no protected one.
+    /// </summary>
+    /// <param name="backups">The backups with the ID and type of one guest.</param>
+    /// <param name="ledger">Its cluster's ledger.</param>
+    public static List<StorageVolume> ListAtRisk(IEnumerable<StorageVolume> backups, GuestLedger ledger) =>
+        [
+            .. backups
+                .GroupBy(backup => Find(backup, ledger))
+                .Where(ofGuest => !ofGuest.Key.IsCurrent && ofGuest.All(backup => backup.Protected is not true))
+                .Select(ofGuest => ofGuest.MaxBy(backup => backup.CTime)!),
+        ];
+
     public static bool HasIdAndType(StorageVolume backup, GuestView guest) =>
         backup.VmId == guest.Vmid && (GetGuestType(backup) ?? guest.Type) == guest.Type;
 }

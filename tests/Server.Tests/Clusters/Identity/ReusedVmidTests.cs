@@ -1,10 +1,13 @@
 using System.Net;
 using System.Text.Json;
+using Jarvis.Server.Backups.Alerts;
+using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Tests.Automation.Jobs;
 using Jarvis.Server.Tests.Automation.Schedules;
 using Jarvis.Server.Tests.Backups.Deletion;
 using Jarvis.Server.Tests.Gate;
 using Jarvis.Server.Tests.Operations;
+using Microsoft.Extensions.DependencyInjection;
 using static Jarvis.Server.Tests.Clusters.Identity.ReuseRig;
 
 namespace Jarvis.Server.Tests.Clusters.Identity;
@@ -264,6 +267,62 @@ public sealed class ReusedVmidTests
         Assert.Equal(Vm, planned.GetProperty("vmid").GetInt32());
         var choices = await rig.GetAsync("/api/clusters/lab1/nodes/pve3/provisioning-options");
         Assert.Equal(107, choices.GetProperty("nextVmid").GetInt32());
+    }
+
+    [Theory]
+    [InlineData(Vm)]
+    [InlineData(Container)]
+    public async Task Pruning_keeps_the_last_backup_of_the_earlier_guest(int vmid)
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var volume = await ReplaceAfterBackupAsync(rig, vmid);
+        await rig.PutToProxmoxAsync("/storage/nfs", ("prune-backups", "keep-last=1"));
+        var args = new { guest = vmid, storage = "nfs", prune = true };
+
+        var (_, refusal) = await rig.CallAsync("backup_guest", args, bearer: await AddScopedUserAsync(rig), dryRun: true);
+        await rig.CompleteJobAsync(new { title = "Back up", steps = new[] { new { tool = "backup_guest", args } } });
+        await rig.AdvanceOneMinuteAsync();
+        await rig.CompleteJobAsync(new { title = "Back up", steps = new[] { new { tool = "backup_guest", args } } });
+
+        Assert.Contains("also has backups of an earlier guest", $"{refusal}", StringComparison.Ordinal);
+        Assert.DoesNotContain(volume, $"{refusal}", StringComparison.Ordinal);
+        var backups = await rig.GetFromProxmoxAsync($"/nodes/pve3/storage/nfs/content?content=backup&vmid={vmid}");
+        Assert.Equal(2, backups.GetArrayLength());
+        var kept = Assert.Single(backups.EnumerateArray(), row => row.TryGetProperty("protected", out _));
+        Assert.Equal(volume, kept.GetProperty("volid").GetString());
+    }
+
+    [Fact]
+    public async Task The_health_check_offers_to_protect_the_last_backup_of_the_earlier_guest()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var volume = await ReplaceAfterBackupAsync(rig, Vm);
+
+        var fix = Assert.Single(Assert.Single(await ScanAsync()).Proposals);
+        Assert.Equal(("protect_backup", $$"""{"volume":"{{volume}}"}"""), (fix.Tool, fix.Arguments));
+        var (status, _) = await rig.CallAsync(fix.Tool, JsonElement.Parse(fix.Arguments), confirmed: true);
+
+        Assert.Equal(HttpStatusCode.OK, status);
+        Assert.Empty(await ScanAsync());
+
+        async Task<List<Finding>> ScanAsync()
+        {
+            await rig.AdvanceOneMinuteAsync();
+            var services = rig.Cluster.Server.Services;
+            var scan = ActivatorUtilities.CreateInstance<HealthScan>(services, rig.Cluster.Clusters.Only!);
+            await services.GetServices<IHealthScanStep>().OfType<MissingBackupScan>().Single().RunAsync(scan, ToolRig.Cancellation);
+            return scan.Findings.FindAll(finding => finding.Kind is EarlierGuestBackupFinding.Kind);
+        }
+    }
+
+    private static async Task<string> ReplaceAfterBackupAsync(ToolRig rig, int vmid)
+    {
+        await rig.AdvanceOneMinuteAsync();
+        var volume = await rig.BackUpAsync(vmid);
+        await rig.DestroyAsync(vmid);
+        await rig.CreateAsync(vmid, "later");
+        await rig.AdvanceOneMinuteAsync();
+        return volume;
     }
 
     private static string GetStopTool(int vmid) => vmid == Vm ? "stop_vm" : "stop_container";

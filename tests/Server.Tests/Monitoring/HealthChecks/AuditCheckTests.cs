@@ -11,6 +11,7 @@ public sealed class AuditCheckTests
     [
         "no-backup",
         "backup-job-no-copy",
+        "backup-earlier-guest",
         "crashes",
         "updates",
         "clock",
