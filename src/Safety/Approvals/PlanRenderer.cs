@@ -26,6 +26,7 @@ internal sealed class PlanRenderer(OutputPolicy output)
             .Select(w => new ShownWarning(Sanitize(w.Text)!, w.Severity, w.Cause)
             {
                 SkippedVmid = w.Skipped?.Vmid,
+                IsOmission = w.IsOmission,
                 Step = w.Step,
             })
             .Concat(steps.SelectMany((step, index) => step.Warnings.Select(w => AddStepNumber(w, index + 1))))

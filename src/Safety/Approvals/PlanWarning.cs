@@ -29,6 +29,9 @@ public sealed record PlanWarning(string Text, WarningSeverity Severity = Warning
     /// <summary>The guest that the call selects but the plan leaves out, if the warning is about one.</summary>
     public SkippedGuest? Skipped { get; init; }
 
+    /// <summary>Whether the plan leaves out a part of the request. A scheduled run then counts as incomplete.</summary>
+    public bool IsOmission { get; init; }
+
     /// <inheritdoc cref="ShownWarning.Step"/>
     public int? Step { get; init; }
 
@@ -47,7 +50,10 @@ public sealed record PlanWarning(string Text, WarningSeverity Severity = Warning
     public static PlanWarning DataLoss(string text) => new(text, WarningSeverity.DataLoss);
 
     public static PlanWarning Skip(int vmid, string displayName, string reason, CauseCode? cause) =>
-        new($"Skipped {displayName}: {reason}") { Cause = cause, Skipped = new(vmid, reason) };
+        Omission($"Skipped {displayName}: {reason}", cause) with { Skipped = new(vmid, reason) };
+
+    public static PlanWarning Omission(string text, CauseCode? cause = null) =>
+        new(text) { Cause = cause, IsOmission = true };
 }
 
 public sealed record SkippedGuest(int Vmid, string Reason);
@@ -57,6 +63,10 @@ public sealed record ShownWarning(string Text, WarningSeverity Severity, CauseCo
 {
     /// <summary>The guest that the call selects but the plan leaves out, if the warning is about one.</summary>
     public int? SkippedVmid { get; init; }
+
+    /// <inheritdoc cref="PlanWarning.IsOmission"/>
+    [JsonIgnore]
+    public bool IsOmission { get; init; }
 
     /// <summary>The number of the step that has this warning, in the list of a whole job. The first step is 1.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

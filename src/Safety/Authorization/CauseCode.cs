@@ -61,9 +61,6 @@ public enum CauseCode
 
     /// <summary>The API token lacks a privilege.</summary>
     MissingPrivilege,
-
-    /// <summary>A node has no usable Proxmox VE repository, so its update is incomplete.</summary>
-    NoRepository,
 }
 
 public static class CauseCodeExtensions

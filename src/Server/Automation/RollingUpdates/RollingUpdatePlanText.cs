@@ -153,7 +153,7 @@ internal static class RollingUpdatePlanText
         var node = plan.Node;
         if (node.State is RollingUpdateNodeState.Skipped)
         {
-            yield return new($"{node.Name} will be skipped. {node.Notes[0]}") { Cause = plan.SkipCause };
+            yield return PlanWarning.Omission($"{node.Name} will be skipped. {node.Notes[0]}", plan.SkipCause);
         }
 
         if (node.ManualSteps.Count > 0)

@@ -140,7 +140,7 @@ internal sealed class RollingUpdatePlanner(
             {
                 Warnings =
                 [
-                    new($"Packages will not be upgraded on {name}. {blocker.Reason}") { Cause = blocker.Cause },
+                    PlanWarning.Omission($"Packages will not be upgraded on {name}. {blocker.Reason}", blocker.Cause),
                 ],
             };
         }

@@ -295,16 +295,10 @@ internal sealed partial class ScheduleRunner(
             return new(preview.Verdict.Why) { IsRefusal = true };
         }
 
-        List<string> warnings =
-        [
-            .. preview.Plan?.WarningDetails.Where(w => w.Cause is CauseCode.NoRepository).Select(w => w.Text) ?? [],
-        ];
+        List<string> warnings = [.. preview.Plan?.WarningDetails.Where(w => w.IsOmission).Select(w => w.Text) ?? []];
         if (action.HasSelector && found is not null)
         {
-            warnings.Add(SelectionHistory.Update(schedule, found.Guests) ?? "");
-            warnings.AddRange(
-                preview.Plan?.WarningDetails.Where(w => w.SkippedVmid is not null).Select(w => w.Text) ?? []
-            );
+            warnings.Insert(0, SelectionHistory.Update(schedule, found.Guests) ?? "");
             await store.SaveSelectionAsync(schedule, cancellationToken);
         }
 

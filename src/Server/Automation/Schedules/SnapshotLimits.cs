@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Server.Operations.Snapshots;
 
@@ -6,7 +7,6 @@ namespace Jarvis.Server.Automation.Schedules;
 /// <summary>Finds the schedules whose snapshots accumulate, and the arguments that limit them.</summary>
 internal sealed class SnapshotLimits(ISnapshotExpirySource expiry)
 {
-    public const int DefaultKeep = 7;
     public const string ReplaceArgument = "replace_snapshots";
 
     /// <summary>Sets the retention of a scheduled snapshot that has none. Returns whether it did.</summary>
@@ -17,7 +17,7 @@ internal sealed class SnapshotLimits(ISnapshotExpirySource expiry)
             return false;
         }
 
-        arguments["keep"] = DefaultKeep;
+        arguments["keep"] = ManagedSnapshotService.DefaultKeep;
         return true;
     }
 
@@ -37,12 +37,15 @@ internal sealed class SnapshotLimits(ISnapshotExpirySource expiry)
 
     private static bool AddReplacement(string tool, JsonObject arguments)
     {
-        if (!ScheduledAction.IsUpdateTool(tool) || (bool?)arguments[ReplaceArgument] is true)
+        var deletesOwnSnapshot = IsSet("delete_snapshot") && IsSet("scheduled_comparison");
+        if (!ScheduledAction.IsUpdateTool(tool) || IsSet(ReplaceArgument) || deletesOwnSnapshot)
         {
             return false;
         }
 
         arguments[ReplaceArgument] = true;
         return true;
+
+        bool IsSet(string name) => arguments[name]?.GetValueKind() is JsonValueKind.True;
     }
 }

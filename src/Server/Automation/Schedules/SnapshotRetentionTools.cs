@@ -214,7 +214,7 @@ internal sealed class SnapshotRetentionTools(
                     : PlanWarning.Note("No snapshots will be deleted."),
                 .. from handle in handles
                 where keep > 0 && !pruned.Contains(handle)
-                select $"{handle.Guest.DisplayName} is protected, so Jarvis deletes none of its snapshots.",
+                select PlanWarning.Omission($"{handle.Guest.DisplayName} is protected, so Jarvis deletes none of its snapshots."),
                 .. await MigrationRules.WarnOfSnapshotsAsync(handles, cancellationToken),
             ],
         };
@@ -228,10 +228,7 @@ internal sealed class SnapshotRetentionTools(
             .Where(r => r.CreatedAt < cutoff)
             .GroupBy(r => r.Vmid)
             .Select(group => (Guest: liveCluster.Current.Guest(group.Key), Names: group.Select(r => r.Name)))
-            .Where(e =>
-                e.Guest is { Missing: false } g
-                && !g.Tags.Contains(TargetRule.ProtectedTag, StringComparer.OrdinalIgnoreCase)
-            )
+            .Where(e => e.Guest is { Missing: false } guest && !protections.IsProtected(liveCluster, guest))
             .Take(MaxGuests)
             .ToList();
         return new()

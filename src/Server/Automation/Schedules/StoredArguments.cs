@@ -24,7 +24,7 @@ internal static class StoredArguments
         {
             foreach (var step in root["steps"]!.AsArray())
             {
-                isChanged |= edit($"{step!["tool"]}", step["args"]!.AsObject());
+                isChanged |= step!["args"] is JsonObject stepArguments && edit($"{step["tool"]}", stepArguments);
             }
         }
 

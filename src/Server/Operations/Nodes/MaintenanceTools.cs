@@ -237,7 +237,7 @@ internal sealed class MaintenanceTools(
         var packages = (PendingUpgrade?)null;
         if (upgrade && shellService.GetUpgradeBlocker(liveCluster, node.Value) is { } blocker)
         {
-            warnings.Add(new($"Packages will not be upgraded. {blocker.Reason}") { Cause = blocker.Cause });
+            warnings.Add(PlanWarning.Omission($"Packages will not be upgraded. {blocker.Reason}", blocker.Cause));
         }
         else if (upgrade)
         {

@@ -215,7 +215,7 @@ internal sealed class PackageUpgrader(
     }
 
     public static IEnumerable<PlanWarning> WarnOfRepository(PendingUpgrade? pending) =>
-        pending?.RepositoryProblem is { } problem ? [new(problem) { Cause = CauseCode.NoRepository }] : [];
+        pending?.RepositoryProblem is { } problem ? [PlanWarning.Omission(problem)] : [];
 
     /// <summary>Keeps the run from counting as verified if the node may lack updates.</summary>
     public static void ReportIfIncomplete(SshAptHost host, PendingUpgrade pending, ToolRun run)

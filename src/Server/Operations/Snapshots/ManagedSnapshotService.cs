@@ -18,11 +18,9 @@ internal sealed class ManagedSnapshotService(
 {
     public const string ReplaceDescription = "delete the guest's earlier safety snapshots after a verified update";
 
-    /// <summary>
-    /// The oldest snapshots that outlast an unverified update: that of the last verified update, and the next one, which
-    /// has the last state that is known to work.
-    /// </summary>
-    private const int KeptWhileUnverified = 2;
+    /// <summary>How many snapshots of a guest a recurring schedule keeps, and an update that is not verified.</summary>
+    public const int DefaultKeep = 7;
+
     private const int MaxListedNames = 5;
 
     private readonly List<(string Cluster, int Vmid)> _reserved = [];
@@ -112,7 +110,8 @@ internal sealed class ManagedSnapshotService(
         try
         {
             var recorded = await records.ListForGuestAsync(current.Cluster, current.Vmid, cancellationToken);
-            if (!recorded.Exists(record => record.ScheduleId is null && record.Name != current.Name))
+            var kept = current.IsVerified ? 0 : DefaultKeep - 1;
+            if (recorded.Count(record => record.ScheduleId is null && record.Name != current.Name) <= kept)
             {
                 return null;
             }
@@ -120,7 +119,7 @@ internal sealed class ManagedSnapshotService(
             var handle = await getGuest(cancellationToken);
             var obsolete = (await ListReplaceableAsync(handle, cancellationToken))
                 .Where(snapshot => snapshot.Name != current.Name)
-                .Skip(current.IsVerified ? 0 : KeptWhileUnverified)
+                .SkipLast(kept)
                 .ToList();
             foreach (var snapshot in obsolete)
             {
@@ -161,7 +160,7 @@ internal sealed class ManagedSnapshotService(
             : "until you delete it";
         return replacesEarlier
             ? $"{retention}, unless a later update replaces it. A verified update deletes the guest's earlier safety "
-                + "snapshots, and an unverified one all but the two oldest. Those of failed updates are kept"
+                + $"snapshots, and any other keeps the newest {DefaultKeep}. Those of failed updates are kept"
             : retention;
     }
 

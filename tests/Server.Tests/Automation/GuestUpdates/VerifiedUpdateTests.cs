@@ -141,22 +141,27 @@ public sealed class VerifiedUpdateTests
         );
     }
 
-    [Fact]
-    public async Task An_unverified_update_keeps_the_two_oldest_snapshots_and_its_own()
+    [Theory]
+    [InlineData("app-engine-hang", GuestUpdateState.NotVerified)]
+    [InlineData("guest-bad-upgrade", GuestUpdateState.RolledBack)]
+    public async Task An_update_that_is_not_verified_keeps_the_newest_seven_snapshots(
+        string fault,
+        GuestUpdateState expected
+    )
     {
         await using var rig = await StartAsync();
-        string[] earlier = ["jarvis-00000001", "jarvis-00000002", "jarvis-00000003"];
+        var earlier = Enumerable.Range(1, 8).Select(number => $"jarvis-0000000{number}").ToList();
         foreach (var name in earlier)
         {
             await rig.CreateSafetySnapshotAsync(104, name);
         }
 
-        await rig.FaultAsync("app-engine-hang", "104");
+        await rig.FaultAsync(fault, "104");
         var update = await UpdateAsync(rig, new { guest = 104, check_timeout_s = 30 });
 
-        AssertResult(update, GuestUpdateState.NotVerified);
+        AssertResult(update, expected, "Deleted the earlier snapshots jarvis-00000001");
         Assert.Equivalent(
-            new[] { earlier[0], earlier[1], update.Snapshot },
+            earlier.Skip(2).Append(update.Snapshot),
             await rig.GetSnapshotNamesAsync(SnapshotsPath),
             strict: true
         );

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Jarvis.Server.Automation.RollingUpdates;
 using Jarvis.Server.Automation.Schedules;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Notifications.Routing;
 using Jarvis.Server.Tests.Automation.Schedules;
 using Jarvis.Server.Tests.Operations;
@@ -77,6 +78,26 @@ public sealed class RollingUpdatePackageTests
         Assert.Contains("node003 may not get the updates", run.Warning, StringComparison.Ordinal);
         Assert.Contains("node002 may lack updates", run.Message, StringComparison.Ordinal);
         var reported = Assert.Single(await rig.Tools.WaitForEventsAsync("rolling-update.completed", 1));
+        Assert.NotNull(NotificationFactory.FromEvent(reported));
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_scheduled_update_that_skips_a_node_is_incomplete()
+    {
+        await using var rig = await RollingUpdateRig.StartAsync(withSsh: true);
+        var cluster = rig.Tools.Cluster.Clusters.Only!;
+        var guest = cluster.Current.View.Guests.First(g => g is { Node: "node002", Status: GuestStatus.Running });
+        var type = guest.Type is GuestType.Vm ? "qemu" : "lxc";
+        await rig.Tools.PutToProxmoxAsync($"/nodes/node002/{type}/{guest.Vmid}/config", ("tags", "jarvis-protected"));
+        var args = new { nodes = Nodes, reboot = false };
+        var request = ScheduleTestSupport.Request("rolling_update", args, rig.Tools.InSeconds(60));
+        await rig.Tools.WaitForSuccessAsync(await rig.Tools.ApproveAsync("create_schedule", request));
+
+        var run = Assert.Single(await rig.Tools.FinishRunsAsync(1));
+
+        Assert.StartsWith("node002 will be skipped.", run.Warning, StringComparison.Ordinal);
+        var reported = Assert.Single(await rig.Tools.WaitForEventsAsync("schedule.succeeded", 1));
         Assert.NotNull(NotificationFactory.FromEvent(reported));
     }
 

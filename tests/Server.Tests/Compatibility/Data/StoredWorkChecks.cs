@@ -28,6 +28,8 @@ internal sealed class StoredWorkChecks(JsonNode expected, SimulatorHost proxmox,
         foreach (var id in expected["pausedSchedules"]!.AsArray())
         {
             await VerifyScheduleAsync(admin, $"{id}");
+            await VerifySnapshotLimitAsync(admin, $"{id}");
+            await VerifyScheduleAsync(admin, $"{id}");
         }
     }
 
@@ -69,6 +71,29 @@ internal sealed class StoredWorkChecks(JsonNode expected, SimulatorHost proxmox,
 
         var report = (await admin.GetAsync(conversation))["lines"]!.AsArray()[^1]!;
         Assert.Contains($"({request["vmid"]}) is running", $"{report["text"]}", StringComparison.Ordinal);
+    }
+
+    /// <summary>The stored schedules keep all of their snapshots until the recommended fix is approved.</summary>
+    private static async Task VerifySnapshotLimitAsync(JsonClient admin, string id)
+    {
+        const string Limit = "\"keep\":7";
+        Assert.DoesNotContain(Limit, await ReadArgumentsAsync(), StringComparison.Ordinal);
+
+        await JsonClient.ReadTextAsync(
+            await admin.SendAsync(
+                HttpMethod.Post,
+                "/api/tools/execute",
+                new { tool = "limit_schedule_snapshots", args = new { id }, confirmed = true }
+            )
+        );
+
+        Assert.Contains(Limit, await ReadArgumentsAsync(), StringComparison.Ordinal);
+
+        async Task<string> ReadArgumentsAsync()
+        {
+            var schedules = (await admin.GetAsync("/api/schedules"))["items"]!.AsArray();
+            return schedules.Single(schedule => $"{schedule!["id"]}" == id)!["args"]!.ToJsonString();
+        }
     }
 
     /// <summary>A schedule runs only with its stored approval.</summary>

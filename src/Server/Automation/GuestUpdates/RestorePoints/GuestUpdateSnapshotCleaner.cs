@@ -18,7 +18,7 @@ internal sealed class GuestUpdateSnapshotCleaner(
         CancellationToken cancellationToken
     )
     {
-        // The messages of the other states already name the snapshot or backup.
+        // A guest that may be broken keeps every snapshot, and its message already names the last one.
         if (
             (result.Snapshot ?? result.Backup) is null
             || result.State
@@ -27,6 +27,7 @@ internal sealed class GuestUpdateSnapshotCleaner(
                     or GuestUpdateState.NotVerified
                     or GuestUpdateState.Blocked
                     or GuestUpdateState.Skipped
+                    or GuestUpdateState.RolledBack
                 )
         )
         {
@@ -44,6 +45,11 @@ internal sealed class GuestUpdateSnapshotCleaner(
                 cancellationToken
             );
             result = result with { Message = UpdateText.JoinSentences(result.Message, replaced) };
+        }
+
+        if (result.State is GuestUpdateState.RolledBack)
+        {
+            return result;
         }
 
         if (!isVerified || !job.Request.DeleteSnapshot || job.IsResultAdvisory)
