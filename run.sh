@@ -184,12 +184,11 @@ if [[ -n ${Jarvis__Tls__CertificateFile:-} ]] || { [[ $address != 127.* && $addr
 port_in_use() { (exec 3<>"/dev/tcp/$here/$port") 2>/dev/null; }
 
 # The probe uses plain HTTP, so a running server returns 400 on a TLS port, and may return 403 behind a proxy.
-# It returns 503 while a database is unavailable, and the dashboard then shows the cause.
 ready() (
   exec 3<>"/dev/tcp/$here/$port" || exit 1
   printf 'GET /api/health/ready HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n' >&3
   IFS= read -r -t 5 status <&3
-  [[ $status == *" 200 "* || $status == *" 503 "* || $scheme == https && $status == *" 400 "* || ${#proxies[@]} -gt 0 && $status == *" 403 "* ]]
+  [[ $status == *" 200 "* || $scheme == https && $status == *" 400 "* || ${#proxies[@]} -gt 0 && $status == *" 403 "* ]]
 ) 2>/dev/null
 
 ! port_in_use || fail "port $port is in use; choose another with --port"

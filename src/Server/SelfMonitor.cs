@@ -69,8 +69,7 @@ internal sealed class SelfMonitor(
         }
         else if (hasFailed)
         {
-            var effect = health.Status is HealthStatus.Unhealthy ? "Jarvis cannot send alerts. " : "";
-            var text = $"{effect}{health.Description}";
+            var text = $"Alerts and changes may be suspended. {health.Description}";
             Record(StorageSubject, Severity.Critical, "Jarvis cannot use its databases.", text, StorageDelay);
         }
     }

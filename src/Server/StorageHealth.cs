@@ -7,8 +7,8 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 namespace Jarvis.Server;
 
 /// <summary>
-/// Reports every database that cannot be used. Without the settings or the event log, Jarvis raises no alerts, so it is
-/// Unhealthy. Without the others, it is Degraded.
+/// Reports every database that cannot be used. The result is Degraded, not Unhealthy: a restart would not help, and a
+/// proxy must keep routing to the live view and the emergency sign-in.
 /// </summary>
 internal sealed class StorageHealth(
     StorageGuard guard,
@@ -36,17 +36,8 @@ internal sealed class StorageHealth(
             from store in stores
             let problem = guard.DescribeLoss(store.Database) ?? store.Problem
             where problem is not null
-            select (store.Database, Text: $"{store.Database} is unavailable: {problem.TrimEnd('.')}.")
+            select $"{store.Database} is unavailable: {problem.TrimEnd('.')}."
         ).ToList();
-        if (problems.Count == 0)
-        {
-            return HealthCheckResult.Healthy();
-        }
-
-        var stopsAlerts = problems.Exists(problem => problem.Database is AppDb.Name or DataFiles.Events);
-        return new(
-            stopsAlerts ? HealthStatus.Unhealthy : HealthStatus.Degraded,
-            string.Join(' ', problems.Select(problem => problem.Text))
-        );
+        return problems.Count == 0 ? HealthCheckResult.Healthy() : HealthCheckResult.Degraded(string.Join(' ', problems));
     }
 }

@@ -88,8 +88,11 @@ internal static class UpsStatusFactory
             StringComparer.OrdinalIgnoreCase
         );
         var charge = ReadNumber("battery.charge", 100);
-        var isTesting = IsTesting(since);
         var hasMainsVoltage = volts >= Math.Max(MinMainsVolts, ReadNumber("input.transfer.low", 1_000) ?? 0);
+        var hasLostInput = previous.Trend.MeasuresInput && volts < MinMainsVolts;
+        // The power can fail during a test, and the test's result can be stuck.
+        var mayRunOut = hasLostInput || (flags.Contains(UpsFlags.LowBattery) && !hasMainsVoltage);
+        var isTesting = flags.Contains(UpsFlags.Calibrating) || (BeganWithTest(since) && !mayRunOut);
         var isInDoubt =
             flags.IsSupersetOf([UpsFlags.Online, UpsFlags.Discharging])
             && !flags.Contains(UpsFlags.Charging)
@@ -100,7 +103,6 @@ internal static class UpsStatusFactory
                 ? ChargeDrain.Update(previous.Trend.Drain, percent, flags.Contains(UpsFlags.LowBattery), now)
                 : null;
         var isDraining = drain?.IsPowerCut ?? (isInDoubt && HasLastingLowBattery(since, now));
-        var hasLostInput = previous.Trend.MeasuresInput && volts < MinMainsVolts;
         var state = GetState(flags, isTesting, hasLostInput || isDraining);
         var runtime = ReadNumber("battery.runtime", MaxRuntimeSeconds);
         runtime = runtime is UnavailableRuntime ? null : runtime;
@@ -171,16 +173,10 @@ internal static class UpsStatusFactory
         };
 
     /// <summary>A test that was "in progress" long before the discharge is a stuck value, and must not hide a power cut.</summary>
-    private static bool IsTesting(ImmutableDictionary<string, DateTimeOffset> since) =>
-        since.ContainsKey(UpsFlags.Calibrating)
-        || (
-            since.TryGetValue(UpsFlags.Testing, out var testSince)
-            && (
-                since.TryGetValue(UpsFlags.OnBattery, out var start)
-                || since.TryGetValue(UpsFlags.Discharging, out start)
-            )
-            && start - testSince <= MaxTestStartDelay
-        );
+    private static bool BeganWithTest(ImmutableDictionary<string, DateTimeOffset> since) =>
+        since.TryGetValue(UpsFlags.Testing, out var testSince)
+        && (since.TryGetValue(UpsFlags.OnBattery, out var start) || since.TryGetValue(UpsFlags.Discharging, out start))
+        && start - testSince <= MaxTestStartDelay;
 
     /// <summary>The only evidence of a UPS that reports no charge.</summary>
     private static bool HasLastingLowBattery(ImmutableDictionary<string, DateTimeOffset> since, DateTimeOffset now) =>

@@ -96,7 +96,7 @@ internal sealed class CheckHarness(ClusterRig rig, LiveCluster cluster, Simulato
             found = thresholdEvaluator.Evaluate(
                 cluster.Current.View,
                 new(),
-                EvaluationContext.WithoutMaintenance(TimeSpan.FromSeconds(32 * evaluation), rig.Server.Time.GetUtcNow())
+                new EvaluationContext(TimeSpan.FromSeconds(32 * evaluation), rig.Server.Time.GetUtcNow())
             )!;
         }
 

@@ -31,7 +31,7 @@ internal sealed class TrackerHarness
 
     /// <summary>The error of the wall clock.</summary>
     public TimeSpan ClockOffset { get; set; }
-    public Func<string, string?, string?> FindMaintenance { get; set; } = (_, _) => null;
+    public Func<string, string?, bool> IsInWindow { get; set; } = (_, _) => false;
     public IReadOnlyList<GuestProbeRequest> ProbeRequests { get; private set; } = [];
     public HashSet<int> GuestsWithServiceChecks { get; } = [];
     public IReadOnlyList<string> RebootingNodes { get; set; } = [];
@@ -53,8 +53,10 @@ internal sealed class TrackerHarness
 
         var result = Tracker.Evaluate(
             View,
-            new(Elapsed, now, FindMaintenance)
+            new(Elapsed, now)
             {
+                IsInWindow = IsInWindow,
+                HasOwnWindow = target => IsInWindow(target, null),
                 HasServiceCheck = GuestsWithServiceChecks.Contains,
                 RebootingNodes = RebootingNodes,
             }

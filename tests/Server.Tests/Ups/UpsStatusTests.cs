@@ -93,8 +93,10 @@ public sealed class UpsStatusTests
     [InlineData("OL DISCHRG", "100 80 80 85 90", null, null, UpsState.Online)]
     [InlineData("OL DISCHRG LB", "7 8 9 10", null, null, UpsState.Online)]
     [InlineData("OL DISCHRG LB", "100 60 30 8", "input.voltage", "230", UpsState.Online)]
-    [InlineData("OL DISCHRG LB", "100 60 30 8", "ups.test.result", "In progress", UpsState.Calibrating)]
-    [InlineData("OB DISCHRG LB", "100 60 30 8", "ups.test.result", "In progress", UpsState.Calibrating)]
+    [InlineData("OL DISCHRG", "100 80 60 40", "ups.test.result", "In progress", UpsState.Calibrating)]
+    [InlineData("OB DISCHRG", "100 80 60 40", "ups.test.result", "In progress", UpsState.Calibrating)]
+    [InlineData("OL DISCHRG LB", "10 9 8 7", "ups.test.result", "In progress", UpsState.OnBattery)]
+    [InlineData("OB DISCHRG LB", "8", "ups.test.result", "In progress", UpsState.OnBattery)]
     [InlineData("OL DISCHRG CAL LB", "100 60 30 8", null, null, UpsState.Calibrating)]
     public void A_charge_that_keeps_falling_is_a_power_cut_unless_the_mains_or_a_test_explains_it(
         string words,
@@ -122,6 +124,16 @@ public sealed class UpsStatusTests
 
         Assert.Equal(UpsState.Online, online.State);
         Assert.Equal(UpsState.OnBattery, Read(online, "OB DISCHRG", stuck).State);
+    }
+
+    [Fact]
+    public void A_power_cut_during_a_deep_test_is_noticed_by_the_input_voltage()
+    {
+        var inProgress = ("ups.test.result", "In progress");
+        var testing = Poll(Unknown, "OB DISCHRG LB", times: 20, inProgress, ("input.voltage", "230"));
+
+        Assert.Equal(UpsState.Calibrating, testing.State);
+        Assert.Equal(UpsState.OnBattery, Read(testing, "OB DISCHRG", inProgress, ("input.voltage", "0")).State);
     }
 
     [Fact]

@@ -366,7 +366,7 @@ internal sealed class BackupTools(
             Changes =
             [
                 new($"{kind} {vmid.ToString(CultureInfo.InvariantCulture)}", null, start ? "running" : "stopped"),
-                .. config?.OnBoot is not false && IsCopy(liveCluster, backup, config?.Name, keepMacAddresses)
+                .. config?.OnBoot is not false && IsCopy(liveCluster, backup, config?.Name)
                     ? (Change[])[GuestCopies.StartAtBootChange]
                     : [],
             ],
@@ -391,9 +391,9 @@ internal sealed class BackupTools(
         };
     }
 
-    /// <summary>The original can have another VMID after an earlier restore. A user keeps the MAC addresses if it is gone.</summary>
-    private static bool IsCopy(LiveCluster liveCluster, BackupVolume backup, string? name, bool keepMacAddresses) =>
-        (!keepMacAddresses && GetSubject(liveCluster, backup) is not null)
+    /// <summary>The original can have another VMID after an earlier restore.</summary>
+    private static bool IsCopy(LiveCluster liveCluster, BackupVolume backup, string? name) =>
+        GetSubject(liveCluster, backup) is not null
         || liveCluster.Current.View.Guests.Any(guest =>
             guest is { Missing: false, Template: false } && guest.Type == backup.Type && guest.Name == name
         );

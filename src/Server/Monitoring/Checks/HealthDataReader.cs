@@ -155,13 +155,13 @@ internal sealed partial class HealthDataReader(
     )
     {
         var target = ResourceRef.Node(node);
-        var wakesDisks = sleepingDisks is SleepingDisks.Wake;
         var disks = await reader.CheckAsync(
             cluster,
             target,
             "disks",
             1,
-            client => client.GetDisksAsync(node, withSmart: wakesDisks, CancellationToken.None),
+            // With SMART, the list waits for one disk after another to spin up, which can outlast its timeout.
+            client => client.GetDisksAsync(node, withSmart: false, CancellationToken.None),
             cancellationToken
         );
         if (disks is null)
@@ -177,7 +177,8 @@ internal sealed partial class HealthDataReader(
         {
             var check = CheckName.ForSmart(disk.DevPath);
             SmartHealth? smart = null;
-            if (disk.Type is "ssd" or "nvme" || (!wakesDisks && IsInUse(cluster, node, disk)))
+            var isSolidState = disk.Type is "ssd" or "nvme";
+            if (isSolidState || sleepingDisks is SleepingDisks.Wake || IsInUse(cluster, node, disk))
             {
                 smart = await reader.CheckAsync(
                     cluster,
@@ -187,11 +188,11 @@ internal sealed partial class HealthDataReader(
                     client => client.GetSmartAsync(node, disk.DevPath, CancellationToken.None),
                     cancellationToken
                 );
-            }
-            else if (wakesDisks)
-            {
-                // The list has no verdict for a USB stick or a RAID volume, whose own request would fail.
-                smart = new() { Health = disk.Health ?? "UNKNOWN", Wearout = disk.Wearout };
+                if (!isSolidState)
+                {
+                    // The request always fails for a USB stick or a RAID volume.
+                    uncheckedItems.MarkAsExpected(cluster, target, check);
+                }
             }
             else if (sleepingDisks is SleepingDisks.ListAsUnchecked)
             {

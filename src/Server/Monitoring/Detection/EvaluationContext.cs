@@ -3,14 +3,7 @@ namespace Jarvis.Server.Monitoring.Detection;
 /// <summary>The inputs of an evaluation other than the cluster state.</summary>
 /// <param name="Elapsed">The monotonic time.</param>
 /// <param name="Now">The wall-clock time.</param>
-/// <param name="FindMaintenance">
-/// Given a target and its node, describes the active maintenance window, reboot or shutdown, or returns null if there is none.
-/// </param>
-internal sealed record EvaluationContext(
-    TimeSpan Elapsed,
-    DateTimeOffset Now,
-    Func<string, string?, string?> FindMaintenance
-)
+internal sealed record EvaluationContext(TimeSpan Elapsed, DateTimeOffset Now)
 {
     /// <summary>Whether the guest with the given VMID has an enabled service check.</summary>
     public Func<int, bool> HasServiceCheck { get; init; } = static _ => false;
@@ -31,15 +24,15 @@ internal sealed record EvaluationContext(
     public Func<string, string?, string?> FindOngoingShutdown { get; init; } = static (_, _) => null;
 
     /// <summary>Given a target and its node, whether a maintenance window covers it. A window only postpones an alert.</summary>
-    public Func<string, string?, bool> IsInWindow { get; init; } =
-        (target, node) => FindMaintenance(target, node) is not null;
+    public Func<string, string?, bool> IsInWindow { get; init; } = static (_, _) => false;
 
     /// <summary>Whether a one-time window names exactly this target, which says that a user knows about its state.</summary>
-    public Func<string, bool> HasOwnWindow { get; init; } = target => FindMaintenance(target, null) is not null;
+    public Func<string, bool> HasOwnWindow { get; init; } = static _ => false;
 
     /// <summary>Whether Jarvis still tries to read the sensors of the given node.</summary>
     public Func<string, bool> ReadsSensors { get; init; } = static _ => false;
 
-    public static EvaluationContext WithoutMaintenance(TimeSpan at, DateTimeOffset now) =>
-        new(at, now, static (_, _) => null);
+    /// <summary>Whether a maintenance window, or a reboot or shutdown by Jarvis, covers a target on a node.</summary>
+    public bool IsInMaintenance(string target, string? node) =>
+        IsInWindow(target, node) || FindShutdown(target, node) is not null;
 }

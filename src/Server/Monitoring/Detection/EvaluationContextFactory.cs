@@ -25,15 +25,12 @@ internal sealed class EvaluationContextFactory(
         var rebooting = downtime.RebootingNodes;
         var shutDown = downtime.GetCoverage(state.Cluster.Current, now);
         var ongoing = downtime with { Shutdowns = [.. downtime.Shutdowns.Where(shutdown => shutdown.IsOpen)] };
-        var findShutdown = CreateLookup(shutDown);
-        return new(time.GetElapsedTime(_startedAt), now, (target, node) =>
-            FindWindow(target, node)?.Description ?? findShutdown(target, node)
-        )
+        return new(time.GetElapsedTime(_startedAt), now)
         {
-            IsInWindow = (target, node) => FindWindow(target, node) is not null,
+            IsInWindow = (target, node) => windows.Any(w => w.Covers(key, target, node, now)),
             HasOwnWindow = target =>
                 windows.Any(w => w.Target == target && w.Repeat is null && w.Covers(key, target, null, now)),
-            FindShutdown = findShutdown,
+            FindShutdown = CreateLookup(shutDown),
             FindOngoingShutdown = CreateLookup(ongoing.GetCoverage(state.Cluster.Current, now)),
             HasServiceCheck = vmid =>
                 checks.Any(c => c.Definition.Vmid == vmid && c.Definition.Cluster == key && c.Settings.Enabled),
@@ -42,9 +39,6 @@ internal sealed class EvaluationContextFactory(
             IsShutDown = shutDown.Covers,
             ReadsSensors = node => state.Cluster.Temperatures.IsPolled(node, now),
         };
-
-        MaintenanceWindow? FindWindow(string target, string? node) =>
-            windows.FirstOrDefault(w => w.Covers(key, target, node, now));
 
         Func<string, string?, string?> CreateLookup(ShutdownCoverage coverage) =>
             (target, node) =>

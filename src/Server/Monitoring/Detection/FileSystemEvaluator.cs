@@ -80,7 +80,7 @@ internal sealed class FileSystemEvaluator
                 continue;
             }
 
-            if (state.Severity is not null || context.FindMaintenance(target, guest.Node) is null)
+            if (state.Severity is not null || !context.IsInMaintenance(target, guest.Node))
             {
                 state = state.Next(Measure.GuestDisk, threshold, percent, context.Elapsed, isSuppressed: false);
             }

@@ -356,7 +356,7 @@ internal sealed class ThresholdEvaluator(
 
         // A single failed poll may have coincided with mounting the storage.
         var unavailableCount = _unavailableCounts[storage.Id] = _unavailableCounts.GetValueOrDefault(storage.Id) + 1;
-        if (context.FindMaintenance(resource.Id, storage.Node) is not null)
+        if (context.IsInMaintenance(resource.Id, storage.Node))
         {
             // A removed storage with a window of its own raises no alert, even after the window, until it is listed again.
             if (!storage.Missing || !context.HasOwnWindow(resource.Id))
@@ -409,7 +409,7 @@ internal sealed class ThresholdEvaluator(
                 .OnNodes.Where(on =>
                     on.Status is not StorageStatus.Available
                     && view.Nodes.Any(n => n.Name == on.Node && n.Status is NodeStatus.Online)
-                    && context.FindMaintenance(storage.Ref, on.Node) is null
+                    && !context.IsInMaintenance(storage.Ref, on.Node)
                 )
                 .Select(on => on.Node),
         ];
@@ -506,7 +506,7 @@ internal sealed class ThresholdEvaluator(
         if (
             state.Severity is null
             && value >= threshold.Warning
-            && context.FindMaintenance(resource.Id, resource.Node) is not null
+            && context.IsInMaintenance(resource.Id, resource.Node)
         )
         {
             return;

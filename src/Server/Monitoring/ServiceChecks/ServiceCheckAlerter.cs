@@ -21,7 +21,7 @@ internal sealed class ServiceCheckAlerter(AlertStore alerts, EvaluationContextFa
 
     /// <summary>Whether an action or a maintenance window withholds new alerts for the guest's services and apps.</summary>
     public bool IsSuppressed(string cluster, GuestView guest, EvaluationContext context) =>
-        _suppressed.Contains((cluster, guest.Vmid)) || context.FindMaintenance(guest.Ref, guest.Node) is not null;
+        _suppressed.Contains((cluster, guest.Vmid)) || context.IsInMaintenance(guest.Ref, guest.Node);
 
     public Alert? FindOutage(string cluster, GuestView guest) =>
         ServiceCheckConditions.FindOutage(guest, [.. alerts.Active.Where(a => a.Cluster == cluster)]);

@@ -131,7 +131,7 @@ internal static class NotificationRouter
         }
         && (
             route.Clusters.Count == 0
-            || notification.Cluster is null or ['_', ..]
+            || notification.Cluster is null
             || route.Clusters.Contains(IsFromDemo(notification) ? DemoSimulator.Key : notification.Cluster)
             // A real backup server or UPS is listed with every real cluster.
             || (

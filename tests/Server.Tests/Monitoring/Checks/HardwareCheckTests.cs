@@ -96,6 +96,17 @@ public sealed class HardwareCheckTests
     }
 
     [Fact]
+    public async Task A_hard_disk_whose_SMART_request_fails_is_unchecked_and_no_error()
+    {
+        await using var lab = await CheckHarness.StartAsync();
+        await lab.FaultAsync("errors", "*", ("path", "/nodes/pve1/disks/smart"));
+
+        Assert.DoesNotContain(await lab.RunBackgroundAsync(), c => c.Kind == AlertKinds.DiskHealth);
+
+        Assert.False(Assert.Single(lab.Unchecked, item => item.Check is "SMART data of /dev/sda").IsError);
+    }
+
+    [Fact]
     public async Task A_hard_disk_that_may_not_be_woken_is_read_while_in_use_and_is_otherwise_unchecked()
     {
         await using var lab = await CheckHarness.StartAsync();

@@ -307,7 +307,7 @@ public sealed class ClusterStateTrackerTests
     {
         var harness = new TrackerHarness();
         harness.Evaluate();
-        harness.FindMaintenance = (_, _) => "maintenance";
+        harness.IsInWindow = (_, _) => true;
         harness.EndTask(harness.BeginTask("qmshutdown", "102"));
         harness.Set(101, GuestStatus.Stopped);
         harness.Set(102, GuestStatus.Stopped);
@@ -319,7 +319,7 @@ public sealed class ClusterStateTrackerTests
             Assert.Empty(harness.Evaluate());
         }
 
-        harness.FindMaintenance = (_, _) => null;
+        harness.IsInWindow = (_, _) => false;
         Assert.Equal([Crashed], harness.Evaluate(20));
     }
 
@@ -328,7 +328,7 @@ public sealed class ClusterStateTrackerTests
     {
         var harness = new TrackerHarness();
         harness.Evaluate();
-        harness.FindMaintenance = (_, _) => "maintenance";
+        harness.IsInWindow = (_, _) => true;
         for (var i = 0; i < 4; i++)
         {
             harness.Set(101, GuestStatus.Stopped);
@@ -338,7 +338,7 @@ public sealed class ClusterStateTrackerTests
             harness.Evaluate();
         }
 
-        harness.FindMaintenance = (_, _) => null;
+        harness.IsInWindow = (_, _) => false;
         Assert.Empty(harness.Evaluate());
     }
 
@@ -350,7 +350,7 @@ public sealed class ClusterStateTrackerTests
         harness.Set(101, GuestStatus.Stopped);
         harness.Evaluate();
         Assert.Equal([Crashed], harness.Evaluate(20));
-        harness.FindMaintenance = (_, node) => node == "pve1" ? "maintenance" : null;
+        harness.IsInWindow = (_, node) => node == "pve1";
         Assert.Equal([Crashed], harness.Evaluate());
     }
 
@@ -362,7 +362,7 @@ public sealed class ClusterStateTrackerTests
         harness.Set(101, GuestStatus.Stopped);
         harness.Evaluate();
         Assert.Equal([Crashed], harness.Evaluate(20));
-        harness.FindMaintenance = (target, _) => target == "guest/101" ? "intentionally off" : null;
+        harness.IsInWindow = (target, _) => target == "guest/101";
         Assert.Empty(harness.Evaluate());
     }
 
@@ -404,9 +404,9 @@ public sealed class ClusterStateTrackerTests
             Assert.Equal(["guest-flapping guest/101"], harness.Evaluate(3600));
         }
 
-        harness.FindMaintenance = (_, _) => "intentionally off";
+        harness.IsInWindow = (_, _) => true;
         Assert.Empty(harness.Evaluate());
-        harness.FindMaintenance = (_, _) => null;
+        harness.IsInWindow = (_, _) => false;
         harness.Set(101, GuestStatus.Running);
         Assert.Empty(harness.Evaluate());
     }

@@ -183,6 +183,6 @@ public sealed class GuestTransitionTests
             observed,
             new(reason, "a task"),
             null,
-            EvaluationContext.WithoutMaintenance(_at += TimeSpan.FromSeconds(1), Readings.Start + _at)
+            new EvaluationContext(_at += TimeSpan.FromSeconds(1), Readings.Start + _at)
         );
 }

@@ -76,7 +76,7 @@ public sealed class NodeTrackerTests
     {
         var harness = new TrackerHarness();
         harness.Evaluate();
-        harness.FindMaintenance = (_, node) => node == "pve1" ? "maintenance" : null;
+        harness.IsInWindow = (_, node) => node == "pve1";
         harness.Set("pve1", NodeStatus.Offline);
         Assert.Empty(harness.Evaluate());
         if (restarts)
@@ -85,7 +85,7 @@ public sealed class NodeTrackerTests
         }
 
         Assert.Empty(harness.Evaluate(3600));
-        harness.FindMaintenance = (_, _) => null;
+        harness.IsInWindow = (_, _) => false;
         Assert.Contains("node-offline node/pve1", harness.Evaluate());
     }
 
@@ -99,7 +99,7 @@ public sealed class NodeTrackerTests
         harness.EndTask(harness.BeginTask("stopall", ""));
         if (isInWindow)
         {
-            harness.FindMaintenance = (target, node) => node == "pve1" ? "maintenance" : null;
+            harness.IsInWindow = (target, node) => node == "pve1";
         }
 
         harness.Evaluate();
@@ -108,7 +108,7 @@ public sealed class NodeTrackerTests
         Assert.Empty(harness.Evaluate());
         harness.Set("pve1", NodeStatus.Offline);
         Assert.Empty(harness.Evaluate(60));
-        harness.FindMaintenance = (_, _) => null;
+        harness.IsInWindow = (_, _) => false;
         Assert.Empty(harness.Evaluate(3600));
         harness.Set("pve1", NodeStatus.Online);
         harness.Set(101, GuestStatus.Running);
@@ -166,9 +166,9 @@ public sealed class NodeTrackerTests
         Assert.Contains(harness.EvaluateConditions(), c =>
             c is { Kind: AlertKinds.NodeMissing, Target: "node/pve1", Severity: AlertSeverity.Warning }
         );
-        harness.FindMaintenance = (target, _) => target == "node/pve1" ? "removed" : null;
+        harness.IsInWindow = (target, _) => target == "node/pve1";
         Assert.DoesNotContain("node-missing node/pve1", harness.Evaluate());
-        harness.FindMaintenance = (_, _) => null;
+        harness.IsInWindow = (_, _) => false;
         Assert.DoesNotContain("node-missing node/pve1", harness.Evaluate());
         harness.Set("pve1", NodeStatus.Online);
         harness.Set(101, GuestStatus.Running);

@@ -129,7 +129,7 @@ public sealed class ResourceCheckTests
             thresholdEvaluator.Evaluate(
                 sizes.ApplyTo(view),
                 new(),
-                EvaluationContext.WithoutMaintenance(TimeSpan.Zero, clock.GetUtcNow())
+                new EvaluationContext(TimeSpan.Zero, clock.GetUtcNow())
             )!;
     }
 

@@ -307,11 +307,11 @@ public sealed class ThresholdEvaluatorTests
         );
         SetValue("memory node/pve1", 82);
         Assert.Single(
-            evaluator.Evaluate(_harness.View, _settings, EvaluationContext.WithoutMaintenance(default, default))!
+            evaluator.Evaluate(_harness.View, _settings, new EvaluationContext(default, default))!
         );
         SetValue("memory node/pve1", 79);
         Assert.Empty(
-            evaluator.Evaluate(_harness.View, _settings, EvaluationContext.WithoutMaintenance(default, default))!
+            evaluator.Evaluate(_harness.View, _settings, new EvaluationContext(default, default))!
         );
     }
 
@@ -459,7 +459,7 @@ public sealed class ThresholdEvaluatorTests
     {
         _harness.View = _harness.View with { Header = _harness.View.Header with { UnreachableSince = Readings.Start } };
         Assert.Null(
-            _evaluator.Evaluate(_harness.View, _settings, EvaluationContext.WithoutMaintenance(default, default))
+            _evaluator.Evaluate(_harness.View, _settings, new EvaluationContext(default, default))
         );
     }
 

@@ -258,13 +258,6 @@ public sealed class RoutingTests
     }
 
     [Fact]
-    public void A_route_for_one_cluster_also_carries_the_problems_of_a_UPS() =>
-        Assert.Equal(
-            ["1", "2"],
-            GetPathKeys(Warning with { Cluster = "_ups" }, new NotificationRoute { Name = "Lab", Clusters = ["lab"] })
-        );
-
-    [Fact]
     public void A_requested_message_about_the_demo_and_a_real_cluster_with_its_key_need_no_route()
     {
         var inDemo = Warning with { Cluster = "demo" };

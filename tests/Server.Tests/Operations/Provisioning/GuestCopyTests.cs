@@ -85,6 +85,10 @@ public sealed class GuestCopyTests
             await rig.SendToProxmoxAsync(HttpMethod.Delete, $"/nodes/pve1/{type}/{vmid}");
             await rig.Cluster.Server.Time.RunForAsync(TimeSpan.FromMinutes(1), TimeSpan.FromSeconds(5));
         }
+        else if (keepsMacAddresses)
+        {
+            await rig.RunAsync("update_guest", new { guest = vmid, name = "renamed" }, confirmed: true);
+        }
 
         var args = new
         {

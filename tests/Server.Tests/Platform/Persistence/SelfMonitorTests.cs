@@ -1,4 +1,5 @@
-using System.Net;
+using System.Net.Http.Json;
+using System.Text.Json;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Workers;
@@ -18,7 +19,7 @@ public sealed class SelfMonitorTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task A_full_data_disk_gives_one_message_and_no_readiness_until_there_is_space_again()
+    public async Task A_full_data_disk_gives_one_message_and_a_degraded_status_until_there_is_space_again()
     {
         using var folder = new TestFolder();
         using var mount = TmpfsMount.Tmpfs(folder.Path, "32m");
@@ -39,12 +40,12 @@ public sealed class SelfMonitorTests
         await rig.AdvanceAsync(Minute * 5, 3);
 
         Assert.Equal([("The data disk of Jarvis is full.", false)], GetMessages(hook));
-        Assert.Equal(HttpStatusCode.ServiceUnavailable, await GetReadinessAsync(server));
+        Assert.Equal("degraded", await GetReadinessAsync(server));
 
         File.Delete(ballast);
         await rig.AdvanceAsync(Minute * 5, 3);
 
-        Assert.Equal(HttpStatusCode.OK, await GetReadinessAsync(server));
+        Assert.Equal("healthy", await GetReadinessAsync(server));
         Assert.Equal(
             [("The data disk of Jarvis is full.", false), ("The data disk of Jarvis is full.", true)],
             GetMessages(hook).Where(message => !message.Title.Contains("db (102)", StringComparison.Ordinal))
@@ -72,7 +73,7 @@ public sealed class SelfMonitorTests
         await rig.AdvanceAsync(Minute);
         hook.Respond = _ => (200, "{}");
         await rig.AdvanceAsync(Minute * 3);
-        Assert.Equal(HttpStatusCode.ServiceUnavailable, await GetReadinessAsync(rig.Server));
+        Assert.Equal("degraded", await GetReadinessAsync(rig.Server));
 
         command.CommandText = "PRAGMA query_only = OFF";
         await command.ExecuteNonQueryAsync(Cancellation);
@@ -80,7 +81,7 @@ public sealed class SelfMonitorTests
 
         const string title = "Jarvis cannot use its databases.";
         Assert.Equal([(title, false), (title, false), (title, true)], GetMessages(hook).Skip(earlier));
-        Assert.Equal(HttpStatusCode.OK, await GetReadinessAsync(rig.Server));
+        Assert.Equal("healthy", await GetReadinessAsync(rig.Server));
     }
 
     [Fact]
@@ -129,10 +130,10 @@ public sealed class SelfMonitorTests
         }
     }
 
-    private static async Task<HttpStatusCode> GetReadinessAsync(TestServer server)
+    private static async Task<string?> GetReadinessAsync(TestServer server)
     {
-        using var response = await server.SendAsync(HttpMethod.Get, "/api/health/ready");
-        return response.StatusCode;
+        var body = await server.Http.GetFromJsonAsync<JsonElement>("/api/health/ready", Cancellation);
+        return body.GetProperty("status").GetString();
     }
 
     private static List<(string Title, bool IsOver)> GetMessages(FakeWebhookServer hook) =>

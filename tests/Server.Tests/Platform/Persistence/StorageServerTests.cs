@@ -34,8 +34,7 @@ public sealed class StorageServerTests : IDisposable
         await using var server = await TestServer.StartAsync(data: Data);
         var access = (await server.SignInAsync()).Access;
 
-        using var ready = await server.SendAsync(HttpMethod.Get, "/api/health/ready");
-        Assert.Equal(HttpStatusCode.ServiceUnavailable, ready.StatusCode);
+        Assert.Equal("""{"status":"degraded"}""", await server.Http.GetStringAsync("/api/health/ready", Cancellation));
         using var health = await server.SendAsync(HttpMethod.Get, "/api/health", access);
         var text = await health.Content.ReadAsStringAsync(Cancellation);
         Assert.Contains("safety.db is empty", text, StringComparison.Ordinal);

@@ -108,6 +108,16 @@ internal sealed class UncheckedItems(TimeProvider clock)
         }
     }
 
+    /// <summary>Keeps a failed check listed, but not as an error.</summary>
+    public void MarkAsExpected(LiveCluster cluster, string target, CheckName check)
+    {
+        var items = _items.GetOrCreateValue(cluster);
+        if (items.TryGetValue((target, check), out var item))
+        {
+            items.TryUpdate((target, check), item with { IsError = false }, item);
+        }
+    }
+
     public void Remove(LiveCluster cluster, string target, Func<CheckName, bool> matchesCheck)
     {
         var items = _items.GetOrCreateValue(cluster);
