@@ -1,39 +1,36 @@
 using Jarvis.Server.Cli.Diagnostics;
-using Jarvis.Server.Clusters;
+using Jarvis.Server.Platform.Configuration;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Inputs;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Persistence.Backups;
+using Jarvis.Server.Platform.Secrets;
 
 namespace Jarvis.Server.Cli;
 
-/// <summary>The files outside the data folder that a new machine needs to reach the clusters of the configuration.</summary>
+/// <summary>The files outside the data folder that a new machine needs to start with the same configuration.</summary>
 internal static class ConfigurationCopies
 {
     /// <returns>The files to back up, and descriptions of the configured files that are left out.</returns>
     public static (List<string> Included, List<string> Omitted) Find(WebApplicationBuilder settings, DataFolder data)
     {
         var configuration = settings.Configuration;
-        var clusters = configuration.GetSection("Clusters").Get<List<ClusterOptions>>() ?? [];
-        var settingsFiles = (settings.GetLoadedConfiguration()?.Files ?? []).Where(file =>
-            !file.StartsWith(AppContext.BaseDirectory, StringComparison.Ordinal)
-        );
-        (string Key, string? File, bool IsWanted)[] files =
-        [
-            .. settingsFiles.Select(file => ("configuration file", (string?)file, true)),
-            ("Auth:AdminPasswordFile", PasswordFileCheck.GetPath(configuration), false),
-            ("Tls:CertificateFile", configuration["Tls:CertificateFile"], false),
-            ("Tls:KeyFile", configuration["Tls:KeyFile"], false),
-            .. clusters.Select((cluster, i) => ($"Clusters:{i}:TokenFile", (string?)cluster.TokenFile, true)),
-            .. clusters.Select((cluster, i) => ($"Clusters:{i}:CaFile", (string?)cluster.CaFile, true)),
-        ];
+        var catalog = new SettingsCatalog(SettingsClass.Discover(ServerAssemblies.All));
+        var settingsFiles = (settings.GetLoadedConfiguration()?.Files ?? [])
+            .Where(file => !file.StartsWith(AppContext.BaseDirectory, StringComparison.Ordinal))
+            .Select(file => (Key: "configuration file", File: (string?)file));
+        var namedFiles = configuration
+            .AsEnumerable()
+            .Where(setting => catalog.Find(setting.Key) is { } known && NamesFileToCopy(known))
+            .Select(setting => (setting.Key, File: setting.Value))
+            .Append((Key: "Auth:AdminPasswordFile", File: PasswordFileCheck.GetPath(configuration)));
         var external = (
-            from entry in files
+            from entry in settingsFiles.Concat(namedFiles).Distinct()
             where !string.IsNullOrEmpty(entry.File)
             let path = Path.GetFullPath(entry.File)
             where !path.StartsWith(data.Path + Path.DirectorySeparatorChar, StringComparison.Ordinal)
-            select (entry.Key, Path: path, IsIncluded: entry.IsWanted && TryRead(path) is not null)
+            select (entry.Key, Path: path, IsIncluded: TryRead(path) is not null)
         ).ToLookup(entry => entry.IsIncluded);
         return (
             [.. external[true].Select(entry => entry.Path).Distinct()],
@@ -76,11 +73,18 @@ internal static class ConfigurationCopies
         return commands;
     }
 
+    // An external key stays apart from the backups, because the recovery key is in the data folder.
+    private static bool NamesFileToCopy(KnownSetting setting) =>
+        setting.Pattern.EndsWith("File", StringComparison.Ordinal)
+        && setting.Property.DeclaringType != typeof(SecretsOptions);
+
     private static byte[]? TryRead(string file)
     {
         try
         {
-            return TextFile.ReadBytes(file);
+            // Pipes and devices have no length, and reading one could block.
+            var target = File.ResolveLinkTarget(file, returnFinalTarget: true)?.FullName ?? file;
+            return new FileInfo(target).Length > 0 ? TextFile.ReadBytes(file) : null;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

@@ -33,6 +33,7 @@ internal static class MemorySetup
             .AddSingleton<IEmbeddingGenerator<string, Embedding<float>>>(CreateEmbeddingGenerator)
             .AddSingleton<EmbeddingService>()
             .AddSingleton<MemorySearch>()
+            .AddSingleton<MemoryPrivacyFilter>()
             .AddWorker<MemoryMaintenanceWorker>();
         return builder;
     }

@@ -12,6 +12,7 @@ namespace Jarvis.Server.Assistant.Memory;
 internal sealed class MemoryTools(
     MemoryStore memoryStore,
     MemorySearch memorySearch,
+    MemoryPrivacyFilter privacyFilter,
     EmbeddingService embeddings,
     LiveClusters clusters,
     TimeProvider clock
@@ -94,9 +95,11 @@ internal sealed class MemoryTools(
         CancellationToken cancellationToken = default
     )
     {
+        var withheld = await privacyFilter.GetWithheldIdsAsync(GetUser(run), [run.Turn.Provider], cancellationToken);
+        var limit = MaxResults + withheld.Count;
         if (query is "everything")
         {
-            return ToRows(await memoryStore.ListAsync(GetUser(run), null, MaxResults, cancellationToken));
+            return ToRows(await memoryStore.ListAsync(GetUser(run), null, limit, cancellationToken), withheld);
         }
 
         var names = clusters
@@ -105,8 +108,8 @@ internal sealed class MemoryTools(
             )
             .Where(n => query.Contains(n, StringComparison.OrdinalIgnoreCase))
             .ToHashSet(StringComparer.OrdinalIgnoreCase);
-        var matches = await memorySearch.FindAsync(GetUser(run), query, names, MaxResults, cancellationToken);
-        var rows = ToRows(matches.Where(f => f.IsRelevant).Select(f => f.Memory));
+        var matches = await memorySearch.FindAsync(GetUser(run), query, names, limit, cancellationToken);
+        var rows = ToRows(matches.Where(f => f.IsRelevant).Select(f => f.Memory), withheld);
         return embeddings.IsServerFailing
             ? rows with
             {
@@ -174,11 +177,12 @@ internal sealed class MemoryTools(
             Undo = undo ? "delete the memory again" : "restore the memory within a day",
         };
 
-    private static Rows<MemoryRow> ToRows(IEnumerable<MemoryEntry> entries) =>
+    private static Rows<MemoryRow> ToRows(IEnumerable<MemoryEntry> entries, HashSet<long> withheld) =>
         new(
             [
                 .. entries
-                    .Where(m => !m.Proposed)
+                    .Where(m => !m.Proposed && !withheld.Contains(m.Id))
+                    .Take(MaxResults)
                     .Select(m => new MemoryRow(m.Id, m.Text, m.At, m.Tier.ToString().ToLowerInvariant(), m.Source)),
             ],
             0,

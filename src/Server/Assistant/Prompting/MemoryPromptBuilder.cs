@@ -7,7 +7,7 @@ using Jarvis.Server.Platform.Formatting;
 namespace Jarvis.Server.Assistant.Prompting;
 
 /// <summary>Selects a user's memories that are relevant to a question and formats them for the prompt.</summary>
-internal sealed class MemoryPromptBuilder(MemoryStore memoryStore, MemorySearch memorySearch)
+internal sealed class MemoryPromptBuilder(MemoryStore memoryStore, MemorySearch memorySearch, MemoryPrivacyFilter privacyFilter)
 {
     private const int MaxTokens = 600;
     private const int UntrustedTagTokens = 60;
@@ -19,6 +19,7 @@ internal sealed class MemoryPromptBuilder(MemoryStore memoryStore, MemorySearch 
     /// </summary>
     public async Task<string?> BuildAsync(
         string userName,
+        IEnumerable<string> providers,
         Utterance question,
         Turn turn,
         CancellationToken cancellationToken
@@ -35,6 +36,8 @@ internal sealed class MemoryPromptBuilder(MemoryStore memoryStore, MemorySearch 
             }
         }
 
+        var withheld = await privacyFilter.GetWithheldIdsAsync(userName, providers, cancellationToken);
+        rows = [.. rows.Where(row => !withheld.Contains(row.Memory.Id))];
         var names = question
             .NamedResources.Select(m => m.Guest?.Name ?? m.Node?.Name ?? m.Storage?.Name)
             .OfType<string>()

@@ -1,22 +1,18 @@
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Http;
-using Jarvis.Server.Platform.Inputs;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Persistence.Backups;
 
 namespace Jarvis.Server.Backups.SelfBackups;
 
 /// <summary>Shows the recovery key, and records that an administrator has stored it.</summary>
-internal sealed class RecoveryKeyService(DataFolder folder, BackupTimer timer, EventLog events)
+internal sealed class RecoveryKeyService(DataFolder folder, BackupTimer timer, PlainBackupWorker plainBackups, EventLog events)
 {
-    /// <summary>Holds the ID of the confirmed key, so that a new key needs a new confirmation.</summary>
-    private const string ConfirmationFile = "recovery-key-stored";
-
     public RecoveryKeyStatus GetStatus()
     {
-        var id = RecoveryKey.Find(folder)?.Id;
-        var isStored = id is not null && ReadConfirmedId() == id;
-        return new(id, isStored, NeedsReminder: !isStored && (id is not null || timer.EnabledAt is not null));
+        var key = RecoveryKey.Find(folder);
+        var isStored = key?.IsConfirmed(folder) is true;
+        return new(key?.Id, isStored, NeedsReminder: !isStored && (key is not null || timer.EnabledAt is not null));
     }
 
     /// <summary>Creates the key, so that administrators are reminded of it before the first backup.</summary>
@@ -43,7 +39,8 @@ internal sealed class RecoveryKeyService(DataFolder folder, BackupTimer timer, E
     /// <exception cref="IOException">The confirmation cannot be saved.</exception>
     public ApiResult<RecoveryKeyStatus> Confirm(string id, string actor)
     {
-        if (RecoveryKey.Find(folder)?.Id != id)
+        var key = RecoveryKey.Find(folder);
+        if (key?.Id != id)
         {
             return ApiError.Conflict(
                 "RECOVERY_KEY_CHANGED",
@@ -51,11 +48,9 @@ internal sealed class RecoveryKeyService(DataFolder folder, BackupTimer timer, E
             );
         }
 
-        DataInventory.WriteLines(folder, ConfirmationFile, [id]);
+        key.Confirm(folder);
+        plainBackups.OnKeyConfirmed();
         events.PostUserEvent("recovery-key.stored", Severity.Info, actor, $"{actor} stored the recovery key.");
         return GetStatus();
     }
-
-    private string? ReadConfirmedId() =>
-        File.Exists(folder.File(ConfirmationFile)) ? TextFile.Read(folder.File(ConfirmationFile)).Trim() : null;
 }

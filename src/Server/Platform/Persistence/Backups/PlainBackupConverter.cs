@@ -13,19 +13,25 @@ internal sealed class PlainBackupConverter(DataFolder folder)
 {
     /// <summary>
     /// Replaces each plain archive of this installation atomically. The archives of another installation are left alone,
-    /// because its administrator does not have this recovery key.
+    /// because its administrator does not have this recovery key. Does nothing until the key is confirmed as stored,
+    /// because an archive that outlasts the machine would then lose its secrets.
     /// </summary>
     /// <exception cref="IOException">The directory cannot be listed.</exception>
     /// <exception cref="UnauthorizedAccessException">The directory cannot be listed.</exception>
     public async Task<List<BackupConversion>> ConvertAsync(string directory, CancellationToken cancellationToken)
     {
+        if (RecoveryKey.Find(folder) is not { } key || !key.IsConfirmed(folder))
+        {
+            return [];
+        }
+
         var options = new EnumerationOptions { AttributesToSkip = FileAttributes.ReparsePoint };
         List<BackupConversion> results = [];
         foreach (var archive in Directory.GetFiles(directory, "*.tar.gz", options).Order(StringComparer.Ordinal))
         {
             if (await IsOwnPlainArchiveAsync(archive, cancellationToken))
             {
-                results.Add(new(archive, await TryConvertAsync(archive, cancellationToken)));
+                results.Add(new(archive, await TryConvertAsync(archive, key, cancellationToken)));
             }
         }
 
@@ -56,7 +62,7 @@ internal sealed class PlainBackupConverter(DataFolder folder)
         && File.Exists(folder.File(entry.Path))
         && BackupManifestEntry.Create(entry.Path, folder.File(entry.Path), entry.Permissions) == entry;
 
-    private async Task<string?> TryConvertAsync(string archive, CancellationToken cancellationToken)
+    private async Task<string?> TryConvertAsync(string archive, RecoveryKey key, CancellationToken cancellationToken)
     {
         var tempFile = $"{archive}.{Guid.NewGuid():N}";
         var staging = DataFolderBackup.CreateLocalStagingFolder(folder);
@@ -78,7 +84,6 @@ internal sealed class PlainBackupConverter(DataFolder folder)
                 .Where(path => BackupContents.NeedsRecoveryKey(staging, path))
                 .ToHashSet(StringComparer.Ordinal);
             var writer = new BackupArchiveWriter(path => File.OpenRead(Path.Combine(staging, path)));
-            var key = RecoveryKey.LoadOrCreate(folder);
             await writer.WriteAsync(tempFile, manifest, key, secretPaths, cancellationToken);
             if (Environment.IsPrivilegedProcess && FileOwner.Find(archive) is { User: not 0 } owner)
             {

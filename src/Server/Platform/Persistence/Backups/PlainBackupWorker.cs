@@ -14,6 +14,8 @@ internal sealed partial class PlainBackupWorker(
 
     protected override bool IsIdle => true;
 
+    public void OnKeyConfirmed() => Wake();
+
     protected override async Task TickAsync(CancellationToken cancellationToken)
     {
         var converter = new PlainBackupConverter(folder);

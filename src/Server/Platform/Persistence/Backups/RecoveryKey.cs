@@ -13,6 +13,9 @@ internal sealed class RecoveryKey
 {
     public const string FileName = "recovery.key";
 
+    /// <summary>Holds the ID of the confirmed key, so that a new key needs a new confirmation.</summary>
+    private const string ConfirmationFile = "recovery-key-stored";
+
     // Crockford's base32 has no letters that are mistaken for digits. 32 characters are 160 bits.
     private const string Alphabet = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
     private const int Length = 32;
@@ -75,6 +78,13 @@ internal sealed class RecoveryKey
         return Parse(TextFile.Read(file))
             ?? throw new IOException($"{file} is damaged. Write your recovery key to it, or delete it for a new key.");
     }
+
+    /// <summary>Whether an administrator has confirmed that this key is stored outside the machine.</summary>
+    public bool IsConfirmed(DataFolder folder) =>
+        File.Exists(folder.File(ConfirmationFile)) && TextFile.Read(folder.File(ConfirmationFile)).Trim() == Id;
+
+    /// <exception cref="IOException">The confirmation cannot be saved.</exception>
+    public void Confirm(DataFolder folder) => DataInventory.WriteLines(folder, ConfirmationFile, [Id]);
 
     /// <exception cref="IOException">The folder already has a key, or cannot be written.</exception>
     /// <exception cref="UnauthorizedAccessException">The folder cannot be written.</exception>
