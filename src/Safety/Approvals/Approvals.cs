@@ -265,6 +265,18 @@ public sealed class Approvals
             "the cluster was removed"
         );
 
+    /// <summary>Closes the open requests and stops the jobs of API keys and MCP clients that Jarvis itself has revoked.</summary>
+    public void WithdrawForRevoked(Func<Caller, bool> isRevoked)
+    {
+        _context.Store.Write(transaction =>
+            transaction.Jobs.StopWhere(job => isRevoked(job.Caller), "The API key was revoked.")
+        );
+        WithdrawWhere(
+            approval => isRevoked(JsonSerializer.Deserialize(approval.Caller, SafetyJson.Default.Caller)!),
+            "the API key was revoked"
+        );
+    }
+
     internal void WithdrawWhere(Func<Approval, bool> predicate, string reason)
     {
         var withdrawn = _context.Store.Write(transaction =>

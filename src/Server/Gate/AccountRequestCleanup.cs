@@ -1,4 +1,5 @@
 using Jarvis.Safety;
+using Jarvis.Server.Auth.Credentials;
 using Jarvis.Server.Platform.Persistence;
 using AccountStore = Jarvis.Server.Auth.Accounts.AccountStore;
 
@@ -26,19 +27,18 @@ internal sealed partial class AccountRequestCleanup(
         return Task.CompletedTask;
     }
 
-    /// <summary>Withdraws the requests of the account's keys and apps that no longer exist.</summary>
+    /// <summary>Withdraws the requests and stops the jobs of the account's keys and apps that no longer exist.</summary>
     public async Task OnCredentialsRevokedAsync(string userName)
     {
-        var remaining = await accounts.ListCredentialsAsync(userName, CancellationToken.None);
+        var remaining = (await accounts.ListCredentialsAsync(userName, CancellationToken.None))
+            .Where(credential => credential.Kind is CredentialKinds.ApiKeys or CredentialKinds.ConnectedApps)
+            .Select(credential => credential.Name)
+            .ToHashSet(StringComparer.Ordinal);
         try
         {
-            foreach (var approval in kernel.Approvals.List(limit: int.MaxValue).Where(a => a.Person == userName))
-            {
-                if (FindKeyCaller(approval, userName) is var (caller, key) && !remaining.Exists(c => c.Name == key))
-                {
-                    kernel.Approvals.WithdrawOwn(approval.Id, caller);
-                }
-            }
+            kernel.Approvals.WithdrawForRevoked(caller =>
+                caller.Person == userName && FindKeyName(caller) is { } key && !remaining.Contains(key)
+            );
         }
         catch (StoreUnavailableException e)
         {
@@ -46,31 +46,8 @@ internal sealed partial class AccountRequestCleanup(
         }
     }
 
-    private static (Caller Caller, string Key)? FindKeyCaller(Approval approval, string owner) =>
-        approval.Actor.Split(':', 2) switch
-        {
-            ["key", var key] => (
-                new Caller.ApiKey
-                {
-                    Key = key,
-                    Owner = owner,
-                    Role = Role.Viewer,
-                    Limit = Tier.Green,
-                },
-                key
-            ),
-            ["mcp", var key] => (
-                new Caller.McpClient
-                {
-                    Key = key,
-                    Owner = owner,
-                    Role = Role.Viewer,
-                    Limit = Tier.Green,
-                },
-                key
-            ),
-            _ => null,
-        };
+    private static string? FindKeyName(Caller caller) =>
+        (caller as Caller.ApiKey)?.Key ?? (caller as Caller.McpClient)?.Key;
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Cannot withdraw the approval requests of {User}: {Reason}")]
     private partial void LogNotWithdrawn(string user, string reason);

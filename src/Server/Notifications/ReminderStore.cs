@@ -1,7 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Events;
 using Jarvis.Server.Notifications.Outbox;
-using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Tools;
@@ -71,20 +70,8 @@ internal sealed class ReminderStore(AppDb db, EventLog events, PersonalMessagePu
             cancellationToken
         );
 
-    /// <summary>The reminders of a deleted account are kept, because they are sent to the shared channels.</summary>
-    public void DeleteRows(AppDbContext context, string userName)
-    {
-        var deletedName = DeletedAccounts.FormatName(userName);
-        context
-            .Set<ReminderEntity>()
-            .Where(e => e.CreatedBy == userName)
-            .ExecuteUpdate(s => s.SetProperty(e => e.CreatedBy, deletedName));
-    }
-
-    public IEnumerable<string> DescribeDeletion(AppDbContext context, string userName) =>
-        context.Set<ReminderEntity>().Count(e => e.CreatedBy == userName) is > 0 and var count
-            ? [$"Keeps {Plural.Format(count, "reminder")}, for the shared notification channels."]
-            : [];
+    public void DeleteRows(AppDbContext context, string userName) =>
+        context.Set<ReminderEntity>().Where(e => e.CreatedBy == userName).ExecuteDelete();
 
     /// <summary>
     /// Publishes the due reminders at least once: a server stop in between causes a duplicate, not a loss.

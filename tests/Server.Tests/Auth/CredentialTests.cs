@@ -83,13 +83,11 @@ public sealed class CredentialTests
         var display = await WallTokenTests.SignInAsync(server, ada.WallToken);
         var admin = await server.SignInAsync();
 
-        var removal = await UsersTests.GetAsync(server, "/api/users/ada/removal", admin);
-        Assert.Equal("Kitchen", Assert.Single(removal.GetProperty("wallLinks").EnumerateArray()).GetString());
-        Assert.StartsWith(
-            "Revokes 1 API key (ci), 1 connected app (",
-            Assert.Single(removal.GetProperty("effects").EnumerateArray()).GetString(),
-            StringComparison.Ordinal
-        );
+        var references = await UsersTests.GetAsync(server, "/api/references?kind=user&id=ada", admin);
+        var effects = references.EnumerateArray().Select(r => $"{r.GetProperty("setting")}: {r.GetProperty("effect")}");
+        Assert.Equal(3, references.GetArrayLength());
+        Assert.Contains("API key ci: It will be revoked.", effects);
+        Assert.Contains("Wall link Kitchen: It will be revoked, unless you take it over.", effects);
         using var removed = await server.SendAsync(HttpMethod.Delete, "/api/users/ada" + query, admin.Access);
 
         Assert.Equal((false, false, isTakenOver), await ada.TryAsync());

@@ -51,7 +51,7 @@ public sealed class DeletedAccountTests
             repeated.GetRawText(),
             StringComparison.Ordinal
         );
-        Assert.Equal("bob (deleted)", Assert.Single(await reminders.ListAsync(Cancellation)).By);
+        Assert.Empty(await reminders.ListAsync(Cancellation));
         Assert.Null(await ReadDeviceAsync());
 
         async Task<string?> ReadDeviceAsync()

@@ -16,9 +16,6 @@ public sealed class AccountDataCleaner(IServiceProvider services)
         }
     }
 
-    internal IEnumerable<string> DescribeDeletion(AppDbContext context, string userName) =>
-        AccountData.SelectMany(data => data.DescribeDeletion(context, userName));
-
     internal async Task OnCredentialsRevokedAsync(string userName)
     {
         foreach (var data in AccountData)

@@ -38,27 +38,6 @@ public sealed class AccountStore(AppDb db, AccountDataCleaner cleaner)
         CancellationToken cancellationToken
     ) => db.WriteAsync(context => CredentialStore.RevokeAll(context, name, kinds), cancellationToken);
 
-    /// <summary>Returns what removing the account would change, or null if it does not exist.</summary>
-    public Task<UserRemoval?> DescribeRemovalAsync(string name, CancellationToken cancellationToken) =>
-        db.ReadAsync(
-            context =>
-            {
-                if (context.Find<AccountEntity>(name) is null)
-                {
-                    return null;
-                }
-
-                var credentials = CredentialStore.ListAll(context, name);
-                var revoked = credentials.FindAll(c => c.Kind is not CredentialKinds.WallLinks);
-                string[] revocation = revoked.Count == 0 ? [] : [$"Revokes {Credential.Describe(revoked)}."];
-                return new UserRemoval(
-                    [.. revocation, .. cleaner.DescribeDeletion(context, name)],
-                    [.. credentials.Where(c => c.Kind is CredentialKinds.WallLinks).Select(c => c.Name)]
-                );
-            },
-            cancellationToken
-        );
-
     /// <summary>Unlike the other methods, returns null while the database is unavailable.</summary>
     public async Task<Account?> TryFindAccountAsync(string name, CancellationToken cancellationToken)
     {

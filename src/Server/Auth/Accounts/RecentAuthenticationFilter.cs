@@ -72,7 +72,7 @@ internal static class RecentAuthenticationFilter
                 .RequestServices.GetRequiredService<SessionService>()
                 .FindAsync(user.Session, http.RequestAborted)
             : null;
-        return now - session?.AuthenticatedAt <= TimeSpan.FromMinutes(MaxAgeMinutes) ? session : null;
+        return session?.IsAuthenticatedWithin(TimeSpan.FromMinutes(MaxAgeMinutes), now) is true ? session : null;
     }
 
     private static async ValueTask<object?> InvokeAsync(

@@ -194,13 +194,6 @@ public sealed class UserService(
         return UserChangeResult.Success;
     }
 
-    /// <summary>Returns what removing the account would change, or null if it does not exist.</summary>
-    public async Task<UserRemoval?> DescribeRemovalAsync(string name, CancellationToken cancellationToken)
-    {
-        await wallTokens.AssignOwnersAsync(cancellationToken);
-        return await store.DescribeRemovalAsync(name, cancellationToken);
-    }
-
     /// <summary>Removes an account. Its wall links pass to the actor if <paramref name="takeWallLinks"/> is set.</summary>
     public async Task<UserChangeResult> RemoveAsync(
         string name,
@@ -209,7 +202,6 @@ public sealed class UserService(
         CancellationToken cancellationToken
     )
     {
-        await wallTokens.AssignOwnersAsync(cancellationToken);
         if (!await store.RemoveAsync(name, takeWallLinks ? actor : null, cancellationToken))
         {
             return await GetFailureReasonAsync(name, cancellationToken);
@@ -317,11 +309,6 @@ public enum UserChangeResult
     LastAdmin,
     ScopedAdmin,
 }
-
-/// <summary>What removing an account changes, besides deleting its sessions, chats, memories and standing requests.</summary>
-/// <param name="Effects">One sentence for each effect.</param>
-/// <param name="WallLinks">The names of the wall links that are revoked, unless the administrator takes them over.</param>
-public sealed record UserRemoval(IReadOnlyList<string> Effects, IReadOnlyList<string> WallLinks);
 
 /// <summary>An account as shown to administrators.</summary>
 /// <param name="Name">The lowercase account name.</param>

@@ -32,10 +32,6 @@ internal static class UsersApi
             .ProducesProblem(404)
             .ProducesProblem(409);
         users
-            .MapGet("/{name}/removal", DescribeRemovalAsync)
-            .ProducesProblem(404)
-            .WithSummary("Lists what removing the account would change.");
-        users
             .MapDelete("/{name}", RemoveAsync)
             .RequireRecentSignIn()
             .ProducesProblem(404)
@@ -44,15 +40,6 @@ internal static class UsersApi
                 "Removes an account. With takeWallLinks=true, its wall links pass to you instead of being revoked."
             );
     }
-
-    private static async Task<Results<Ok<UserRemoval>, ProblemHttpResult>> DescribeRemovalAsync(
-        string name,
-        UserService userService,
-        CancellationToken cancellationToken
-    ) =>
-        await userService.DescribeRemovalAsync(name, cancellationToken) is { } removal
-            ? TypedResults.Ok(removal)
-            : ToProblem(UserChangeResult.NotFound, name);
 
     private static async Task<Results<Created<UserView>, ProblemHttpResult>> AddAsync(
         CreateUserRequest request,

@@ -15,7 +15,6 @@ public sealed class CredentialService(
     /// <summary>Call it after the account's sessions have ended, so that none of them can create more.</summary>
     public async Task RevokeAsync(string user, CredentialKinds kinds)
     {
-        await wallTokens.AssignOwnersAsync(CancellationToken.None);
         var revoked = await accounts.RevokeCredentialsAsync(user, kinds, CancellationToken.None);
         if (revoked.Count == 0)
         {

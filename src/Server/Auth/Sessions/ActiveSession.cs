@@ -82,6 +82,10 @@ public sealed class ActiveSession : IDisposable
 
     internal void MarkSeen(DateTimeOffset at) => Interlocked.Exchange(ref _lastSeenTicks, at.UtcTicks);
 
+    /// <summary>A time in the future does not count, so setting the clock back does not extend a confirmation.</summary>
+    internal bool IsAuthenticatedWithin(TimeSpan maxAge, DateTimeOffset now) =>
+        (now - AuthenticatedAt).Duration() <= maxAge;
+
     internal void MarkReauthenticated(DateTimeOffset at) => Interlocked.Exchange(ref _authenticatedTicks, at.UtcTicks);
 
     public void Dispose() => _ended.Dispose();

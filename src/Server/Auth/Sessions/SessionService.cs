@@ -175,13 +175,14 @@ public sealed partial class SessionService(
                 return RefreshResult.Unknown;
             }
 
+            // A session that is still active past its limit shows that the clock has jumped ahead.
+            var limit = row.SsoEndsAt ?? row.Wall?.ExpiresAt;
+            var keepsLifetime = session.IsEmergency || limit <= now;
             var next = row with
             {
                 Generation = generation + 1,
                 RotatedAt = now,
-                ExpiresAt = session.IsEmergency
-                    ? now + GetRemainingTime(session)
-                    : GetExpiry(row.SsoEndsAt ?? row.Wall?.ExpiresAt, now),
+                ExpiresAt = keepsLifetime ? now + GetRemainingTime(session) : GetExpiry(limit, now),
             };
             if (session.IsPersisted)
             {

@@ -10,8 +10,8 @@ internal sealed class WallTokenCredentialStore() : CredentialStore(CredentialKin
     protected override bool Exists(AppDbContext context) => context.HasColumn<WallTokenEntity>("owner");
 
     protected override IEnumerable<string> ListNames(AppDbContext context, string user) =>
-        context.Set<WallTokenEntity>().Where(e => e.Owner == user).Select(e => e.Name).ToList();
+        WallTokenStore.QueryOwned(context, user).Select(e => e.Name).ToList();
 
     protected override void Revoke(AppDbContext context, string user) =>
-        context.Set<WallTokenEntity>().Where(e => e.Owner == user).ExecuteDelete();
+        WallTokenStore.QueryOwned(context, user).ExecuteDelete();
 }

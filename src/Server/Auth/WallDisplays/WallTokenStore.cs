@@ -80,14 +80,20 @@ public sealed class WallTokenStore(AppDb db, TimeProvider time) : IAccountData
             cancellationToken
         );
 
-    internal static void Transfer(AppDbContext context, string owner, string newOwner) =>
-        context
+    /// <summary>Returns the user's links. One without an owner counts for each administrator who can have created it.</summary>
+    internal static IQueryable<WallTokenEntity> QueryOwned(AppDbContext context, string user)
+    {
+        var admins = context.Set<AccountEntity>().Where(account => account.Name == user && account.Role == Role.Admin);
+        return context
             .Set<WallTokenEntity>()
-            .Where(e => e.Owner == owner)
-            .ExecuteUpdate(s => s.SetProperty(e => e.Owner, newOwner));
+            .Where(e => e.Owner == user || (e.Owner == null && admins.Any(admin => admin.CreatedAt <= e.CreatedAt)));
+    }
+
+    internal static void Transfer(AppDbContext context, string owner, string newOwner) =>
+        QueryOwned(context, owner).ExecuteUpdate(s => s.SetProperty(e => e.Owner, newOwner));
 
     void IAccountData.DeleteRows(AppDbContext context, string userName) =>
-        context.Set<WallTokenEntity>().Where(e => e.Owner == userName).ExecuteDelete();
+        QueryOwned(context, userName).ExecuteDelete();
 
     private WallTokenView ToView(AppDbContext context, WallTokenEntity row) =>
         new(row.Id, row.Name, row.CreatedAt, row.LastUsedAt, row.ExpiresAt)

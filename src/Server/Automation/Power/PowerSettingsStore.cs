@@ -103,7 +103,8 @@ internal sealed class PowerSettingsStore(AppDb db) : IClusterData, IAccountData,
         foreach (var cluster in (await LoadAsync(CancellationToken.None)).Keys)
         {
             await UpdateAsync(cluster, settings =>
-                FindPlanOfUser(settings, userName) is { } plan
+                settings.Plan is { DisabledReason: null } plan
+                && (plan.Owner == userName || plan.Approval.ApprovedBy == userName)
                     ? settings with
                     {
                         Plan = plan with
@@ -127,18 +128,6 @@ internal sealed class PowerSettingsStore(AppDb db) : IClusterData, IAccountData,
         ];
         return shutdown with { Stages = stages.Count == 0 ? null : stages };
     }
-
-    IEnumerable<string> IAccountData.DescribeDeletion(AppDbContext context, string userName) =>
-        from document in context.Set<PowerSettingsEntity>().Select(e => e.Document).ToList()
-        let settings = JsonSerializer.Deserialize(document, PowerSettingsJson.Default.PowerSettings)!
-        where FindPlanOfUser(settings, userName) is not null
-        select $"Disables the power plan of {settings.Cluster}. A power cut shuts nothing down until you set it up again.";
-
-    private static StoredPowerPlan? FindPlanOfUser(PowerSettings settings, string userName) =>
-        settings.Plan is { DisabledReason: null } plan
-        && (plan.Owner == userName || plan.Approval.ApprovedBy == userName)
-            ? plan
-            : null;
 
     private static PowerSettings Get(ConcurrentDictionary<string, PowerSettings> cache, string cluster) =>
         cache.GetValueOrDefault(cluster) ?? new(cluster, new());

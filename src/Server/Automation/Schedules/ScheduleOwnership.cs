@@ -79,11 +79,6 @@ internal sealed class ScheduleOwnership(ScheduleStore store, AccountStore accoun
     public void DeleteRows(AppDbContext context, string userName) =>
         _stopped[userName] = ScheduleStore.Disown(context, userName);
 
-    public IEnumerable<string> DescribeDeletion(AppDbContext context, string userName) =>
-        from schedule in ScheduleStore.ListOfUser(context, userName)
-        where schedule.NextRunAt is not null
-        select $"Stops the schedule {ScheduleService.Describe(schedule)}.";
-
     public Task OnDeletedAsync(string userName)
     {
         _stopped.TryRemove(userName, out var stopped);

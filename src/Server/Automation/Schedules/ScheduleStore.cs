@@ -79,7 +79,10 @@ internal sealed class ScheduleStore(AppDb db)
     /// <summary>Stops the schedules that the user created or approved. Returns those that were active.</summary>
     public static List<ScheduleEntity> Disown(AppDbContext context, string user)
     {
-        var affected = ListOfUser(context, user);
+        var affected = context
+            .Set<ScheduleEntity>()
+            .ToList()
+            .FindAll(e => !e.OwnerDeleted && (e.Owner == user || e.GetApproval().ApprovedBy == user));
         var active = affected.FindAll(e => e.NextRunAt is not null);
         foreach (var schedule in affected)
         {
@@ -89,13 +92,6 @@ internal sealed class ScheduleStore(AppDb db)
 
         return active;
     }
-
-    /// <summary>Returns the schedules that the user has created or approved.</summary>
-    public static List<ScheduleEntity> ListOfUser(AppDbContext context, string user) =>
-        context
-            .Set<ScheduleEntity>()
-            .ToList()
-            .FindAll(e => !e.OwnerDeleted && (e.Owner == user || e.GetApproval().ApprovedBy == user));
 
     public Task DisownAsync(string user, CancellationToken cancellationToken) =>
         db.WriteAsync(context => Disown(context, user), cancellationToken);

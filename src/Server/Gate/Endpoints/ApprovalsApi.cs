@@ -18,7 +18,8 @@ internal static class ApprovalsApi
         var approvals = app.MapGroup("/api/approvals")
             .WithTags("Approvals")
             .RequireAuthorization("operator")
-            .AddEndpointFilter(VerdictResults.HandleStoreUnavailableAsync);
+            .AddEndpointFilter(VerdictResults.HandleStoreUnavailableAsync)
+            .AddEndpointFilter(HidePersonalAsync);
         approvals
             .MapGet("", List)
             .AllowScoped()
@@ -78,12 +79,7 @@ internal static class ApprovalsApi
                 .Take(Math.Clamp(limit, 1, MaxListed)),
         ];
 
-    private static Results<Ok<ApprovalView>, ProblemHttpResult> Get(
-        string id,
-        SafetyKernel kernel,
-        FixApprovals fixes,
-        CurrentUser user
-    )
+    private static Results<Ok<ApprovalView>, ProblemHttpResult> Get(string id, SafetyKernel kernel, FixApprovals fixes)
     {
         var fix = fixes.Find(id);
         if (fix is { ApprovalId: null })
@@ -91,12 +87,25 @@ internal static class ApprovalsApi
             return TypedResults.Ok(fixes.CreateView(fix));
         }
 
-        return
-            (kernel.Approvals.Find(fix?.ApprovalId ?? id) ?? fixes.FindLatestRequest(id)) is { } approval
-            && IsVisible(approval, user)
+        return (kernel.Approvals.Find(fix?.ApprovalId ?? id) ?? fixes.FindLatestRequest(id)) is { } approval
             ? TypedResults.Ok(ApprovalView.From(approval))
-            : ApiError.NotFound("APPROVAL_UNKNOWN", "The approval request was not found.").ToProblem();
+            : NotFound();
     }
+
+    /// <summary>Guards every route with an ID, because a decision or an edit also returns the plan or the result.</summary>
+    private static async ValueTask<object?> HidePersonalAsync(
+        EndpointFilterInvocationContext context,
+        EndpointFilterDelegate next
+    )
+    {
+        var http = context.HttpContext;
+        var approvals = http.RequestServices.GetRequiredService<SafetyKernel>().Approvals;
+        var approval = http.GetRouteValue("id") is string id ? approvals.Find(id) : null;
+        return approval is null || IsVisible(approval, CurrentUser.From(http.User)!) ? await next(context) : NotFound();
+    }
+
+    private static ProblemHttpResult NotFound() =>
+        ApiError.NotFound("APPROVAL_UNKNOWN", "The approval request was not found.").ToProblem();
 
     private static bool IsVisible(Approval approval, CurrentUser user) =>
         PersonalCalls.IsVisible(approval.Tool, approval.Person, user.Name, CallerFactory.ToSafetyRole(user.Role));

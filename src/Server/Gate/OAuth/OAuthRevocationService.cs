@@ -34,17 +34,7 @@ internal sealed class OAuthRevocationService(
             grant.Owner,
             $"Revoked the app {grant.Name} of {grant.Owner}: {reason}"
         );
-        var requester = new Caller.McpClient
-        {
-            Key = grant.Name,
-            Owner = grant.Owner,
-            Role = Role.Viewer,
-            Limit = Tier.Green,
-        };
-        foreach (var approval in kernel.Approvals.List(limit: int.MaxValue).Where(a => a.Actor == requester.Actor))
-        {
-            kernel.Approvals.WithdrawOwn(approval.Id, requester);
-        }
+        kernel.Approvals.WithdrawForRevoked(caller => (caller as Caller.McpClient)?.Key == grant.Name);
     }
 
     /// <summary>Deletes a client and revokes its grants. Returns false if it does not exist.</summary>

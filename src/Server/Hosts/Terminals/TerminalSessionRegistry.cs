@@ -168,7 +168,7 @@ internal sealed class TerminalSessionRegistry(
             return (null, new("SESSION_ENDED", "Your session has ended. Sign in again."));
         }
 
-        return time.GetUtcNow() - session.AuthenticatedAt <= TimeSpan.FromHours(options.Value.PasswordHours)
+        return session.IsAuthenticatedWithin(TimeSpan.FromHours(options.Value.PasswordHours), time.GetUtcNow())
             ? (session, null)
             : (
                 null,

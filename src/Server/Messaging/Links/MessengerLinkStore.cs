@@ -81,11 +81,6 @@ internal sealed class MessengerLinkStore(AppDb db, EnrollmentRequirement enrollm
         }
     }
 
-    IEnumerable<string> IAccountData.DescribeDeletion(AppDbContext context, string userName) =>
-        context.Find<MessengerLinkEntity>(userName) is { } link
-            ? [$"Stops all notifications to the Telegram chat {link.ChatId}, until another account links it."]
-            : [];
-
     /// <summary>Returns the time to store for a link that is requested now. The clock may have been set back.</summary>
     public async Task<DateTimeOffset> GetLinkTimeAsync(string userName, CancellationToken cancellationToken)
     {

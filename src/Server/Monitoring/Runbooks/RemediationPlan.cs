@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Monitoring.Runbooks;
 
@@ -30,10 +31,10 @@ internal abstract record RemediationPlan
 
         /// <summary>
         /// Returns the description, which is the tool's own sentence if there is a <see cref="Position"/>. Viewers read it,
-        /// so it is never that of an ORANGE call, which can quote a command.
+        /// so it never comes from a plan that can quote free text, such as a command.
         /// </summary>
         public string Describe(ShownPlan? plan) =>
-            Position is null || plan is not { HasOwnSummary: true, Tier: < Tier.Orange }
+            Position is null || plan is not { HasOwnSummary: true } || !ToolFacts.Get(plan.Tool).Has(ToolTraits.PublicPlan)
                 ? Description
                 : $"{PlainText.Shown(plan.Summary.TrimEnd('.'), MaxSummaryLength)} ({Position})";
     }

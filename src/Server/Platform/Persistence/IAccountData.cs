@@ -11,8 +11,8 @@ public interface IUserOwned
 /// Register it with <see cref="AccountDataSetup"/>.
 /// </summary>
 /// <remarks>
-/// <see cref="DeleteRows"/> and <see cref="OnDeletedAsync"/> also run when an account is added, before it can sign in, because an earlier account with the name can
-/// have left data behind. They must do nothing if the name has no data.
+/// <see cref="DeleteRows"/> and <see cref="OnDeletedAsync"/> also run when an account is added, before it can sign in,
+/// because an earlier account with the name can have left data behind. They must do nothing if the name has no data.
 /// </remarks>
 internal interface IAccountData
 {
@@ -21,9 +21,6 @@ internal interface IAccountData
 
     /// <summary>Deletes or disowns other state, after the deletion is committed and the sessions have ended.</summary>
     Task OnDeletedAsync(string userName) => Task.CompletedTask;
-
-    /// <summary>Returns a sentence for each effect of the deletion, for the dialog that confirms it.</summary>
-    IEnumerable<string> DescribeDeletion(AppDbContext context, string userName) => [];
 
     /// <summary>Runs after a new password has revoked API keys or connected apps of the account.</summary>
     Task OnCredentialsRevokedAsync(string userName) => Task.CompletedTask;

@@ -2,7 +2,7 @@ using Jarvis.Safety;
 
 namespace Jarvis.Server.Platform.References;
 
-/// <summary>The objects that a setting can refer to, other than guests and users.</summary>
+/// <summary>The objects that a setting can refer to, other than guests.</summary>
 public enum ReferenceKind
 {
     Channel,
@@ -12,6 +12,7 @@ public enum ReferenceKind
     Model,
     Pool,
     Storage,
+    User,
 }
 
 /// <summary>An object that a setting refers to.</summary>

@@ -109,7 +109,11 @@ internal sealed class LocalCertificateAuthority(string folder, SecretProtector p
 
     private bool IsUsable(X509Certificate2 leaf, X509Certificate2 authority, IEnumerable<string> names)
     {
-        if (leaf.NotAfter.ToUniversalTime() - time.GetUtcNow() < RenewBefore && leaf.NotAfter < authority.NotAfter)
+        var now = time.GetUtcNow();
+        var expiresSoon = leaf.NotAfter.ToUniversalTime() - now < RenewBefore && leaf.NotAfter < authority.NotAfter;
+        // Browsers refuse a certificate that was issued while the clock was ahead.
+        var isPostdated = leaf.NotBefore.ToUniversalTime() > now && authority.NotBefore.ToUniversalTime() <= now;
+        if (expiresSoon || isPostdated)
         {
             return false;
         }

@@ -89,7 +89,7 @@ public sealed class FileSystemEvaluatorTests
                 guest.Ref,
                 usage,
                 new(),
-                new(_at, Readings.Start + _at, (_, _) => null)
+                new(_at, Readings.Start + _at)
             );
         }
 

@@ -515,7 +515,7 @@ public sealed class ThresholdEvaluatorTests
     private IReadOnlyList<AlertCondition> EvaluateConditions()
     {
         _at += TimeSpan.FromSeconds(IntervalSeconds);
-        return _evaluator.Evaluate(_harness.View, _settings, new(_at, Readings.Start + _at, (_, _) => _window))!;
+        return _evaluator.Evaluate(_harness.View, _settings, new(_at, Readings.Start + _at) { IsInWindow = (_, _) => _window is not null })!;
     }
 
     private void SetValue(string alert, int value)

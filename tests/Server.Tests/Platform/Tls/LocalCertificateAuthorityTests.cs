@@ -31,6 +31,22 @@ public sealed class LocalCertificateAuthorityTests
     }
 
     [Fact]
+    public void A_certificate_that_was_issued_while_the_clock_was_ahead_is_replaced()
+    {
+        using var folder = new TestFolder();
+        var authority = new LocalCertificateAuthority(folder.File("tls"), new(folder.Path), _time);
+        authority.GetOrCreateCertificate(["localhost"]).Dispose();
+        var now = _time.GetUtcNow();
+        _time.AdjustTime(now.AddYears(2));
+        authority.GetOrCreateCertificate(["localhost"]).Dispose();
+        _time.AdjustTime(now);
+
+        using var current = authority.GetOrCreateCertificate(["localhost"]);
+
+        Assert.InRange(now, current.Leaf.NotBefore.ToUniversalTime(), current.Leaf.NotAfter.ToUniversalTime());
+    }
+
+    [Fact]
     public void A_certificate_never_outlives_its_CA_and_is_not_reissued_repeatedly_near_the_end()
     {
         using var folder = new TestFolder();

@@ -5,7 +5,7 @@ import { RemovalList } from './RemovalList.tsx'
 
 /** An object that settings can refer to. Its ID is the key or name that they use. */
 export interface ReferenceTarget {
-  readonly kind: 'channel' | 'cluster' | 'ups' | 'backupServer' | 'model'
+  readonly kind: 'channel' | 'cluster' | 'ups' | 'backupServer' | 'model' | 'user'
   readonly id: string | readonly string[]
 }
 

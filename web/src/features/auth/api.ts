@@ -4,7 +4,6 @@ import type {
   Role,
   SessionView,
   SignInPolicy,
-  UserRemoval,
   UserView,
   WallTokenView,
 } from '../../contract/rest.gen.ts'
@@ -45,9 +44,6 @@ export const updateUser = (
   change: { role?: Role; password?: string; keepAccess?: boolean; scope?: AccessScope | null },
 ): Promise<UserView> =>
   confirmingApi('change this account').patch('/api/users/{name}', { path: { name }, body: change })
-
-export const getUserRemoval = (name: string): Promise<UserRemoval> =>
-  api.get('/api/users/{name}/removal', { path: { name } })
 
 export const deleteUser = (name: string, takeWallLinks: boolean): Promise<void> =>
   confirmingApi('remove this account').delete('/api/users/{name}', {

@@ -3,7 +3,7 @@ using Jarvis.Server.Platform.References;
 
 namespace Jarvis.Server.Automation.Power.Plans;
 
-/// <summary>The UPSes of the power plans. A plan's approval covers all of them, so it ends with any one.</summary>
+/// <summary>The UPSes and users of the power plans. A plan's approval depends on all of them, so it ends with any one.</summary>
 internal sealed class PowerPlanReferences(PowerSettingsStore store, LiveClusters clusters) : IReferenceSource
 {
     private const string Effect = "It will be turned off, and stops protecting the cluster in a power cut.";
@@ -12,8 +12,8 @@ internal sealed class PowerPlanReferences(PowerSettingsStore store, LiveClusters
         from settings in await store.ListAsync(cancellationToken)
         let cluster = clusters.Find(settings.Cluster)
         where cluster is not null
-        from ups in ListUpses(settings.Plan)
-        select new Reference(ups, $"The power plan of {cluster.Entry.Name}", Effect);
+        from target in ListUpses(settings.Plan).Concat(ListUsers(settings.Plan))
+        select new Reference(target, $"The power plan of {cluster.Entry.Name}", Effect);
 
     public async Task ReleaseAsync(ReferenceTarget removed)
     {
@@ -29,6 +29,11 @@ internal sealed class PowerPlanReferences(PowerSettingsStore store, LiveClusters
             );
         }
     }
+
+    private static IEnumerable<ReferenceTarget> ListUsers(StoredPowerPlan? plan) =>
+        plan is { DisabledReason: null }
+            ? ReferenceTarget.From(ReferenceKind.User, [plan.Owner, plan.Approval.ApprovedBy])
+            : [];
 
     private static IEnumerable<ReferenceTarget> ListUpses(StoredPowerPlan? plan) =>
         plan?.GetArguments().Settings is { } settings

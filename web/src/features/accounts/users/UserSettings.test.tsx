@@ -54,15 +54,16 @@ it('changes a role only when the dialog is confirmed', async () => {
 
 it('shows the effects of a removal, and can take over the wall links', async () => {
   const getWrites = renderWithBob({
-    'GET /api/users/bob/removal': {
+    'GET /api/references?kind=user&id=bob': {
       status: 200,
-      body: { effects: ['Revokes 1 API key (ci).'], wallLinks: ['Kitchen'] },
+      body: [{ setting: 'API key ci', effect: 'It will be revoked.' }],
     },
+    'GET /api/wall': { status: 200, body: [{ id: '1', name: 'Kitchen', owner: 'bob' }] },
     'DELETE /api/users/bob?takeWallLinks=true': { status: 204 },
   })
   fireEvent.click(await screen.findByRole('button', { name: 'Remove bob' }))
-  expect(await screen.findByText('Revokes 1 API key (ci).')).toBeTruthy()
-  fireEvent.click(screen.getByRole('checkbox', { name: 'Take over 1 wall link: Kitchen' }))
+  expect(await screen.findByText('API key ci: It will be revoked.')).toBeTruthy()
+  fireEvent.click(await screen.findByRole('checkbox', { name: 'Take over their wall links' }))
   fireEvent.click(screen.getByRole('button', { name: 'Remove user' }))
   await dialogHasClosed()
   expect(getWrites()).toHaveLength(1)
