@@ -38,6 +38,8 @@ internal sealed class StorageHealth(
             where problem is not null
             select $"{store.Database} is unavailable: {problem.TrimEnd('.')}."
         ).ToList();
-        return problems.Count == 0 ? HealthCheckResult.Healthy() : HealthCheckResult.Degraded(string.Join(' ', problems));
+        return problems.Count == 0
+            ? HealthCheckResult.Healthy()
+            : HealthCheckResult.Degraded(string.Join(' ', problems));
     }
 }

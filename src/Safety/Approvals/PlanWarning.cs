@@ -50,7 +50,10 @@ public sealed record PlanWarning(string Text, WarningSeverity Severity = Warning
     public static PlanWarning DataLoss(string text) => new(text, WarningSeverity.DataLoss);
 
     public static PlanWarning Skip(int vmid, string displayName, string reason, CauseCode? cause) =>
-        Omission($"Skipped {displayName}: {reason}", cause) with { Skipped = new(vmid, reason) };
+        Omission($"Skipped {displayName}: {reason}", cause) with
+        {
+            Skipped = new(vmid, reason),
+        };
 
     public static PlanWarning Omission(string text, CauseCode? cause = null) =>
         new(text) { Cause = cause, IsOmission = true };

@@ -2305,44 +2305,6 @@ export interface paths {
         };
         readonly trace?: never;
     };
-    readonly "/api/users/{name}/removal": {
-        readonly parameters: {
-            readonly query?: never;
-            readonly header?: never;
-            readonly path?: never;
-            readonly cookie?: never;
-        };
-        /** Lists what removing the account would change. */
-        readonly get: {
-            readonly parameters: {
-                readonly query?: never;
-                readonly header?: never;
-                readonly path: {
-                    readonly name: string;
-                };
-                readonly cookie?: never;
-            };
-            readonly requestBody?: never;
-            readonly responses: {
-                /** @description OK */
-                readonly 200: {
-                    headers: {
-                        readonly [name: string]: unknown;
-                    };
-                    content: {
-                        readonly "application/json": components["schemas"]["UserRemoval"];
-                    };
-                };
-            };
-        };
-        readonly put?: never;
-        readonly post?: never;
-        readonly delete?: never;
-        readonly options?: never;
-        readonly head?: never;
-        readonly patch?: never;
-        readonly trace?: never;
-    };
     readonly "/api/wall": {
         readonly parameters: {
             readonly query?: never;
@@ -13038,7 +13000,7 @@ export interface components {
             readonly monthlyFixed: boolean;
         };
         /** @enum {string} */
-        readonly CauseCode: "targetUnreadable" | "storeUnavailable" | "targetsChanged" | "runInProgress" | "guestLocked" | "nodeOffline" | "noQuorum" | "storageUnavailable" | "sideEffect" | "unknownTool" | "forbiddenTool" | "sshNotSetUp" | "sshUnreachable" | "sshRejected" | "snapshotsBlock" | "cancelled" | "interrupted" | "dependents" | "freeSpace" | "missingPrivilege" | "noRepository";
+        readonly CauseCode: "targetUnreadable" | "storeUnavailable" | "targetsChanged" | "runInProgress" | "guestLocked" | "nodeOffline" | "noQuorum" | "storageUnavailable" | "sideEffect" | "unknownTool" | "forbiddenTool" | "sshNotSetUp" | "sshUnreachable" | "sshRejected" | "snapshotsBlock" | "cancelled" | "interrupted" | "dependents" | "freeSpace" | "missingPrivilege";
         /** @description Two words shown in the web UI. Saying them next approves one tool call. */
         readonly Challenge: {
             readonly approvalId: string;
@@ -18313,13 +18275,6 @@ export interface components {
             readonly status: null | components["schemas"]["UpsStatus"];
         };
         readonly Usage: Hubs.Usage;
-        /** @description What removing an account changes, besides deleting its sessions, chats, memories and standing requests. */
-        readonly UserRemoval: {
-            /** @description One sentence for each effect. */
-            readonly effects: readonly string[];
-            /** @description The names of the wall links that are revoked, unless the administrator takes them over. */
-            readonly wallLinks: readonly string[];
-        };
         /** @description An account as shown to administrators. */
         readonly UserView: {
             /** @description The lowercase account name. */
@@ -19393,7 +19348,6 @@ export type UpsStatus = components['schemas']['UpsStatus'];
 export type UpsTestRequest = components['schemas']['UpsTestRequest'];
 export type UpsTestResult = components['schemas']['UpsTestResult'];
 export type Usage = components['schemas']['Usage'];
-export type UserRemoval = components['schemas']['UserRemoval'];
 export type UserView = components['schemas']['UserView'];
 export type Verification = components['schemas']['Verification'];
 export type VerificationState = components['schemas']['VerificationState'];

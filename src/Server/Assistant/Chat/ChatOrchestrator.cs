@@ -155,7 +155,13 @@ internal sealed class ChatOrchestrator(
             // The built-in assistant does not use memories.
             var memory = providers.Candidates[0].Card is null
                 ? null
-                : await memoryPromptBuilder.BuildAsync(caller.User, readers, message.Utterance, turn, cancellationToken);
+                : await memoryPromptBuilder.BuildAsync(
+                    caller.User,
+                    readers,
+                    message.Utterance,
+                    turn,
+                    cancellationToken
+                );
             var history = stored.History;
             if (stored.IsUnanswered)
             {

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Runtime.InteropServices;
 using Jarvis.Safety;
+using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
@@ -42,6 +43,27 @@ public sealed class MemoryStore(AppDb db, IOptions<MemoryOptions> options, TimeP
         var maxLength = GetMaxLength(tier);
         return ShortText.Fit(clean, maxLength);
     }
+
+    /// <summary>Returns the IDs of the summaries of conversations in which the provider never answered.</summary>
+    internal Task<List<long>> ListForeignSummariesAsync(
+        string userName,
+        string provider,
+        CancellationToken cancellationToken
+    ) =>
+        db.ReadAsync(
+            context =>
+                context
+                    .Set<MemoryEntity>()
+                    .Where(memory => memory.UserName == userName && memory.Tier == MemoryTier.Conversation)
+                    .Where(memory =>
+                        !context
+                            .Set<ChatLineEntity>()
+                            .Any(line => line.ConversationId == memory.ReplacementKey && line.Provider == provider)
+                    )
+                    .Select(memory => memory.Id)
+                    .ToList(),
+            cancellationToken
+        );
 
     /// <summary>Saves a memory. A fact with identical text is not duplicated.</summary>
     /// <exception cref="MemoryRefusedException">

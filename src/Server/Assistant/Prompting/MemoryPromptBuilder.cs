@@ -7,7 +7,11 @@ using Jarvis.Server.Platform.Formatting;
 namespace Jarvis.Server.Assistant.Prompting;
 
 /// <summary>Selects a user's memories that are relevant to a question and formats them for the prompt.</summary>
-internal sealed class MemoryPromptBuilder(MemoryStore memoryStore, MemorySearch memorySearch, MemoryPrivacyFilter privacyFilter)
+internal sealed class MemoryPromptBuilder(
+    MemoryStore memoryStore,
+    MemorySearch memorySearch,
+    MemoryPrivacyFilter privacyFilter
+)
 {
     private const int MaxTokens = 600;
     private const int UntrustedTagTokens = 60;

@@ -214,7 +214,9 @@ internal sealed class SnapshotRetentionTools(
                     : PlanWarning.Note("No snapshots will be deleted."),
                 .. from handle in handles
                 where keep > 0 && !pruned.Contains(handle)
-                select PlanWarning.Omission($"{handle.Guest.DisplayName} is protected, so Jarvis deletes none of its snapshots."),
+                select PlanWarning.Omission(
+                    $"{handle.Guest.DisplayName} is protected, so Jarvis deletes none of its snapshots."
+                ),
                 .. await MigrationRules.WarnOfSnapshotsAsync(handles, cancellationToken),
             ],
         };

@@ -1,7 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Backups.Actions;
@@ -86,11 +85,22 @@ internal static class BackupPruning
     }
 
     /// <summary>Protects the backups of earlier guests that the plan lists. A failure stops the backup.</summary>
-    public static async Task ProtectAsync(Plan? plan, GuestHandle handle, string storage, CancellationToken cancellationToken)
+    public static async Task ProtectAsync(
+        Plan? plan,
+        GuestHandle handle,
+        string storage,
+        CancellationToken cancellationToken
+    )
     {
         foreach (var change in plan?.Changes.Where(change => change.After is Protected) ?? [])
         {
-            await handle.Client.SetBackupProtectionAsync(handle.Guest.Node, storage, change.What, true, cancellationToken);
+            await handle.Client.SetBackupProtectionAsync(
+                handle.Guest.Node,
+                storage,
+                change.What,
+                true,
+                cancellationToken
+            );
         }
     }
 }

@@ -50,7 +50,11 @@ internal static class EarlierGuestBackupFinding
                 arguments["node"] = node;
             }
 
-            return new("protect_backup", arguments.ToJsonString(), $"Protect the backup of earlier guest {file.Volume.VmId}");
+            return new(
+                "protect_backup",
+                arguments.ToJsonString(),
+                $"Protect the backup of earlier guest {file.Volume.VmId}"
+            );
         }
     }
 }

@@ -6,7 +6,12 @@ using Jarvis.Server.Platform.Persistence.Backups;
 namespace Jarvis.Server.Backups.SelfBackups;
 
 /// <summary>Shows the recovery key, and records that an administrator has stored it.</summary>
-internal sealed class RecoveryKeyService(DataFolder folder, BackupTimer timer, PlainBackupWorker plainBackups, EventLog events)
+internal sealed class RecoveryKeyService(
+    DataFolder folder,
+    BackupTimer timer,
+    PlainBackupWorker plainBackups,
+    EventLog events
+)
 {
     public RecoveryKeyStatus GetStatus()
     {

@@ -503,11 +503,7 @@ internal sealed class ThresholdEvaluator(
         }
 
         // A maintenance window suppresses the alert completely. A task may never end, so it only delays the alert.
-        if (
-            state.Severity is null
-            && value >= threshold.Warning
-            && context.IsInMaintenance(resource.Id, resource.Node)
-        )
+        if (state.Severity is null && value >= threshold.Warning && context.IsInMaintenance(resource.Id, resource.Node))
         {
             return;
         }

@@ -34,7 +34,9 @@ internal abstract record RemediationPlan
         /// so it never comes from a plan that can quote free text, such as a command.
         /// </summary>
         public string Describe(ShownPlan? plan) =>
-            Position is null || plan is not { HasOwnSummary: true } || !ToolFacts.Get(plan.Tool).Has(ToolTraits.PublicPlan)
+            Position is null
+            || plan is not { HasOwnSummary: true }
+            || !ToolFacts.Get(plan.Tool).Has(ToolTraits.PublicPlan)
                 ? Description
                 : $"{PlainText.Shown(plan.Summary.TrimEnd('.'), MaxSummaryLength)} ({Position})";
     }

@@ -144,7 +144,11 @@ public sealed class SnapshotLimitTests
     {
         await using var rig = new ToolRig
         {
-            Cluster = await ClusterRig.StartAsync([1], [("Safety:ProtectedGuests:0", "104")], TestServices.RemoveMonitor),
+            Cluster = await ClusterRig.StartAsync(
+                [1],
+                [("Safety:ProtectedGuests:0", "104")],
+                TestServices.RemoveMonitor
+            ),
         };
         await rig.CreateSafetySnapshotAsync(102, "jarvis-00000001");
         await rig.CreateSafetySnapshotAsync(104, "jarvis-00000002");

@@ -277,9 +277,19 @@ public sealed class ReusedVmidTests
         await using var rig = await ToolRig.StartAsync();
         var volume = await ReplaceAfterBackupAsync(rig, vmid);
         await rig.PutToProxmoxAsync("/storage/nfs", ("prune-backups", "keep-last=1"));
-        var args = new { guest = vmid, storage = "nfs", prune = true };
+        var args = new
+        {
+            guest = vmid,
+            storage = "nfs",
+            prune = true,
+        };
 
-        var (_, refusal) = await rig.CallAsync("backup_guest", args, bearer: await AddScopedUserAsync(rig), dryRun: true);
+        var (_, refusal) = await rig.CallAsync(
+            "backup_guest",
+            args,
+            bearer: await AddScopedUserAsync(rig),
+            dryRun: true
+        );
         await rig.CompleteJobAsync(new { title = "Back up", steps = new[] { new { tool = "backup_guest", args } } });
         await rig.AdvanceOneMinuteAsync();
         await rig.CompleteJobAsync(new { title = "Back up", steps = new[] { new { tool = "backup_guest", args } } });
@@ -310,7 +320,11 @@ public sealed class ReusedVmidTests
             await rig.AdvanceOneMinuteAsync();
             var services = rig.Cluster.Server.Services;
             var scan = ActivatorUtilities.CreateInstance<HealthScan>(services, rig.Cluster.Clusters.Only!);
-            await services.GetServices<IHealthScanStep>().OfType<MissingBackupScan>().Single().RunAsync(scan, ToolRig.Cancellation);
+            await services
+                .GetServices<IHealthScanStep>()
+                .OfType<MissingBackupScan>()
+                .Single()
+                .RunAsync(scan, ToolRig.Cancellation);
             return scan.Findings.FindAll(finding => finding.Kind is EarlierGuestBackupFinding.Kind);
         }
     }

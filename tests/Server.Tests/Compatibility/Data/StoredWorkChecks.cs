@@ -83,7 +83,12 @@ internal sealed class StoredWorkChecks(JsonNode expected, SimulatorHost proxmox,
             await admin.SendAsync(
                 HttpMethod.Post,
                 "/api/tools/execute",
-                new { tool = "limit_schedule_snapshots", args = new { id }, confirmed = true }
+                new
+                {
+                    tool = "limit_schedule_snapshots",
+                    args = new { id },
+                    confirmed = true,
+                }
             )
         );
 

@@ -84,13 +84,7 @@ public sealed class FileSystemEvaluatorTests
         for (var i = 0; i < 12; i++)
         {
             _at += TimeSpan.FromSeconds(32);
-            result = _evaluator.Evaluate(
-                guest,
-                guest.Ref,
-                usage,
-                new(),
-                new(_at, Readings.Start + _at)
-            );
+            result = _evaluator.Evaluate(guest, guest.Ref, usage, new(), new(_at, Readings.Start + _at));
         }
 
         return result;

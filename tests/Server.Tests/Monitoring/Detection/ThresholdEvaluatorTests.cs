@@ -306,13 +306,9 @@ public sealed class ThresholdEvaluatorTests
             ]
         );
         SetValue("memory node/pve1", 82);
-        Assert.Single(
-            evaluator.Evaluate(_harness.View, _settings, new EvaluationContext(default, default))!
-        );
+        Assert.Single(evaluator.Evaluate(_harness.View, _settings, new EvaluationContext(default, default))!);
         SetValue("memory node/pve1", 79);
-        Assert.Empty(
-            evaluator.Evaluate(_harness.View, _settings, new EvaluationContext(default, default))!
-        );
+        Assert.Empty(evaluator.Evaluate(_harness.View, _settings, new EvaluationContext(default, default))!);
     }
 
     [Fact]
@@ -458,9 +454,7 @@ public sealed class ThresholdEvaluatorTests
     public void Thresholds_are_not_evaluated_while_the_cluster_is_unreachable()
     {
         _harness.View = _harness.View with { Header = _harness.View.Header with { UnreachableSince = Readings.Start } };
-        Assert.Null(
-            _evaluator.Evaluate(_harness.View, _settings, new EvaluationContext(default, default))
-        );
+        Assert.Null(_evaluator.Evaluate(_harness.View, _settings, new EvaluationContext(default, default)));
     }
 
     [Theory]
@@ -515,7 +509,11 @@ public sealed class ThresholdEvaluatorTests
     private IReadOnlyList<AlertCondition> EvaluateConditions()
     {
         _at += TimeSpan.FromSeconds(IntervalSeconds);
-        return _evaluator.Evaluate(_harness.View, _settings, new(_at, Readings.Start + _at) { IsInWindow = (_, _) => _window is not null })!;
+        return _evaluator.Evaluate(
+            _harness.View,
+            _settings,
+            new(_at, Readings.Start + _at) { IsInWindow = (_, _) => _window is not null }
+        )!;
     }
 
     private void SetValue(string alert, int value)
