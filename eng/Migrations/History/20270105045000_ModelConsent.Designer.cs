@@ -1688,7 +1688,9 @@ namespace Jarvis.Migrations.History
                         .HasColumnName("address");
 
                     b.Property<bool>("AllowBackground")
+                        .ValueGeneratedOnAdd()
                         .HasColumnType("INTEGER")
+                        .HasDefaultValue(false)
                         .HasColumnName("allow_background");
 
                     b.Property<bool>("CallsTools")
@@ -1734,7 +1736,9 @@ namespace Jarvis.Migrations.History
                         .HasColumnName("output_price");
 
                     b.Property<bool>("ShowNames")
+                        .ValueGeneratedOnAdd()
                         .HasColumnType("INTEGER")
+                        .HasDefaultValue(false)
                         .HasColumnName("show_names");
 
                     b.Property<string>("Thinking")

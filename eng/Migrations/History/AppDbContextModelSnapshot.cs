@@ -1713,7 +1713,9 @@ namespace Jarvis.Migrations.History
                         .HasColumnName("address");
 
                     b.Property<bool>("AllowBackground")
+                        .ValueGeneratedOnAdd()
                         .HasColumnType("INTEGER")
+                        .HasDefaultValue(false)
                         .HasColumnName("allow_background");
 
                     b.Property<bool>("CallsTools")
@@ -1759,7 +1761,9 @@ namespace Jarvis.Migrations.History
                         .HasColumnName("output_price");
 
                     b.Property<bool>("ShowNames")
+                        .ValueGeneratedOnAdd()
                         .HasColumnType("INTEGER")
+                        .HasDefaultValue(false)
                         .HasColumnName("show_names");
 
                     b.Property<string>("Thinking")

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.Auth.ApiKeys;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Persistence;
 using ApiKey = Jarvis.Server.Auth.ApiKeys.ApiKey;
 
@@ -14,6 +15,17 @@ internal sealed class GuestGrantCleanup(ApiKeyStore keys) : IGuestData
         GuestKey guest,
         CancellationToken cancellationToken
     ) => (await FindAsync(guest, cancellationToken)).Count == 0 ? [] : [new("API key grants for this guest")];
+
+    public async Task<IEnumerable<GuestSetting>> ListSettingsAsync(
+        string cluster,
+        CancellationToken cancellationToken
+    ) =>
+        from key in await keys.ListKeysAsync(cancellationToken)
+        from target in ApiKeyCallerFactory.GetPermissions(key).Grants.SelectMany(grant => grant.Targets)
+        where target.Kind is Kind.Guest && target.Cluster == cluster
+        let vmid = ResourceRef.Parse($"guest/{target.Id}").Vmid
+        where vmid is not null
+        select new GuestSetting(vmid.Value, key.CreatedAt);
 
     public Task RevokeAsync(GuestKey guest, CancellationToken cancellationToken) =>
         DeleteAsync(guest, cancellationToken);

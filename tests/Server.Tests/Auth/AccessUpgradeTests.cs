@@ -39,7 +39,7 @@ public sealed class AccessUpgradeTests
     [InlineData(false, Unknown, Open, Open)]
     [InlineData(true, Unknown, Closed, Open)]
     [InlineData(true, Open)]
-    [InlineData(false)]
+    [InlineData(true)]
     public async Task App_logs_stay_open_only_if_an_administrator_opened_them(bool isOpen, params string[] saves)
     {
         await using var server = await TestServer.StartAsync();

@@ -37,7 +37,7 @@ public sealed partial class SetupTests
             ("mira", "admin"),
             (session.Body.GetProperty("user").GetString(), session.Body.GetProperty("role").GetString())
         );
-        Assert.Equal((false, true, 6), await GetStateAsync(server, session));
+        Assert.Equal((false, true, 7), await GetStateAsync(server, session));
         await server.SignInAsync("mira", Password);
         await UsersTests.AssertEventAsync(
             server,
@@ -318,7 +318,7 @@ public sealed partial class SetupTests
             ("Clusters:0:Endpoints:0", "https://127.0.0.1:1"),
             ("Clusters:0:TokenFile", folder.File("token")),
         ]);
-        Assert.Equal((false, false, 6), await GetStateAsync(server, await server.SignInAsync()));
+        Assert.Equal((false, false, 7), await GetStateAsync(server, await server.SignInAsync()));
     }
 
     [Theory]

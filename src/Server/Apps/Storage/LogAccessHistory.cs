@@ -9,7 +9,7 @@ namespace Jarvis.Server.Apps.Storage;
 /// </summary>
 internal static class LogAccessHistory
 {
-    /// <summary>Returns false if the event log cannot tell.</summary>
+    /// <summary>Returns false while the event log is unavailable.</summary>
     public static async Task<bool> WasOpenedByAdminAsync(
         EventLog events,
         string cluster,
@@ -21,14 +21,9 @@ internal static class LogAccessHistory
             // Not ReadAsync, which would apply the scope of the request that happens to load the settings.
             var saves = await events.ReadAfterAsync(0, "app.settings", EventQuery.MaxLimit, cancellationToken);
             var values = saves.Where(row => row.Event.Cluster == cluster).Select(ReadValue).ToList();
-            if (values.Contains(false))
-            {
-                return true;
-            }
 
-            // The very first save opened the logs.
-            var oldest = await events.ReadAfterAsync(0, 1, cancellationToken);
-            return values is [true, ..] && oldest is [{ Id: 1 }];
+            // A save from before the setting existed shows that the upgrade opened them, unless they were closed since.
+            return !values.Contains(null) || values.Contains(false);
         }
         catch (EventLogUnavailableException)
         {

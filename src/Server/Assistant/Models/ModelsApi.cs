@@ -28,6 +28,7 @@ internal static class ModelsApi
             .ProducesProblem(503)
             .WithSummary("Adds a model after a test conversation.");
         api.MapPost("/models/available", ListAvailableAsync)
+            .WithMetadata(new SharedBody(typeof(ModelRequest)))
             .ProducesProblem(400)
             .ProducesProblem(422)
             .ProducesProblem(503)

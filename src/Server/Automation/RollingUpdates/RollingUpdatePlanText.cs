@@ -69,7 +69,7 @@ internal static class RollingUpdatePlanText
                 .. nodes.SelectMany(n => GetChanges(n, update.Choices)),
                 .. PackageUpgrader.GetChanges(packages),
             ],
-            Touches = [.. GetTargets(cluster, nodes, update.Choices.Reboot ? Effect.Interrupts : Effect.Changes)],
+            Touches = [.. GetTargets(cluster, nodes, update)],
             WarningDetails = [.. warnings.Distinct()],
             Duration = update.Choices.Reboot
                 ? "minutes to hours for each node, depending on the time to migrate its guests twice"
@@ -92,9 +92,10 @@ internal static class RollingUpdatePlanText
     private static IEnumerable<PlannedTarget> GetTargets(
         LiveCluster cluster,
         IReadOnlyList<NodeUpdatePlan> nodes,
-        Effect effect
+        RollingUpdate update
     )
     {
+        var effect = update.Choices.Reboot ? Effect.Interrupts : Effect.Changes;
         foreach (var name in RollingUpdateChecks.GetOnlineNodes(cluster).Order(StringComparer.Ordinal))
         {
             var isDue = nodes.Any(n => n.IsDue && n.Node.Name == name);
@@ -104,7 +105,8 @@ internal static class RollingUpdatePlanText
         var displaced = nodes
             .Where(n => n.Node.State is RollingUpdateNodeState.InProgress)
             .SelectMany(n => n.Node.MigratedGuests.Concat(n.Node.ShutDownGuests))
-            .Where(vmid => cluster.Current.Guest(vmid) is { Missing: false });
+            .Where(vmid => cluster.Current.Guest(vmid) is { Missing: false })
+            .Where(vmid => !cluster.Ledger.IsEarlierRecord(vmid, update.StartedAt));
         foreach (var vmid in displaced)
         {
             yield return new(new(Kind.Guest, PlanText.FormatNumber(vmid), cluster.Key), Effect.Changes);

@@ -170,7 +170,7 @@ internal sealed class RollingUpdateSteps(
                 .Where(session.ApprovedGuests.Contains)
                 .Select(session.Cluster.Current.Guest)
                 .OfType<GuestView>()
-                .Where(g => !g.Missing);
+                .Where(g => !g.Missing && !session.Cluster.Ledger.IsEarlierRecord(g.Vmid, session.Update.StartedAt));
     }
 
     private SnapshotDeletionPolicy GetSnapshotPolicy(RollingUpdateSession session) =>

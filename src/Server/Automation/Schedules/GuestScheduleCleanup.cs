@@ -18,6 +18,9 @@ internal sealed class GuestScheduleCleanup(ScheduleStore store, TargetResolver r
 
         /// <summary>The selector matches no other guest now, so every run would be refused.</summary>
         Pause,
+
+        /// <summary>A job also has steps for other guests, and its approval does not cover a part of it.</summary>
+        Stop,
     }
 
     public async Task<IReadOnlyList<GuestDataItem>> DescribeAsync(
@@ -33,6 +36,7 @@ internal sealed class GuestScheduleCleanup(ScheduleStore store, TargetResolver r
                     {
                         Outcome.Delete => "deleted",
                         Outcome.Pause => "paused: it selects no other guest",
+                        Outcome.Stop => "paused: create it again without this guest",
                         _ => "continues without this guest",
                     }
                 )),
@@ -50,10 +54,17 @@ internal sealed class GuestScheduleCleanup(ScheduleStore store, TargetResolver r
                 continue;
             }
 
-            if (outcome is Outcome.Pause && schedule.NextRunAt is not null)
+            if (outcome is not Outcome.Narrow && schedule.NextRunAt is not null)
             {
+                var reason = outcome is Outcome.Pause ? "its last guest" : "one of its guests";
                 await store.SetNextRunAsync(schedule.Id, null, cancellationToken);
-                Post("schedule.paused", $"Paused the schedule {description}: its last guest was deleted.", schedule);
+                Post("schedule.paused", $"Paused the schedule {description}: {reason} was deleted.", schedule);
+            }
+
+            // The approval keeps the guest's identity, so a run is refused even if the schedule is resumed.
+            if (outcome is Outcome.Stop)
+            {
+                continue;
             }
 
             SelectionHistory.Remove(schedule, guest.Vmid);
@@ -89,7 +100,9 @@ internal sealed class GuestScheduleCleanup(ScheduleStore store, TargetResolver r
                 Guests = [.. approval.Guests.Where(pinned => pinned.Target != target)],
             };
             var hasOtherTargets = list is null ? arguments["selector"] is not null : list.Count > 0;
-            affected.Add((schedule, narrowed, hasOtherTargets ? Narrow(schedule, narrowed, guest) : Outcome.Delete));
+            var isSharedJob = arguments["steps"] is not null && narrowed.Guests.Count > 0;
+            var outcome = hasOtherTargets ? Narrow(schedule, narrowed, guest) : Outcome.Delete;
+            affected.Add((schedule, narrowed, isSharedJob ? Outcome.Stop : outcome));
         }
 
         return affected;
@@ -99,7 +112,8 @@ internal sealed class GuestScheduleCleanup(ScheduleStore store, TargetResolver r
     {
         using var scope = AmbientScope.Enter(AccessScope.FromJson(schedule.Scope));
         var action = new ScheduledAction(approval.Tool, approval.Arguments);
-        var selectsOthers = action.FindGuests(resolver)?.Guests.Any(other => other.Vmid != guest.Vmid) is true;
+        var selectsOthers =
+            action.FindGuests(resolver)?.Guests.Any(other => guest.IsReplaced || other.Vmid != guest.Vmid) is true;
         return action.HasSelector && !selectsOthers ? Outcome.Pause : Outcome.Narrow;
     }
 

@@ -265,6 +265,8 @@ internal sealed partial class ResponseRedactor
             ["host", "spice"] => part,
             [var key, var value] when ReportVocabulary.MacOptions.Contains(key) => $"{key}={_names.MacAddress(value)}",
             [var key and ("name" or "bridge" or "mapping" or "host"), var value] => $"{key}={_names.Device(value)}",
+            [var key and ("ip" or "ip6"), var value] when value.Contains('/', StringComparison.Ordinal) =>
+                $"{key}={_names.Get("address", value)}/0",
             ["mp", var value] => $"mp={_names.FilePath(value)}",
             [var key, var value] when ReportVocabulary.Options.Contains(key) => $"{key}={OptionValue(value)}",
             _ => null,
@@ -302,7 +304,7 @@ internal sealed partial class ResponseRedactor
     [GeneratedRegex(@"\A(rootfs|(scsi|virtio|sata|ide|efidisk|tpmstate|mp|unused)[0-9]{1,3})\z")]
     private static partial Regex DiskKey { get; }
 
-    [GeneratedRegex(@"\A(agent|cpu|features|memory|startup|(net|hostpci|usb|serial|dev)[0-9]{1,3})\z")]
+    [GeneratedRegex(@"\A(agent|cpu|features|memory|startup|(net|ipconfig|hostpci|usb|serial|dev)[0-9]{1,3})\z")]
     private static partial Regex PropertyKey { get; }
 
     [GeneratedRegex(@"\A\s*(-?[0-9]{1,9}(-[0-9]{1,9})?|osd\.[0-9]{1,9}|service:(vm|ct):[0-9]{1,9})\z")]

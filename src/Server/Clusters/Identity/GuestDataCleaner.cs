@@ -37,14 +37,74 @@ internal sealed class GuestDataCleaner(Lazy<IEnumerable<IGuestData>> guestData, 
         });
     }
 
-    /// <summary>Cleans up after the VMID has passed to another guest, and reports what that has ended.</summary>
+    /// <summary>Cleans up after the VMID has passed to another guest.</summary>
     public async Task CleanReplacedAsync(LiveCluster cluster, VmidRecord record, CancellationToken cancellationToken)
     {
-        var earlier = new GuestKey(cluster.Key, record.Vmid, record.Tenures[^2].Name ?? "guest");
+        await CleanAsync(cluster, record, record.Tenures[^2].Name, record.Cleanup, cancellationToken);
+        cluster.Ledger.Update(record.Vmid, current =>
+            current.WithLast(current.Last with { RecordsSince = Afterwards }) with
+            {
+                Cleanup = GuestCleanup.None,
+            }
+        );
+    }
+
+    /// <summary>Returns the settings that can be those of a guest that was gone before the ledger began.</summary>
+    public async Task<List<UnclaimedSetting>> ListUnclaimedAsync(
+        LiveCluster cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        List<UnclaimedSetting> unclaimed = [];
+        foreach (var data in guestData.Value)
+        {
+            unclaimed.AddRange(
+                from setting in await data.ListSettingsAsync(cluster.Key, cancellationToken)
+                let hadGuest = cluster.Ledger.Find(setting.Vmid) is not null
+                where !hadGuest || setting.CreatedAt is not null
+                select new UnclaimedSetting(setting.Vmid, setting.CreatedAt, hadGuest)
+            );
+        }
+
+        return unclaimed;
+    }
+
+    /// <summary>Removes the settings that have turned out to be older than their guest, also from the list.</summary>
+    public async Task CleanUnclaimedAsync(
+        LiveCluster cluster,
+        List<UnclaimedSetting> unclaimed,
+        CancellationToken cancellationToken
+    )
+    {
+        foreach (var settings in unclaimed.GroupBy(setting => setting.Vmid).ToList())
+        {
+            if (cluster.Ledger.Find(settings.Key) is not { } record)
+            {
+                continue;
+            }
+
+            var cleanup = settings.Max(setting => SuccessionRules.Judge(record, setting));
+            if (cleanup is not GuestCleanup.None)
+            {
+                await CleanAsync(cluster, record, null, cleanup, cancellationToken);
+                unclaimed.RemoveAll(setting => setting.Vmid == record.Vmid);
+            }
+        }
+    }
+
+    private async Task CleanAsync(
+        LiveCluster cluster,
+        VmidRecord record,
+        string? earlierName,
+        GuestCleanup cleanup,
+        CancellationToken cancellationToken
+    )
+    {
+        var earlier = new GuestKey(cluster.Key, record.Vmid, earlierName ?? "guest") { IsReplaced = true };
         List<GuestDataItem> items = [];
         foreach (var data in guestData.Value)
         {
-            if (record.Cleanup is GuestCleanup.Delete)
+            if (cleanup is GuestCleanup.Delete)
             {
                 items.AddRange(await data.DescribeAsync(earlier, cancellationToken));
                 await data.DeleteAsync(earlier, cancellationToken);
@@ -59,33 +119,25 @@ internal sealed class GuestDataCleaner(Lazy<IEnumerable<IGuestData>> guestData, 
             new()
             {
                 Type = "vmid.reused",
-                Severity = items.Count == 0 && record.Cleanup is GuestCleanup.Delete ? Severity.Info : Severity.Warning,
+                Severity = items.Count == 0 && cleanup is GuestCleanup.Delete ? Severity.Info : Severity.Warning,
                 Source = Source.System,
                 Cluster = cluster.Key,
-                Summary = Describe(record, earlier, items),
-            }
-        );
-        cluster.Ledger.Update(record.Vmid, current =>
-            current.WithLast(current.Last with { RecordsSince = Afterwards }) with
-            {
-                Cleanup = GuestCleanup.None,
+                Summary = Describe(record, earlierName ?? "an earlier guest", cleanup, items),
             }
         );
     }
 
-    private static string Describe(VmidRecord record, GuestKey earlier, List<GuestDataItem> items)
+    private static string Describe(VmidRecord record, string earlier, GuestCleanup cleanup, List<GuestDataItem> items)
     {
         var guest = ResourceRef.FormatGuest(record.Last.Name ?? "guest", record.Vmid);
-        if (record.Cleanup is GuestCleanup.Revoke)
-        {
-            return $"Cannot tell whether {guest} is the guest that had this ID before. Earlier backups do not count for "
-                + "it, and its API key grants and maintenance windows have ended.";
-        }
-
         var summary =
-            $"{guest} is a new guest with the ID of {earlier.Name}, whose backups and history do not count for it.";
-        return items.Count == 0
-            ? summary
-            : $"{summary} {string.Join(' ', items.Select(item => $"{item.Label}: {item.Outcome}."))}";
+            record.Last.Succession is Succession.Known
+                ? $"{guest} is a new guest with the ID of {earlier}, whose backups and history do not count for it."
+                : $"Cannot tell whether {guest} is the guest that had this ID before. Earlier backups do not count for it.";
+        var effects =
+            cleanup is GuestCleanup.Revoke
+                ? ["Its API key grants and maintenance windows have ended."]
+                : items.Select(item => $"{item.Label}: {item.Outcome}.");
+        return string.Join(' ', effects.Prepend(summary));
     }
 }

@@ -156,8 +156,13 @@ internal sealed class GuestTracker(
 
     private async Task TrackAsync(LiveCluster cluster, CancellationToken cancellationToken)
     {
-        await SyncAsync(cluster, null, cancellationToken);
         var tracking = GetTracking(cluster);
+        if (tracking.ListedAt is not null)
+        {
+            tracking.Unclaimed ??= await cleaner.ListUnclaimedAsync(cluster, cancellationToken);
+        }
+
+        await SyncAsync(cluster, null, cancellationToken);
         var due = cluster.Ledger.Records.Where(record => record.NeedsReading && IsDue(record.Vmid));
         foreach (var record in due.Take(MaxReadsPerPoll).ToList())
         {
@@ -171,6 +176,8 @@ internal sealed class GuestTracker(
             await cleaner.CleanReplacedAsync(cluster, record, cancellationToken);
             await SaveAsync(cluster, cancellationToken);
         }
+
+        await cleaner.CleanUnclaimedAsync(cluster, tracking.Unclaimed ?? [], cancellationToken);
 
         bool IsDue(int vmid) =>
             cluster.Unfiltered.Guest(vmid) is { Lock: not ("create" or "clone") } guest
@@ -294,6 +301,7 @@ internal sealed class GuestTracker(
         public bool IsLoaded { get; set; }
         public Freshness PollAge { get; } = new(clock);
         public DateTimeOffset? ListedAt { get; set; }
+        public List<UnclaimedSetting>? Unclaimed { get; set; }
         public List<LifecycleTask> Tasks { get; set; } = [];
 
         /// <summary>The nodes whose history was requested, with the age of a failed request.</summary>

@@ -114,6 +114,25 @@ internal static class SuccessionRules
         return (record with { Tenures = record.Tenures.RemoveAt(record.Tenures.Count - 1) }).WithLast(merged);
     }
 
+    /// <summary>Decides on a setting whose guest the ledger has never seen. Later guests have their own cleanup.</summary>
+    public static GuestCleanup Judge(VmidRecord record, UnclaimedSetting setting)
+    {
+        if (record.Tenures is not [{ Since: { } since, Succession: Succession.Known or Succession.Uncertain } guest])
+        {
+            return GuestCleanup.None;
+        }
+
+        if (!setting.HadGuest)
+        {
+            return guest.Succession is Succession.Known ? GuestCleanup.Delete : GuestCleanup.Revoke;
+        }
+
+        // The guest's other settings may be its own. The first sighting counts too, because a node's clock can be ahead.
+        return setting.CreatedAt < since && setting.CreatedAt < guest.FirstSeenAt
+            ? GuestCleanup.Revoke
+            : GuestCleanup.None;
+    }
+
     private static bool PrecedesFirstSighting(VmidRecord record, LifecycleTask task)
     {
         var firstSeenAt = record.Last.FirstSeenAt;
@@ -167,12 +186,16 @@ internal static class SuccessionRules
 
     private static Succession Judge(VmidRecord record, GuestType type, GuestMarks marks)
     {
-        if (record.Last.Compare(type, marks) is MarkMatch.Different)
+        var last = record.Last;
+        if (last.Compare(type, marks) is MarkMatch.Different)
         {
-            return Succession.Known;
+            // Without a task or a gap in the list, an edit of the name and the network can explain the difference.
+            var mayBeEdit =
+                type == last.Type && marks.CreatedAt == last.Marks?.CreatedAt && record.SuccessorSince is null;
+            return mayBeEdit ? Succession.Uncertain : Succession.Known;
         }
 
-        if (record.Last.Marks is not null)
+        if (last.Marks is not null)
         {
             return Succession.Uncertain;
         }

@@ -13,6 +13,9 @@ internal enum GuestCleanup
     Delete,
 }
 
+/// <summary>A setting that was stored when Jarvis started, and whether its VMID had a known guest then.</summary>
+internal sealed record UnclaimedSetting(int Vmid, DateTimeOffset? CreatedAt, bool HadGuest);
+
 /// <summary>The guest that a backup or a task is of.</summary>
 /// <param name="IsCurrent">Whether it is the guest that has the VMID now, or that had it last.</param>
 /// <param name="Tenure">The guest's latest tenure. Null if Jarvis has never seen that guest.</param>

@@ -22,7 +22,9 @@ internal static class ClusterRegistryApi
             .WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes));
         api.MapPost("/clusters/probe", ProbeAsync)
             .WithSummary("Returns the certificate that an address presents. No secret is sent to the address.");
-        api.MapPost("/clusters/test", TestAsync).WithSummary("Tests a token and reports what it can see.");
+        api.MapPost("/clusters/test", TestAsync)
+            .WithMetadata(new SharedBody(typeof(AddClusterRequest)))
+            .WithSummary("Tests a token and reports what it can see.");
         api.MapPost("/clusters", AddAsync).WithSummary("Adds a cluster and starts monitoring it.");
         api.MapPost("/demo", AddDemoAsync).WithSummary("Adds a simulated cluster that runs inside the server.");
         api.MapGet("/clusters/{key}/settings", GetSettings).WithSummary("A cluster's connection and polling settings.");

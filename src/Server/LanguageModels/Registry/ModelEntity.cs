@@ -37,6 +37,8 @@ internal sealed class ModelEntity
             builder.Property(e => e.MaxOutputTokens).HasColumnName("output_tokens");
             builder.Property(e => e.InputPerMillion).HasColumnName("input_price").HasConversion<string>();
             builder.Property(e => e.OutputPerMillion).HasColumnName("output_price").HasConversion<string>();
+            builder.Property(e => e.AllowBackground).HasDefaultValue(false);
+            builder.Property(e => e.ShowNames).HasDefaultValue(false);
             builder.Property(e => e.Thinking).HasConversion<string>().HasDefaultValue(ThinkingMode.Auto);
         }
     }

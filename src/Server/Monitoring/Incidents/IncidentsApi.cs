@@ -80,6 +80,7 @@ internal static class IncidentsApi
 
     private static async Task<Results<Ok<IncidentPage>, ProblemHttpResult>> ListAsync(
         IncidentStore incidentStore,
+        ClaimsPrincipal user,
         string? cluster,
         string? state,
         [MaxLength(64)] string? before,
@@ -120,7 +121,7 @@ internal static class IncidentsApi
                 [
                     .. items
                         .Where(i => stateFilter is null or IncidentState.Resolved || i.State == stateFilter)
-                        .Select(i => i with { Evidence = [] }),
+                        .Select(i => ShowTo(user, i) with { Evidence = [] }),
                 ],
                 items.Count == pageSize ? items[^1].Id : null
             )
@@ -131,6 +132,7 @@ internal static class IncidentsApi
         string id,
         IncidentStore incidentStore,
         EventLog events,
+        ClaimsPrincipal user,
         CancellationToken cancellationToken
     )
     {
@@ -150,9 +152,21 @@ internal static class IncidentsApi
         );
         // The response contains the current incident, so the events omit their copies of it.
         return TypedResults.Ok(
-            new IncidentDetails(incident, [.. page.Items.Reverse().Select(r => EventView.From(r) with { Data = null })])
+            new IncidentDetails(
+                ShowTo(user, incident),
+                [.. page.Items.Reverse().Select(r => EventView.From(r) with { Data = null })]
+            )
         );
     }
+
+    /// <summary>The arguments of a proposed fix come from a runbook, which only operators can read.</summary>
+    private static Incident ShowTo(ClaimsPrincipal user, Incident incident) =>
+        incident.Proposal is { } proposal && !EventAudience.From(user).IsOperator
+            ? incident with
+            {
+                Proposal = proposal with { Arguments = "{}" },
+            }
+            : incident;
 
     private static async Task<Results<Ok<Incident>, ProblemHttpResult>> AcknowledgeAsync(
         string id,

@@ -51,7 +51,12 @@ internal sealed class RequestBodyMiddleware(
             request.Body.Position = 0;
             var body = await request.ReadFromJsonAsync<JsonElement>(_options, request.HttpContext.RequestAborted);
             var info = _options.GetTypeInfo(type);
-            var error = BodyFields.FindError(body, info, null);
+            var shared = endpoint.Metadata.GetMetadata<SharedBody>();
+            var error = BodyFields.FindError(
+                body,
+                info,
+                shared is null ? null : _options.GetTypeInfo(shared.WriteType)
+            );
             if (error is null)
             {
                 return null;

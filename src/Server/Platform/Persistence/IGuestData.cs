@@ -3,10 +3,17 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 namespace Jarvis.Server.Platform.Persistence;
 
 /// <summary>A guest whose data is described or deleted. It may no longer exist in Proxmox.</summary>
-internal sealed record GuestKey(string Cluster, int Vmid, string Name);
+internal sealed record GuestKey(string Cluster, int Vmid, string Name)
+{
+    /// <summary>Whether another guest has the VMID already.</summary>
+    public bool IsReplaced { get; init; }
+}
 
 /// <summary>A row in the plan of a deletion, such as "Service check “Web UI”" and "deleted".</summary>
 internal sealed record GuestDataItem(string Label, string Outcome = "deleted");
+
+/// <summary>A setting that names a guest by its VMID. <c>CreatedAt</c> is set for those that a revocation ends.</summary>
+internal sealed record GuestSetting(int Vmid, DateTimeOffset? CreatedAt = null);
 
 /// <summary>Data that is deleted with its guest, so that a later guest with the same VMID does not inherit it.</summary>
 internal interface IGuestData
@@ -14,6 +21,10 @@ internal interface IGuestData
     /// <summary>Lists what users have configured for the guest. Internal state is left out.</summary>
     Task<IReadOnlyList<GuestDataItem>> DescribeAsync(GuestKey guest, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<GuestDataItem>>([]);
+
+    /// <summary>Lists the settings that nothing but the VMID ties to a guest.</summary>
+    Task<IEnumerable<GuestSetting>> ListSettingsAsync(string cluster, CancellationToken cancellationToken) =>
+        Task.FromResult<IEnumerable<GuestSetting>>([]);
 
     /// <summary>Ends what would harm a guest that may be another one, such as access to it. Deletes nothing else.</summary>
     Task RevokeAsync(GuestKey guest, CancellationToken cancellationToken) => Task.CompletedTask;

@@ -191,7 +191,14 @@ public sealed class MemoryApiTests
         {
             Assert.Equal(
                 HttpStatusCode.NotFound,
-                (await rig.SendAsync("""{"text":"mine"}""", bea, $"/api/memory/{id}{path}", method: method)).Status
+                (
+                    await rig.SendAsync(
+                        method == HttpMethod.Patch ? """{"text":"mine"}""" : "{}",
+                        bea,
+                        $"/api/memory/{id}{path}",
+                        method: method
+                    )
+                ).Status
             );
         }
 

@@ -7,6 +7,7 @@ using Jarvis.Server.Tests.Automation.Schedules;
 using Jarvis.Server.Tests.Backups.Deletion;
 using Jarvis.Server.Tests.Gate;
 using Jarvis.Server.Tests.Operations;
+using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 using static Jarvis.Server.Tests.Clusters.Identity.ReuseRig;
 
@@ -298,7 +299,7 @@ public sealed class ReusedVmidTests
         Assert.DoesNotContain(volume, $"{refusal}", StringComparison.Ordinal);
         var backups = await rig.GetFromProxmoxAsync($"/nodes/pve3/storage/nfs/content?content=backup&vmid={vmid}");
         Assert.Equal(2, backups.GetArrayLength());
-        var kept = Assert.Single(backups.EnumerateArray(), row => row.TryGetProperty("protected", out _));
+        var kept = Assert.Single(backups.EnumerateArray(), row => row.GetProperty("protected").GetInt32() == 1);
         Assert.Equal(volume, kept.GetProperty("volid").GetString());
     }
 
@@ -320,13 +321,102 @@ public sealed class ReusedVmidTests
             await rig.AdvanceOneMinuteAsync();
             var services = rig.Cluster.Server.Services;
             var scan = ActivatorUtilities.CreateInstance<HealthScan>(services, rig.Cluster.Clusters.Only!);
-            await services
-                .GetServices<IHealthScanStep>()
-                .OfType<MissingBackupScan>()
-                .Single()
-                .RunAsync(scan, ToolRig.Cancellation);
+            var step = services.GetServices<IHealthScanStep>().OfType<MissingBackupScan>().Single();
+            await rig.Cluster.Server.Time.RunUntilAsync(
+                step.RunAsync(scan, ToolRig.Cancellation),
+                TimeSpan.FromSeconds(1)
+            );
             return scan.Findings.FindAll(finding => finding.Kind is EarlierGuestBackupFinding.Kind);
         }
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Settings_of_a_guest_that_the_ledger_never_saw_do_not_pass_on(bool isReplacedAlready)
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var key = await ConfigureAsync(rig, Vm);
+        await ConfigureAsync(rig, Container, keyName: "other");
+        await rig.AdvanceOneMinuteAsync();
+
+        await rig.RestartAsync(async () =>
+        {
+            await rig.DestroyAsync(Vm);
+            await (isReplacedAlready ? CreateAsync() : Task.CompletedTask);
+            await using var database = new SqliteConnection(
+                $"Data Source={rig.Cluster.Folder.File("data/jarvis.db")};Pooling=false"
+            );
+            await database.OpenAsync(ToolRig.Cancellation);
+            await using var command = new SqliteCommand("DELETE FROM vmid_records", database);
+            await command.ExecuteNonQueryAsync(ToolRig.Cancellation);
+        });
+        await rig.AdvanceOneMinuteAsync();
+        await (isReplacedAlready ? Task.CompletedTask : CreateAsync());
+        await rig.AdvanceOneMinuteAsync();
+
+        var (_, granted) = await rig.CallAsync("stop_vm", new { guest = Vm }, bearer: key, dryRun: true);
+        Assert.Equal("NEEDS_HUMAN", granted.GetProperty("verdict").GetString());
+        var window = Assert.Single((await rig.GetAsync("/api/monitor/status")).List("windows"));
+        Assert.Equal($"guest/{Container}", window.GetProperty("target").GetString());
+        Assert.Equal(isReplacedAlready ? 2 : 1, (await rig.GetAsync("/api/service-checks")).List().Count);
+        var report = Assert.Single((await rig.GetAsync("/api/events?type=vmid.reused")).List());
+        Assert.Contains(
+            "later (105) is a new guest with the ID of an earlier guest",
+            $"{report}",
+            StringComparison.Ordinal
+        );
+
+        async Task CreateAsync()
+        {
+            await rig.CreateAsync(Vm, "later");
+            await rig.RunInProxmoxAsync(HttpMethod.Post, $"{GetPath(Vm)}/status/start");
+        }
+    }
+
+    [Fact]
+    public async Task A_container_that_was_edited_beyond_recognition_while_Jarvis_was_off_keeps_its_checks()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await ConfigureAsync(rig, Container);
+        await rig.AdvanceOneMinuteAsync();
+
+        await rig.RestartAsync(() =>
+            rig.PutToProxmoxAsync(
+                $"{GetPath(Container)}/config",
+                ("hostname", "new"),
+                ("net0", "name=eth0,bridge=vmbr0")
+            )
+        );
+        await rig.AdvanceOneMinuteAsync();
+
+        Assert.Single((await rig.GetAsync("/api/service-checks")).List());
+        Assert.Single((await rig.GetAsync("/api/schedules")).List());
+    }
+
+    [Fact]
+    public async Task A_scheduled_job_with_other_guests_is_paused_and_a_tag_schedule_continues()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.PutToProxmoxAsync($"{GetPath(Vm)}/config", ("tags", "nightly"));
+        await rig.AdvanceOneMinuteAsync();
+        var steps = new[] { Vm, Container }.Select(guest => new
+        {
+            tool = "backup_guest",
+            args = new { guest, storage = "nfs" },
+        });
+        var job = await rig.ScheduleAsync("run_job", new { title = "Back up", steps }, "every night");
+        var selector = new { tag = "nightly" };
+        var byTag = await rig.ScheduleAsync("create_scheduled_snapshot", new { selector }, "every night");
+
+        await rig.DestroyAsync(Vm);
+        await rig.CreateAsync(Vm, "later", ("tags", "nightly"));
+        await rig.AdvanceOneMinuteAsync();
+
+        var paused = (await rig.GetAsync("/api/schedules"))
+            .List()
+            .ToDictionary(row => $"{row.GetProperty("id")}", row => row.GetProperty("paused").GetBoolean());
+        Assert.Equal((true, false), (paused[job], paused[byTag]));
     }
 
     private static async Task<string> ReplaceAfterBackupAsync(ToolRig rig, int vmid)
@@ -342,7 +432,7 @@ public sealed class ReusedVmidTests
     private static string GetStopTool(int vmid) => vmid == Vm ? "stop_vm" : "stop_container";
 
     /// <summary>Gives the guest a service check, a maintenance window, a schedule and a grant. Returns the API key.</summary>
-    private static async Task<string> ConfigureAsync(ToolRig rig, int vmid)
+    private static async Task<string> ConfigureAsync(ToolRig rig, int vmid, string keyName = "script")
     {
         var check = new
         {
@@ -364,7 +454,7 @@ public sealed class ReusedVmidTests
         );
         var key = new
         {
-            name = "script",
+            name = keyName,
             role = "operator",
             ceiling = "green",
             grants,

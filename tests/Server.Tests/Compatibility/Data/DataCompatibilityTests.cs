@@ -129,7 +129,6 @@ public sealed class DataCompatibilityTests : IDisposable
         }
 
         var storedWork = data.Format >= 4 ? new StoredWorkChecks(expected, proxmox, time) : null;
-        storedWork?.PrepareCluster();
 
         await File.WriteAllTextAsync(_folder.File("ssh-key"), "never used to connect", Cancellation);
 
@@ -211,6 +210,12 @@ public sealed class DataCompatibilityTests : IDisposable
         foreach (var read in expected["reads"]!.AsArray())
         {
             var path = $"{read!["path"]}";
+            if (path is "/api/wall")
+            {
+                // The upgrade revokes the link of a deleted administrator.
+                read["expected"]!.AsArray().RemoveAll(link => $"{link!["name"]}" is "Garage");
+            }
+
             missing.AddRange(
                 JsonSubset.FindMissing(path, read["expected"], await users[$"{read["user"]}"].GetAsync(path))
             );
@@ -255,9 +260,13 @@ public sealed class DataCompatibilityTests : IDisposable
         var status = await anonymous.WithToken(expected["apiKeys"]!["status"]).GetAsync("/api/status?cluster=lab");
         Assert.Equal(3, (int)status["nodesOnline"]!);
 
-        // The release stored no creator, so this link cannot be told from that of an existing administrator.
-        var wall = await anonymous.PostAsync("/api/auth/wall", new { token = expected["formerAdminWallToken"] });
-        Assert.NotEmpty((await anonymous.WithToken(wall["accessToken"]).GetAsync("/api/clusters")).AsArray());
+        // The event log names the deleted administrator who created this link.
+        using var wall = await anonymous.SendAsync(
+            HttpMethod.Post,
+            "/api/auth/wall",
+            new { token = expected["formerAdminWallToken"] }
+        );
+        Assert.Equal(HttpStatusCode.Unauthorized, wall.StatusCode);
     }
 
     private static async Task VerifyWatcherAsync(JsonNode credential, JsonClient anonymous) =>

@@ -70,7 +70,7 @@ internal sealed class InterruptedInstallation : IAsyncDisposable
         {
             var report = (await Admin.GetAsync($"/api/jobs/{job}"))["report"]!;
             Assert.NotEmpty($"{report["stopReason"]}");
-            Assert.NotNull(report["undo"]);
+            Assert.Contains("did not record the state", $"{report["noUndoReason"]}", StringComparison.Ordinal);
         }
     }
 

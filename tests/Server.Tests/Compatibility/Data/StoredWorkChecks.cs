@@ -8,18 +8,6 @@ internal sealed class StoredWorkChecks(JsonNode expected, SimulatorHost proxmox,
 {
     private static readonly TimeSpan Step = TimeSpan.FromSeconds(5);
 
-    private readonly JsonNode _job = expected["undoableJob"]!;
-
-    /// <summary>Gives the new simulator the state that the job left.</summary>
-    public void PrepareCluster() =>
-        proxmox.Cluster.Read(cluster =>
-        {
-            var guest = cluster.Guests[(int)_job["vmid"]!];
-            guest.Config["memory"] = $"{_job["memoryAfter"]}";
-            guest.Refresh();
-            return guest;
-        });
-
     /// <summary>Needs the kill switch to be off.</summary>
     public async Task VerifyAsync(JsonClient admin)
     {
@@ -33,27 +21,13 @@ internal sealed class StoredWorkChecks(JsonNode expected, SimulatorHost proxmox,
         }
     }
 
+    /// <summary>The release did not store the state that a job left, so its undo could overwrite a later change.</summary>
     private async Task VerifyUndoAsync(JsonClient admin)
     {
-        var undo = (await admin.GetAsync($"/api/jobs/{_job["id"]}"))["report"]!["undo"];
-        Assert.NotNull(undo);
-        var requested = await admin.CallToolAsync($"{undo["tool"]}", undo["args"]!);
-        var approval = requested["approval"];
-        Assert.True(approval is not null, requested.ToJsonString());
-        await JsonClient.ReadTextAsync(
-            await admin.SendAsync(
-                HttpMethod.Post,
-                $"/api/approvals/{approval["id"]}/decide",
-                new { decision = "approve", seen = approval["seen"] },
-                ("Prefer", "respond-async")
-            )
-        );
-
-        await time.RunUntilAsync(
-            () => proxmox.Cluster.Read(c => c.Guests[(int)_job["vmid"]!].Config["memory"]) == $"{_job["memoryBefore"]}",
-            Step,
-            () => "The undo of the stored job did not restore the guest's memory."
-        );
+        var report = (await admin.GetAsync($"/api/jobs/{expected["undoableJob"]!["id"]}"))["report"]!;
+        Assert.Equal("completed", $"{report["status"]}");
+        Assert.Null(report["undo"]);
+        Assert.Contains("did not record the state that it left", $"{report["noUndoReason"]}", StringComparison.Ordinal);
     }
 
     private async Task VerifyStandingRequestAsync(JsonClient admin)

@@ -86,8 +86,9 @@ public sealed class SshAccessTests
             var archive = rig.Folder.File("backup.tar.gz");
             await RunCliAsync(rig, "", "secrets", "rotate");
             await RunCliAsync(rig, "", "backup", archive);
+            var recoveryKey = await File.ReadAllTextAsync(rig.Folder.File("data/recovery.key"), Stop);
             Directory.Delete(rig.Folder.File("data"), recursive: true);
-            await RunCliAsync(rig, "", "restore", archive);
+            await RunCliAsync(rig, recoveryKey, "restore", archive);
         });
 
         Assert.NotEqual(stored, await File.ReadAllTextAsync(file, Stop));

@@ -512,7 +512,11 @@ public sealed class ThresholdEvaluatorTests
         return _evaluator.Evaluate(
             _harness.View,
             _settings,
-            new(_at, Readings.Start + _at) { IsInWindow = (_, _) => _window is not null }
+            new(_at, Readings.Start + _at)
+            {
+                IsInWindow = (_, _) => _window is not null,
+                HasOwnWindow = _ => _window is not null,
+            }
         )!;
     }
 
