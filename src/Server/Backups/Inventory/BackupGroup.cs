@@ -15,8 +15,9 @@ internal sealed record BackupGroup(int Vmid, GuestType Type, IReadOnlyList<Backu
     /// <summary>Whether a user deleted the guest in Jarvis.</summary>
     public bool IsOfDeletedGuest => Holder is null && Tenure?.WasDeleted is true;
 
-    /// <summary>Whether the newest backup's notes are the guest's name, which is Proxmox's default for them.</summary>
-    public bool IsNamedAfter(GuestView guest) => guest.Type == Type && Files[0].Volume.Notes?.Trim() == guest.Name;
+    /// <summary>Whether a guest has this one's name. Proxmox's default for a backup's notes is that name.</summary>
+    public bool IsNamedAfter(GuestView guest) =>
+        guest.Type == Type && (Tenure?.Name == guest.Name || Files[0].Volume.Notes?.Trim() == guest.Name);
 
     /// <summary>
     /// Whether a guest can be this one, restored after its loss. A copy that existed beside it has older data, and a guest

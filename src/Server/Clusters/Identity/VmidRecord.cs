@@ -85,6 +85,9 @@ internal sealed record VmidRecord(int Vmid, ImmutableList<GuestTenure> Tenures)
         return new(!IsInDoubt && ReferenceEquals(latest, Last), latest);
     }
 
+    public bool IsNameOfEarlierGuest(string name) =>
+        IsInDoubt ? name == Last.Name : name != Last.Name && Tenures.Exists(tenure => tenure.Name == name);
+
     /// <summary>Whether another guest has got the VMID since an earlier state of this record.</summary>
     public bool Succeeds(VmidRecord earlier) =>
         Tenures.Count > earlier.Tenures.Count || Last.FirstSeenAt > earlier.Last.FirstSeenAt;

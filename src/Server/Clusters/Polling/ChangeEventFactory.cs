@@ -406,7 +406,7 @@ internal static class ChangeEventFactory
                 continue;
             }
 
-            var guestName = FindGuestName(change.Before.View, task);
+            var guestName = FindGuestName(change, task);
             var taskName = TaskNames.Describe(task.Type, guestName ?? task.Target);
             var wasAlreadyRunning = task.ExitStatus?.EndsWith(" already running", StringComparison.Ordinal) is true;
             var data = new TaskEventData(taskName, guestName, wasAlreadyRunning);
@@ -441,12 +441,22 @@ internal static class ChangeEventFactory
     }
 
     /// <summary>Names the guest of a task. The numeric target of a Ceph task is an OSD, not a guest.</summary>
-    private static string? FindGuestName(ClusterView view, TaskView task) =>
-        !task.Type.StartsWith("ceph", StringComparison.Ordinal)
-        && int.TryParse(task.Target, CultureInfo.InvariantCulture, out var vmid)
-        && view.Guests.FirstOrDefault(g => g.Vmid == vmid && !g.Missing) is { } guest
-            ? FormatGuest(guest)
-            : null;
+    private static string? FindGuestName(ClusterChange change, TaskView task)
+    {
+        if (
+            task.Type.StartsWith("ceph", StringComparison.Ordinal)
+            || !int.TryParse(task.Target, CultureInfo.InvariantCulture, out var vmid)
+            || change.Before.Guest(vmid) is not { Missing: false } guest
+        )
+        {
+            return null;
+        }
+
+        // The list can still have the earlier guest's name when a successor's first tasks appear.
+        var record = change.Cluster.Ledger.Find(vmid);
+        var isOfSuccessor = !change.Cluster.IsTaskOfEarlierGuest(task.Upid);
+        return isOfSuccessor && record?.IsNameOfEarlierGuest(guest.Name) is true ? null : FormatGuest(guest);
+    }
 
     private static NewEvent CreateEvent(string type, Severity severity, string summary) =>
         new()

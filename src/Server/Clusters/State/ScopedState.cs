@@ -57,7 +57,8 @@ internal static class ScopedState
 
     /// <summary>Whether a task was for another guest than the one that has its VMID now.</summary>
     public static bool IsTaskOfEarlierGuest(this LiveCluster cluster, string? upid) =>
-        Upid.TryParse(upid, out var task) && task.StartTime < cluster.Ledger.Find(GetVmid(task.Type, task.Id))?.Since;
+        Upid.TryParse(upid, out var task)
+        && Precedes(task.Type, task.StartTime, cluster.Ledger.Find(GetVmid(task.Type, task.Id))?.Since);
 
     /// <summary>Whether the current caller can see a record that Jarvis made about a guest at this time.</summary>
     public static bool CanSeeGuest(this LiveCluster cluster, int? vmid, DateTimeOffset? at) =>
@@ -74,6 +75,10 @@ internal static class ScopedState
             { Kind: ResourceKind.Task, Id: { } upid } => cluster.CanSeeTask(upid),
             _ => cluster.CanSeeAll(),
         };
+
+    /// <summary>Tasks have whole seconds, and a script can delete a guest and create the next within one.</summary>
+    private static bool Precedes(string taskType, DateTimeOffset startedAt, DateTimeOffset? guestSince) =>
+        startedAt < guestSince || (startedAt == guestSince && taskType is "qmdestroy" or "vzdestroy");
 
     private static bool SeesAll(AccessScope? scope, string cluster) =>
         scope is null || (scope.HasWholeClusters() && scope.IncludesCluster(cluster));
@@ -100,7 +105,7 @@ internal static class ScopedState
                 .. view.Tasks.Where(t =>
                     GetVmid(t.Type, t.Target) is { } vmid
                     && since.TryGetValue(vmid, out var from)
-                    && t.StartedAt >= from
+                    && !Precedes(t.Type, t.StartedAt, from)
                 ),
             ],
         };

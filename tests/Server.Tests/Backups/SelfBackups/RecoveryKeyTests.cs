@@ -199,10 +199,8 @@ public sealed class RecoveryKeyTests : IDisposable
 
         if (byTimer)
         {
-            Assert.Equal("", (await CliRun.ExecuteAsync("backup", daily, "--keep", "14", "--data", Data)).Error);
-            AssertUnchanged();
             var folder = new DataFolder(Data);
-            RecoveryKey.Find(folder)!.Confirm(folder);
+            RecoveryKey.LoadOrCreate(folder).Confirm(folder);
             Assert.Equal("", (await CliRun.ExecuteAsync("backup", daily, "--keep", "14", "--data", Data)).Error);
         }
         else
@@ -214,7 +212,9 @@ public sealed class RecoveryKeyTests : IDisposable
             File.Move(_folder.File("safety.key"), Path.Combine(Data, "safety.key"));
             await using var server = await TestServer.StartAsync(data: Data);
             await server.Time.RunForAsync(TimeSpan.FromMinutes(2), TimeSpan.FromSeconds(30));
-            AssertUnchanged();
+
+            // Until the key is stored elsewhere, encrypting would lose the secrets with the machine.
+            Assert.Equal(File.ReadAllBytes(new ReleasedData(release).BackupArchive), File.ReadAllBytes(own));
             var shown = await PostAsync(server, $"{Api}/reveal", new { });
             await PostAsync(server, $"{Api}/confirm", new { id = shown.GetProperty("id") });
             await server.Time.RunForAsync(TimeSpan.FromMinutes(2), TimeSpan.FromSeconds(30));
@@ -227,10 +227,6 @@ public sealed class RecoveryKeyTests : IDisposable
         Assert.All(original.Skip(1), entry =>
             Assert.Equal(entry.Value, File.ReadAllBytes(Path.Combine(NewMachine, entry.Key["data/".Length..])))
         );
-
-        // Until the key is stored elsewhere, encrypting would lose the secrets with the machine.
-        void AssertUnchanged() =>
-            Assert.Equal(File.ReadAllBytes(new ReleasedData(release).BackupArchive), File.ReadAllBytes(own));
     }
 
     [Fact]

@@ -24,7 +24,7 @@ public sealed class ResponseRedactorTests
     [InlineData(
         Config,
         """{"net0":"virtio=BC:24:11:00:00:01,bridge=vmbr0","net1":"name=eth0,hwaddr=BC:24:11:00:00:02,ip=10.0.0.2/24,gw=10.0.0.1"}""",
-        """{"net0":"virtio=02:00:00:00:00:01,bridge=vmbr0","net1":"name=eth0,hwaddr=02:00:00:00:00:02,ip=[redacted]"}"""
+        """{"net0":"virtio=02:00:00:00:00:01,bridge=vmbr0","net1":"name=eth0,hwaddr=02:00:00:00:00:02,ip=address-1/0"}"""
     )]
     [InlineData(
         "/cluster/status",

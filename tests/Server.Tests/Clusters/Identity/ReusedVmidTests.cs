@@ -52,7 +52,7 @@ public sealed class ReusedVmidTests
             StringComparison.Ordinal
         );
         Assert.Empty((await rig.GetAsync("/api/service-checks")).List());
-        Assert.DoesNotContain("Rebuilding", $"{await rig.GetAsync("/api/monitor/status")}", StringComparison.Ordinal);
+        Assert.Empty(await ListWindowsAsync(rig));
         Assert.Empty((await rig.GetAsync("/api/schedules")).List());
         var (_, granted) = await rig.CallAsync(GetStopTool(vmid), new { guest = vmid }, bearer: key, dryRun: true);
         Assert.Equal("NEEDS_HUMAN", granted.GetProperty("verdict").GetString());
@@ -357,8 +357,7 @@ public sealed class ReusedVmidTests
 
         var (_, granted) = await rig.CallAsync("stop_vm", new { guest = Vm }, bearer: key, dryRun: true);
         Assert.Equal("NEEDS_HUMAN", granted.GetProperty("verdict").GetString());
-        var window = Assert.Single((await rig.GetAsync("/api/monitor/status")).List("windows"));
-        Assert.Equal($"guest/{Container}", window.GetProperty("target").GetString());
+        Assert.Equal([$"guest/{Container}"], await ListWindowsAsync(rig));
         Assert.Equal(isReplacedAlready ? 2 : 1, (await rig.GetAsync("/api/service-checks")).List().Count);
         var report = Assert.Single((await rig.GetAsync("/api/events?type=vmid.reused")).List());
         Assert.Contains(
@@ -428,6 +427,13 @@ public sealed class ReusedVmidTests
         await rig.AdvanceOneMinuteAsync();
         return volume;
     }
+
+    private static async Task<List<string>> ListWindowsAsync(ToolRig rig) =>
+        [
+            .. from window in (await rig.GetAsync("/api/monitor/windows")).EnumerateArray()
+            where window.GetProperty("until").ValueKind is JsonValueKind.Null
+            select $"{window.GetProperty("target")}",
+        ];
 
     private static string GetStopTool(int vmid) => vmid == Vm ? "stop_vm" : "stop_container";
 

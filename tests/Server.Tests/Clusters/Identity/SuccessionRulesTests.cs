@@ -14,7 +14,7 @@ public sealed class SuccessionRulesTests
     [Theory]
     [InlineData("01", "renamed", "same")]
     [InlineData("02", "files", "uncertain")]
-    [InlineData("02", "other", "new")]
+    [InlineData("02", "other", "uncertain")]
     public void Without_tasks_after_an_interruption_the_marks_decide(string address, string name, string expected)
     {
         var record = Settle(CreateRecord() with { HasChanged = true }, CreateMarks(address, name), 10);

@@ -129,6 +129,7 @@ public sealed class DataCompatibilityTests : IDisposable
         }
 
         var storedWork = data.Format >= 4 ? new StoredWorkChecks(expected, proxmox, time) : null;
+        storedWork?.PrepareCluster();
 
         await File.WriteAllTextAsync(_folder.File("ssh-key"), "never used to connect", Cancellation);
 
@@ -180,7 +181,7 @@ public sealed class DataCompatibilityTests : IDisposable
         if (storedWork is not null)
         {
             await VerifyDisplayTokensAsync(expected, new(server.Http));
-            await storedWork.VerifyAsync(admin);
+            await storedWork.VerifyAsync(admin, users["olga"]);
         }
 
         await VerifySafetyStateAsync(expected, admin);

@@ -8,15 +8,19 @@ internal sealed class StoredWorkChecks(JsonNode expected, SimulatorHost proxmox,
 {
     private static readonly TimeSpan Step = TimeSpan.FromSeconds(5);
 
+    /// <summary>Gives the VM of the scheduled job its creation time, which is part of its identity.</summary>
+    public void PrepareCluster() =>
+        proxmox.Cluster.Read(cluster => cluster.Guests[104].Config["meta"] = "creation-qemu=10.1.2,ctime=1763078106");
+
     /// <summary>Needs the kill switch to be off.</summary>
-    public async Task VerifyAsync(JsonClient admin)
+    public async Task VerifyAsync(JsonClient admin, JsonClient secondPerson)
     {
         await VerifyUndoAsync(admin);
         await VerifyStandingRequestAsync(admin);
         foreach (var id in expected["pausedSchedules"]!.AsArray())
         {
             await VerifyScheduleAsync(admin, $"{id}");
-            await VerifySnapshotLimitAsync(admin, $"{id}");
+            await VerifySnapshotLimitAsync(admin, secondPerson, $"{id}");
             await VerifyScheduleAsync(admin, $"{id}");
         }
     }
@@ -48,23 +52,17 @@ internal sealed class StoredWorkChecks(JsonNode expected, SimulatorHost proxmox,
     }
 
     /// <summary>The stored schedules keep all of their snapshots until the recommended fix is approved.</summary>
-    private static async Task VerifySnapshotLimitAsync(JsonClient admin, string id)
+    private static async Task VerifySnapshotLimitAsync(JsonClient admin, JsonClient secondPerson, string id)
     {
         const string Limit = "\"keep\":7";
         Assert.DoesNotContain(Limit, await ReadArgumentsAsync(), StringComparison.Ordinal);
 
-        await JsonClient.ReadTextAsync(
-            await admin.SendAsync(
-                HttpMethod.Post,
-                "/api/tools/execute",
-                new
-                {
-                    tool = "limit_schedule_snapshots",
-                    args = new { id },
-                    confirmed = true,
-                }
-            )
-        );
+        var requested = await admin.CallToolAsync("limit_schedule_snapshots", new { id });
+        var approval = requested["approval"];
+        Assert.True(approval is not null, requested.ToJsonString());
+        var decision = new { decision = "approve", seen = approval["seen"] };
+        var decided = await secondPerson.PostAsync($"/api/approvals/{approval["id"]}/decide", decision);
+        Assert.True($"{decided["outcome"]}" is "completed", decided.ToJsonString());
 
         Assert.Contains(Limit, await ReadArgumentsAsync(), StringComparison.Ordinal);
 
