@@ -8,7 +8,7 @@ namespace Jarvis.Safety;
 /// <param name="Node">The node that the target is on. Null if it has none, and in records of earlier releases.</param>
 public sealed record NamedTarget(string? Cluster, Kind Kind, string Id, string? Name, string? Node = null)
 {
-    internal static NamedTarget FromState(TargetState state)
+    public static NamedTarget FromState(TargetState state)
     {
         var (cluster, kind, id) = state.Target;
         var hasName = state.Name.Length > 0 && state.Name != id;

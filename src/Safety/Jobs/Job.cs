@@ -48,6 +48,9 @@ public sealed record JobStep(
     /// <summary>Why the step was skipped or refused, or did not succeed. It can be untrusted text.</summary>
     public string? Detail { get; init; }
 
+    /// <summary>Whether the step did not succeed, and was running when the server stopped.</summary>
+    public bool WasInterrupted => Detail?.StartsWith(JobStepRunner.Restarted, StringComparison.Ordinal) is true;
+
     public Verification? Verification { get; init; }
 
     /// <summary>The call that reverses the step, or null. It names the step's run, so the gate checks it as an undo.</summary>

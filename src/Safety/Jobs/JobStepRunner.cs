@@ -7,7 +7,7 @@ namespace Jarvis.Safety;
 internal sealed class JobStepRunner
 {
     private const int MaxDetailLength = 1500;
-    private const string Restarted = "Jarvis restarted during this step.";
+    internal const string Restarted = "Jarvis restarted during this step.";
     private static readonly TimeSpan ReconcileInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan StoreRetryInterval = TimeSpan.FromSeconds(5);
 

@@ -42,6 +42,10 @@ public sealed class Jobs
     /// <exception cref="StoreUnavailableException">The store cannot be read.</exception>
     public bool Exists(string id) => _context.Store.Write(transaction => transaction.Jobs.Find(id)) is not null;
 
+    /// <summary>Returns a job without its undo, for the server's own use. Checks no access.</summary>
+    /// <exception cref="StoreUnavailableException">The store cannot be read.</exception>
+    public Job? Read(string id) => _context.Store.Write(transaction => transaction.Jobs.Find(id))?.ToJob();
+
     /// <summary>Returns the newest job that the caller may see, or null.</summary>
     /// <exception cref="StoreUnavailableException">The store cannot be read.</exception>
     public Job? FindNewest(Caller by) =>

@@ -77,12 +77,12 @@ public sealed record EventAudience(string? User, bool IsOperator, bool IsAdmin)
             return row with { Event = row.Event with { Data = HideFixArguments(row.Event.Data) } };
         }
 
-        if (IsOperator || family is not ("approval" or "run" or "safety"))
+        if (IsOperator || family is not ("approval" or "job" or "run" or "safety"))
         {
             return row;
         }
 
-        // The data has the names of keys. Operators see those anyway, in the requests that they approve.
+        // The data has the names of keys and jobs. Operators see those anyway, in the requests that they approve.
         var summary = row.Event.Data is null ? LegacyEventReader.HideKeyNames(row.Event.Summary) : row.Event.Summary;
         return row with
         {

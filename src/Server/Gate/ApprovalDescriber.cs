@@ -30,7 +30,7 @@ internal static class ApprovalDescriber
             DescribeRequester(approval),
             otherGuests.Count == 0 ? null : NameList.Format(otherGuests, MaxNames),
             targets.Select(state => state.Target.Cluster).FirstOrDefault(cluster => cluster.Length > 0),
-            FindMainTarget(targets),
+            FindMainTarget([.. targets.Select(NamedTarget.FromState)]),
             approval.ExpiresAt
         );
     }
@@ -69,7 +69,7 @@ internal static class ApprovalDescriber
         };
 
     /// <summary>A call on a guest can also affect nodes and storages, so guests take precedence.</summary>
-    private static string? FindMainTarget(IReadOnlyList<TargetState> targets)
+    public static string? FindMainTarget(IReadOnlyList<NamedTarget> targets)
     {
         (Kind Kind, string Prefix)[] kinds =
         [
@@ -80,15 +80,15 @@ internal static class ApprovalDescriber
         ];
         foreach (var (kind, prefix) in kinds)
         {
-            if (targets.Where(state => state.Target.Kind == kind).ToList() is [var only])
+            if (targets.Where(target => target.Kind == kind).ToList() is [var only])
             {
-                return $"{prefix}/{only.Target.Id}";
+                return $"{prefix}/{only.Id}";
             }
         }
 
         // A file or service is on a node.
-        var isOnNode = targets.All(state => state.Target.Kind is Kind.Path or Kind.Service);
-        return isOnNode && targets.Select(state => state.Node).Distinct().ToList() is [{ } node]
+        var isOnNode = targets.All(target => target.Kind is Kind.Path or Kind.Service);
+        return isOnNode && targets.Select(target => target.Node).Distinct().ToList() is [{ } node]
             ? ResourceRef.Node(node)
             : null;
     }

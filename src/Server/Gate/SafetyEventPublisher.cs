@@ -1,5 +1,4 @@
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Activities;
@@ -96,9 +95,6 @@ internal sealed partial class SafetyEventPublisher(
 
     private void PublishStoppedJob(ActionRecord job)
     {
-        var intent = actions.Kernel.Audit.Of(job.AuditId).First(row => row.Part is AuditPart.Intent);
-        var title = $"{JsonNode.Parse(intent.Text!)!["arguments"]?["title"]}".ReplaceLineEndings(" ");
-        var summary = $"The job “{title}” stopped.\n{actions.ReadError(job.AuditId)}";
         events.TryPost(
             new()
             {
@@ -107,7 +103,7 @@ internal sealed partial class SafetyEventPublisher(
                 Source = Source.System,
                 Actor = job.User,
                 Summary = "A job stopped before its end.",
-                Data = new NoticeEventData(PlainText.ForUsers(summary, actions.Kernel.Redacted)).ToData(),
+                Data = StoppedJobDescriber.Describe(actions.Kernel, job).ToData(),
                 Correlation = job.AuditId,
             }
         );

@@ -150,6 +150,10 @@ internal sealed record Notification
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Owner { get; init; }
 
+    /// <summary>The user whose request this is about, and whose scope does not hide it. Other users can see it too.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Requester { get; init; }
+
     /// <summary>The title, prefixed with the severity or state.</summary>
     [JsonIgnore]
     public string Headline => MarkSimulated(TitleWithState, Simulated);

@@ -1,5 +1,6 @@
 using System.Net;
 using Jarvis.Safety;
+using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.Extensions.DependencyInjection;
 using static Jarvis.Server.Tests.Messaging.TelegramRig;
@@ -30,6 +31,39 @@ public sealed class TelegramScopeTests
             text.Contains("(103)", StringComparison.Ordinal) || text.Contains("(104)", StringComparison.Ordinal)
         );
         Assert.DoesNotContain(ListTexts(rig), text => text.Contains("log entry", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_user_with_a_scope_is_notified_of_their_own_stopped_job_only()
+    {
+        await using var rig = await StartWithOlgaAsync(AccountRole.Operator, new() { Pools = ["prod"] });
+
+        PostStoppedJob("admin", "Other", "guest/104");
+        await rig.ReceiveAsync(Admin, "“Other” stopped");
+        PostStoppedJob("olga", "Upkeep", target: null);
+        await rig.ReceiveAsync(Olga, "It stopped at step 1");
+
+        Assert.DoesNotContain(ListTexts(rig), text => text.Contains("“Other”", StringComparison.Ordinal));
+
+        void PostStoppedJob(string user, string title, string? target) =>
+            rig
+                .Server.Services.GetRequiredService<EventLog>()
+                .TryPost(
+                    new()
+                    {
+                        Type = "job.stopped",
+                        Severity = Severity.Warning,
+                        Source = Source.System,
+                        Actor = user,
+                        Summary = "A job stopped before its end.",
+                        Data = new StoppedJobEventData(
+                            $"The job “{title}” stopped.\nIt stopped at step 1 of 2.",
+                            "lab1",
+                            target
+                        ).ToData(),
+                        Correlation = title,
+                    }
+                );
     }
 
     [Fact]

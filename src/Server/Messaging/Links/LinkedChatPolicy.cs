@@ -86,7 +86,7 @@ internal sealed class LinkedChatPolicy(IServiceProvider services, MessengerLinkS
             return null;
         }
 
-        if (user.Scope is null || notification.Owner == user.Name)
+        if (user.Scope is null || notification.Owner == user.Name || notification.Requester == user.Name)
         {
             return notification;
         }

@@ -201,6 +201,27 @@ public sealed class JobReportTests
     }
 
     [Fact]
+    public async Task The_event_of_a_stopped_job_has_its_step_and_target_but_no_command()
+    {
+        await using var rig = await GuestUpdateRig.StartAsync();
+
+        await rig.RunJobAsync(Job(MoreCores, ("execute_in_guest", new { guest = 102, command = "false" }), Start));
+
+        var row = Assert.Single(await rig.WaitForEventsAsync("job.stopped", 1));
+        var notification = NotificationFactory.FromEvent(row)!;
+        Assert.Equal(
+            ("The job “Upkeep” stopped.", "It stopped at step 2 of 3. Failed with exit code 1."),
+            (notification.Title, notification.Text)
+        );
+        Assert.Equal(
+            ("lab1", "guest/102", "admin"),
+            (notification.Cluster, notification.Target, notification.Requester)
+        );
+        Assert.True(notification.IsVisibleTo("olga", Jarvis.Safety.Role.Operator));
+        Assert.Null(EventAudience.Everyone.Filter(row)!.Event.Data);
+    }
+
+    [Fact]
     public async Task A_command_waits_for_the_guest_agent_of_a_VM_that_the_job_has_started()
     {
         await using var rig = await GuestUpdateRig.StartAsync();
