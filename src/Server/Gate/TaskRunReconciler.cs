@@ -1,12 +1,30 @@
+using System.Collections.Frozen;
+using System.Globalization;
+using Jarvis.Proxmox;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Gate;
 
 /// <summary>Determines the outcome of an unfinished run that keeps no record, from its task and the state of the cluster.</summary>
-internal sealed class TaskRunReconciler(LiveClusters clusters, LiveStateReader facts)
+internal sealed class TaskRunReconciler(LiveClusters clusters, LiveStateReader facts, TimeProvider time)
 {
+    /// <summary>After this time, a guest's power state says nothing about a request to HA.</summary>
+    private static readonly TimeSpan MaxHaRequestAge = TimeSpan.FromHours(2);
+
+    /// <summary>The status in which each tool leaves its guest.</summary>
+    private static readonly FrozenDictionary<string, string> PowerStates = new Dictionary<string, string>
+    {
+        ["start_vm"] = "running",
+        ["start_container"] = "running",
+        ["shutdown_vm"] = "stopped",
+        ["shutdown_container"] = "stopped",
+        ["stop_vm"] = "stopped",
+        ["stop_container"] = "stopped",
+    }.ToFrozenDictionary(StringComparer.Ordinal);
+
     public async ValueTask<Reconciled> ReconcileAsync(UnfinishedRun run, CancellationToken cancellationToken)
     {
         if (run is { Tool: "maintain_node", Unseen: true })
@@ -33,6 +51,11 @@ internal sealed class TaskRunReconciler(LiveClusters clusters, LiveStateReader f
 
         try
         {
+            if (Upid.Parse(upid).Type is "hastart" or "hastop" && PowerStates.TryGetValue(run.Tool, out var expected))
+            {
+                return await ReconcileHaRequestAsync(cluster, run, expected, cancellationToken);
+            }
+
             return await facts.GetTaskResultAsync(cluster, upid, cancellationToken) is var (ok, text)
                 ? new(ok ? RunState.Completed : RunState.Failed, text)
                 : new(RunState.Unknown, "Its task is still running.");
@@ -42,6 +65,33 @@ internal sealed class TaskRunReconciler(LiveClusters clusters, LiveStateReader f
         {
             return new(RunState.Unknown, e.Message);
         }
+    }
+
+    /// <summary>The task only submits the request to the HA manager, so the guest's power state decides.</summary>
+    private async Task<Reconciled> ReconcileHaRequestAsync(
+        LiveCluster cluster,
+        UnfinishedRun run,
+        string expected,
+        CancellationToken cancellationToken
+    )
+    {
+        var vmid = int.Parse(run.Targets.First(t => t.Kind is Kind.Guest).Id, CultureInfo.InvariantCulture);
+        if (time.GetUtcNow() - run.At > MaxHaRequestAge || cluster.Current.Guest(vmid) is not { Missing: false } guest)
+        {
+            return new(RunState.Unknown, "It is unknown whether HA carried out the request.");
+        }
+
+        var status = await facts
+            .GetClient(cluster)
+            .GetGuestStatusNowAsync(guest.Node, LookupService.GetApiGuestType(guest), vmid, cancellationToken);
+        if (status.Status == expected)
+        {
+            return new(RunState.Completed, $"{guest.DisplayName} is {expected}.");
+        }
+
+        return status.Ha?.State is "error"
+            ? new(RunState.Failed, "HA did not carry out the request. HA state: error.")
+            : new(RunState.Unknown, "HA has not carried out the request yet.");
     }
 
     /// <summary>
@@ -61,7 +111,7 @@ internal sealed class TaskRunReconciler(LiveClusters clusters, LiveStateReader f
 
         var guests = run
             .Targets.Where(t => t.Kind is Kind.Guest)
-            .Select(t => snapshot.Guest(int.Parse(t.Id, System.Globalization.CultureInfo.InvariantCulture)))
+            .Select(t => snapshot.Guest(int.Parse(t.Id, CultureInfo.InvariantCulture)))
             .OfType<GuestView>()
             .Where(g => !g.Missing)
             .ToList();

@@ -100,8 +100,20 @@ internal sealed class UndoStateReader(LiveClusters clusters, TargetResolver reso
             "add_to_ha" or "remove_from_ha" => [await ReadHaAsync(guest, cancellationToken)],
             "migrate_guest" =>
             [
-                guest.CreateFact("node", guest.Handle.Guest.Node, $"{guest.Name} was migrated"),
+                guest.NodeFact,
+                // Only passes the last start on to the deletion that can follow in the same undo.
+                (await ReadLastStartAsync(guest, cancellationToken)) with
+                {
+                    AllowsUndo = true,
+                },
                 .. guest.ListSettings(arguments["target_storage"] is null ? [] : guest.Config.Disks.Keys),
+            ],
+            // Only the node on which a guest was started has that task.
+            "delete_guest" =>
+            [
+                .. await ReadWholeGuestAsync(guest, cancellationToken),
+                guest.NodeFact,
+                await ReadLastStartAsync(guest, cancellationToken),
             ],
             "update_guest" => guest.ListSettings(ListSettingKeys(arguments, guest)),
             "set_container_features" => guest.ListSettings(["features"]),
@@ -138,6 +150,26 @@ internal sealed class UndoStateReader(LiveClusters clusters, TargetResolver reso
         var status = await guest.Handle.ReadStatusAsync(cancellationToken);
         var power = status.QmpStatus is "paused" or "suspended" ? "paused" : status.Status;
         return guest.CreateFact("power", $"{power}", $"{guest.Name} was started, stopped or paused");
+    }
+
+    // A guest that was started and shut down again has the same settings and power state.
+    private static async Task<UndoFact> ReadLastStartAsync(GuestState guest, CancellationToken cancellationToken)
+    {
+        var handle = guest.Handle;
+        var type = handle.Guest.Type is GuestType.Vm ? "qmstart" : "vzstart";
+        var starts = await handle.Client.GetNodeTasksNowAsync(
+            handle.Guest.Node,
+            new() { VmId = handle.Vmid, Type = type },
+            cancellationToken
+        );
+        var last = starts
+            .Where(task => task.IsRunning || Proxmox.TaskResult.OutcomeOf(task.Status) is not Proxmox.TaskOutcome.Error)
+            .MaxBy(task => task.StartTime);
+        // Proxmox removes old tasks from its list.
+        return guest.CreateFact("start", last?.Upid ?? "", $"{guest.Name} was started") with
+        {
+            AllowsUndo = last is null,
+        };
     }
 
     private static async Task<UndoFact> ReadSnapshotAsync(
@@ -227,6 +259,8 @@ internal sealed class UndoStateReader(LiveClusters clusters, TargetResolver reso
     private sealed record GuestState(GuestHandle Handle, Proxmox.GuestConfig Config, UndoFact Identity)
     {
         public string Name => Handle.Guest.DisplayName;
+
+        public UndoFact NodeFact => CreateFact("node", Handle.Guest.Node, $"{Name} was migrated");
 
         public UndoFact CreateFact(string part, string value, string change) =>
             new($"{Handle.Cluster.Key}/{Handle.Vmid}/{part}", value, change);

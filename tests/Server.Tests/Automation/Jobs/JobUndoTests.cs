@@ -7,6 +7,7 @@ using Jarvis.Server.Notifications.Routing;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Tests.Automation.GuestUpdates;
 using Jarvis.Server.Tests.Automation.Schedules;
+using Jarvis.Server.Tests.Backups.Deletion;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
@@ -154,6 +155,82 @@ public sealed class JobUndoTests
         Assert.Contains("Jarvis restarted during step 1", notification.Text, StringComparison.Ordinal);
         await rig.CompleteJobAsync(report.GetProperty("undo").GetProperty("args"));
         Assert.Equal("pve3 running", await rig.GetPowerAsync(104));
+    }
+
+    [Fact]
+    public async Task A_restart_during_the_shutdown_of_an_HA_guest_ends_with_its_power_state_and_can_be_undone()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var run = await rig.ApproveAsync(JobTestSupport.Tool, Job(("shutdown_vm", new { guest = 100 }), MoreCores));
+        await rig.Cluster.Server.Time.WaitUntilIdleAsync();
+        Assert.Equal(["running", "pending"], (await rig.GetReportAsync(run)).ListSteps("state"));
+        Assert.NotEmpty(
+            (await rig.GetFromProxmoxAsync("/nodes/pve1/tasks?source=all&typefilter=hastop")).EnumerateArray()
+        );
+
+        await rig.Cluster.RestartAsync();
+        await rig.FinishJobAsync(run);
+
+        var report = await rig.GetReportAsync(run);
+        Assert.Equal(["completed", "completed"], report.ListSteps("state"));
+        await rig.CompleteJobAsync(report.GetProperty("undo").GetProperty("args"));
+        Assert.Equal("pve1 running", await rig.GetPowerAsync(100));
+    }
+
+    [Fact]
+    public async Task The_undo_of_a_new_guest_is_refused_once_it_was_started_and_stopped_again()
+    {
+        await using var rig = await GuestUpdateRig.StartAsync();
+        await rig.SetPassphraseAsync();
+        var args = new
+        {
+            node = "pve2",
+            name = "shop",
+            template = Template,
+            new_vmid = 556,
+            start = false,
+        };
+        var undo = (await rig.RunAsync("create_container", args, confirmed: true))
+            .GetProperty("result")
+            .GetProperty("undo");
+        Assert.Equal(
+            HttpStatusCode.OK,
+            (await rig.CallAsync("delete_guest", undo.GetProperty("args"), dryRun: true)).Status
+        );
+
+        await rig.RunInProxmoxAsync("/nodes/pve2/lxc/556/status/start");
+        await rig.RunInProxmoxAsync("/nodes/pve2/lxc/556/status/stop");
+        await rig.AdvanceOneMinuteAsync();
+
+        await AssertRefusedAsync(rig, undo, "shop (556) was started in the meantime");
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task The_undo_of_a_job_deletes_the_guest_that_the_job_itself_started_and_migrated()
+    {
+        await using var rig = await GuestUpdateRig.StartAsync();
+        await rig.SetPassphraseAsync();
+        var args = new
+        {
+            node = "pve2",
+            name = "shop",
+            template = Template,
+            new_vmid = 556,
+            start = false,
+        };
+        var guest = new { guest = 556 };
+        var job = await rig.CompleteJobAsync(
+            Job(
+                ("create_container", args),
+                ("start_container", guest),
+                ("migrate_guest", new { guest = 556, target_node = "pve3" })
+            )
+        );
+
+        await rig.RunApprovedAsync((await GetUndoAsync(rig, job)).GetProperty("args"), JobTestSupport.Tool);
+
+        Assert.False(rig.Exists(556));
     }
 
     [Fact]
