@@ -71,7 +71,11 @@ internal sealed record DeletableGuest(GuestConfig Config, IReadOnlyList<string> 
             handle.Guest.Node,
             .. config
                 .Settings.Where(setting => setting.Key != "digest")
-                .Select(setting => $"{setting.Key}={setting.Value}")
+                .Select(setting =>
+                    GuestVolume.IsSlot(setting.Key)
+                        ? $"{setting.Key}={ExcludedDisks.Normalize(setting.Key, setting.Value)}"
+                        : $"{setting.Key}={setting.Value}"
+                )
                 .Order(StringComparer.Ordinal),
             .. snapshots,
             .. tasks

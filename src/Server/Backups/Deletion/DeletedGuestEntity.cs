@@ -42,6 +42,12 @@ internal sealed class DeletedGuestEntity : IClusterOwned
     public int? RestoredVmid { get; set; }
     public DateTimeOffset? RestoredAt { get; set; }
 
+    /// <summary>
+    /// Whether the final backup has not ended. <see cref="LostDisks"/> then names the <see cref="ExcludedDisks"/>, and
+    /// the deletion has not been requested.
+    /// </summary>
+    public bool IsBeingBackedUp() => IsPending && Volume is null && LostDisks is not null;
+
     public string GetDisplayName() => ResourceRef.FormatGuest(Name, Vmid);
 
     /// <summary>Whether the caller's scope would contain the guest if it still existed.</summary>

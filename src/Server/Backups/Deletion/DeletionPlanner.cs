@@ -86,7 +86,7 @@ internal sealed class DeletionPlanner(Lazy<IEnumerable<IGuestData>> guestData, S
                 backupStorage is null
                 || (
                     volumes.Exists(v => v.IsDataDisk)
-                    && !volumes.Exists(v => v is { IsDataDisk: true, IsBackedUp: true })
+                    && !volumes.Exists(v => v.IsDataDisk && IsInFinalBackup(v, handle.Vmid))
                 )
                     ? null
                     : "restore it under Backups → Recently deleted. Its jobs, HA entry, permissions, schedules and service "
@@ -97,7 +97,7 @@ internal sealed class DeletionPlanner(Lazy<IEnumerable<IGuestData>> guestData, S
     /// <summary>Returns the volumes that a deletion removes and that no backup contains.</summary>
     public static IEnumerable<GuestVolume> ListLost(IEnumerable<GuestVolume> volumes, int vmid) =>
         volumes.Where(volume =>
-            volume.IsOwnedBy(vmid) && volume is { IsBackedUp: false, IsCloudInit: false, IsCdrom: false }
+            volume.IsOwnedBy(vmid) && volume is { CanBeBackedUp: false, IsCloudInit: false, IsCdrom: false }
         );
 
     /// <summary>Returns a warning if not all other guests could be read.</summary>
@@ -154,6 +154,9 @@ internal sealed class DeletionPlanner(Lazy<IEnumerable<IGuestData>> guestData, S
             throw new WrongStateException($"Cannot take the final backup: {e.Message}", "storage") { Cause = e.Cause };
         }
     }
+
+    private static bool IsInFinalBackup(GuestVolume volume, int vmid) =>
+        volume.IsBackedUp || (volume.CanBeBackedUp && volume.IsOwnedBy(vmid));
 
     private static Change DescribeVolume(GuestVolume volume, int vmid)
     {
@@ -241,11 +244,7 @@ internal sealed class DeletionPlanner(Lazy<IEnumerable<IGuestData>> guestData, S
         StorageView storage
     )
     {
-        List<string> lost =
-        [
-            .. ListLost(volumes, handle.Vmid)
-                .Select(volume => $"{volume.Slot} ({(volume.IsUnused ? "unused disk" : "excluded from backups")})"),
-        ];
+        List<string> lost = [.. ListLost(volumes, handle.Vmid).Select(volume => $"{volume.Slot} (unused disk)")];
         if (guest.Snapshots.Count > 0)
         {
             lost.Add(Plural.Format(guest.Snapshots.Count, "snapshot"));
@@ -255,11 +254,14 @@ internal sealed class DeletionPlanner(Lazy<IEnumerable<IGuestData>> guestData, S
         {
             yield return PlanWarning.DataLoss(
                 $"Not in the final backup, and lost for good: {string.Join(", ", lost)}."
-                    + (
-                        volumes.Exists(v => v is { CanBeBackedUp: true, IsBackedUp: false })
-                            ? " To keep an excluded disk, include it in backups on the Hardware tab first."
-                            : ""
-                    )
+            );
+        }
+
+        if (ExcludedDisks.ListSlots(guest.Config, handle.Vmid) is { Count: > 0 } excluded)
+        {
+            yield return PlanWarning.Note(
+                $"The final backup also contains what other backups exclude: {string.Join(", ", excluded)}. "
+                    + "To leave a disk out, detach it on the Hardware tab first."
             );
         }
 
@@ -288,7 +290,8 @@ internal sealed class DeletionPlanner(Lazy<IEnumerable<IGuestData>> guestData, S
             yield return "A restore in Jarvis leaves out the lxc.* settings. To keep them, use pct restore on the node.";
         }
 
-        yield return StorageSpace.Describe(storage, handle.Guest.MaxDisk);
+        var bytes = StorageSpace.GetSize(volumes.Where(volume => IsInFinalBackup(volume, handle.Vmid)));
+        yield return StorageSpace.Describe(storage, bytes > 0 ? bytes : handle.Guest.MaxDisk);
     }
 
     /// <summary>Two jobs or schedules can have the same description, and the dashboard needs distinct labels.</summary>

@@ -21,6 +21,12 @@ internal sealed class DeletionReconciler(
     /// <summary>How long Proxmox may still carry out a request that it has not answered.</summary>
     private static readonly TimeSpan RequestLifetime = TimeSpan.FromMinutes(2);
 
+    private static readonly Reconciled NotDeleted = new(
+        RunState.Failed,
+        "The guest was not deleted. If its final backup was completed, that backup is kept as a protected one. "
+            + DeletionRunner.KeptBackupAdvice
+    );
+
     public bool Handles(string tool) => tool is "delete_guest";
 
     public async ValueTask<Reconciled> ReconcileAsync(UnfinishedRun run, CancellationToken cancellationToken)
@@ -29,11 +35,7 @@ internal sealed class DeletionReconciler(
         {
             if (await store.FindAsync(run.AuditId, cancellationToken) is not { } guest)
             {
-                return new(
-                    RunState.Failed,
-                    "The guest was not deleted. If its final backup was completed, that backup is kept as a protected one. "
-                        + DeletionRunner.KeptBackupAdvice
-                );
+                return NotDeleted;
             }
 
             return guest.IsPending ? await ResolveAsync(guest, run, cancellationToken) : Completed(guest);
@@ -61,6 +63,17 @@ internal sealed class DeletionReconciler(
         }
 
         var client = resolver.GetClient(cluster);
+        if (guest.IsBeingBackedUp())
+        {
+            if (await client.FindRunningTaskAsync(guest.Node, guest.Vmid, cancellationToken) is not null)
+            {
+                return new(RunState.Unknown, "A task of the guest is still running.");
+            }
+
+            await recorder.ExcludeAgainAsync(cluster, guest, client, cancellationToken);
+            return NotDeleted;
+        }
+
         if (!await client.IsVmidFreeAsync(guest.Vmid, cancellationToken))
         {
             if (await client.FindRunningTaskAsync(guest.Node, guest.Vmid, cancellationToken) is not null)

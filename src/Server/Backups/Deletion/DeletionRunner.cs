@@ -45,14 +45,7 @@ internal sealed class DeletionRunner(
             {
                 var before = await RequireUnchangedAsync(handle, run, cancellationToken);
                 longRun.BeginStage("Creating the final backup.");
-                backup = await taskRunner.CreateProtectedBackupAsync(
-                    handle,
-                    storage,
-                    "final backup",
-                    "Final backup of {{guestname}}",
-                    run,
-                    cancellationToken
-                );
+                backup = await BackUpAsync(handle, before.Config, storage, run, cancellationToken);
 
                 // The approval has checked this, but a backup can take hours.
                 await DeletionPlanner.RequireUnsharedAsync(sharedVolumes, handle, before.Config, cancellationToken);
@@ -68,6 +61,10 @@ internal sealed class DeletionRunner(
             cancellationToken.ThrowIfCancellationRequested();
             record = CreateRecord(handle, guest.Config, backup, run);
             await store.SaveAsync(record);
+        }
+        catch (DisksStillIncludedException e)
+        {
+            throw new OutcomeUnknownException(DescribeAbort(handle, backup, e.Message), e);
         }
         catch (Exception e) when (e is not OperationCanceledException)
         {
@@ -164,6 +161,61 @@ internal sealed class DeletionRunner(
     private static string DescribeAbort(GuestHandle handle, StorageVolume? backup, string reason) =>
         $"{handle.Guest.DisplayName} was not deleted. {reason}{DescribeKeptBackup(backup?.VolId)}";
 
+    private async Task<StorageVolume> BackUpAsync(
+        GuestHandle handle,
+        GuestConfig config,
+        string storage,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var excluded = ExcludedDisks.ListSlots(config, handle.Vmid);
+        if (excluded.Count == 0)
+        {
+            return await CreateBackupAsync();
+        }
+
+        // From this record, the reconciler excludes the disks again if the run cannot.
+        var record = CreateRecord(handle, config, null, run);
+        record.LostDisks = string.Join(';', excluded);
+        await store.SaveAsync(record);
+        try
+        {
+            await ExcludedDisks.SetBackupAsync(handle, excluded, isIncluded: true, cancellationToken);
+            return await CreateBackupAsync();
+        }
+        finally
+        {
+            await ExcludeAgainAsync(handle, record, cancellationToken);
+        }
+
+        Task<StorageVolume> CreateBackupAsync() =>
+            taskRunner.CreateProtectedBackupAsync(
+                handle,
+                storage,
+                "final backup",
+                "Final backup of {{guestname}}",
+                run,
+                cancellationToken
+            );
+    }
+
+    private async Task ExcludeAgainAsync(
+        GuestHandle handle,
+        DeletedGuestEntity record,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            await recorder.ExcludeAgainAsync(handle.Cluster, record, handle.Client, cancellationToken);
+        }
+        catch (Exception e) when (e is not OperationCanceledException)
+        {
+            throw new DisksStillIncludedException(e);
+        }
+    }
+
     private async Task DestroyAsync(GuestHandle handle, ToolRun run, CancellationToken cancellationToken)
     {
         // Stopping this task would leave a guest without some of its disks, so only a shutdown or a timeout ends the wait.
@@ -213,4 +265,8 @@ internal sealed class DeletionRunner(
                     DeletionPlanner.ListLost(GuestVolume.From(config), handle.Vmid).Select(disk => disk.Slot)
                 ),
         };
+
+    /// <summary>Leaves the run's outcome unknown, so that the reconciler tries again.</summary>
+    private sealed class DisksStillIncludedException(Exception cause)
+        : Exception($"Jarvis could not exclude its disks from backups again, and will retry: {cause.Message}", cause);
 }

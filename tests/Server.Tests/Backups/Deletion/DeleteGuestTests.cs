@@ -387,8 +387,9 @@ public sealed class DeleteGuestTests(SharedServers shared) : IClassFixture<Share
         );
         Assert.Equal(
             [
-                "Not in the final backup, and lost for good: scsi1 (excluded from backups), 1 snapshot. "
-                    + "To keep an excluded disk, include it in backups on the Hardware tab first.",
+                "Not in the final backup, and lost for good: 1 snapshot.",
+                "The final backup also contains what other backups exclude: scsi1. "
+                    + "To leave a disk out, detach it on the Hardware tab first.",
                 "nfs will have at least N GiB free.",
                 "Proxmox leaves the replicated disks on pve3. Remove them there.",
             ],
@@ -420,8 +421,8 @@ public sealed class DeleteGuestTests(SharedServers shared) : IClassFixture<Share
         var (_, stop) = await rig.CallAsync("stop_vm", new { guest = 102 }, bearer: key, dryRun: true);
         Assert.Equal("NEEDS_HUMAN", stop.GetProperty("verdict").GetString());
         var id = Assert.Single(await rig.ListDeletedAsync()).GetProperty("id");
-        Assert.Contains(
-            "so not restored: scsi1.",
+        Assert.DoesNotContain(
+            "so not restored",
             await rig.PlanTextAsync("restore_deleted_guest", new { id }),
             StringComparison.Ordinal
         );
