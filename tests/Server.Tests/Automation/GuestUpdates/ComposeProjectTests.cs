@@ -28,6 +28,19 @@ public sealed class ComposeProjectTests
     public void Only_a_tag_in_a_registry_is_pulled(string image) =>
         Assert.Empty(Create(new("shop", "web", ["/opt/a.yaml"], "/opt", false), image).Pullable);
 
+    [Theory]
+    [InlineData("mariadb", true)]
+    [InlineData("postgres:alpine3.22", true)]
+    [InlineData("postgres:16-alpine3.22", false)]
+    [InlineData("pgvector/pgvector:pg16", false)]
+    [InlineData("nginx:latest", false)]
+    public void Only_the_version_of_a_database_itself_pins_it(string image, bool isUnversioned)
+    {
+        var project = Create(new("shop", "db", ["/opt/a.yaml"], "/opt", false), image);
+
+        Assert.Equal(isUnversioned, ComposeProject.IsUnversionedDatabase(project.Running[0]));
+    }
+
     [Fact]
     public void Each_path_is_one_argument()
     {

@@ -169,6 +169,38 @@ public sealed class RollbackDecisionTests
     }
 
     [Fact]
+    public async Task The_result_names_a_database_that_was_left_out()
+    {
+        await using var rig = await StartAsync();
+        rig.AccessGuest(100, guest => guest.Apps = [
+                new()
+                {
+                    Name = "db",
+                    Image = "mariadb:latest",
+                    Project = "shop",
+                },
+                new()
+                {
+                    Name = "web",
+                    Image = "example/web:1",
+                    Project = "shop",
+                },
+            ]);
+
+        var update = await UpdateAsync(
+            rig,
+            new
+            {
+                guest = 100,
+                packages = false,
+                compose = true,
+            }
+        );
+
+        AssertContainsAll(update.Message!, "Jarvis does not update the database db");
+    }
+
+    [Fact]
     public async Task The_plan_shows_versions_databases_and_shared_networks()
     {
         await using var rig = await StartAsync();
@@ -208,9 +240,20 @@ public sealed class RollbackDecisionTests
             ]);
 
         var plan = await rig.PreviewPlanAsync(Tool, new { guest = 100, app = "shop" });
+        var named = await rig.PreviewPlanAsync(
+            Tool,
+            new
+            {
+                guest = 100,
+                app = "db",
+                compose = true,
+            }
+        );
 
-        Assert.Equal("note", plan.GetSeverity("db (postgres:latest, version 16.4), vpn (vpn:3) of"));
-        Assert.Equal("dataLoss", plan.GetSeverity("db is a database, and its tag has no version"));
+        Assert.Equal("note", plan.GetSeverity("updates client (client:1), vpn (vpn:3) of"));
+        Assert.Equal("warning", plan.GetSeverity("does not update the database db: its tag has no version"));
+        Assert.Equal("note", named.GetSeverity("db (postgres:latest, version 16.4), vpn (vpn:3) of"));
+        Assert.Equal("dataLoss", named.GetSeverity("db is a database, and its tag has no version"));
         Assert.Equal("warning", plan.GetSeverity("cannot update proxy: outsider is not in its Compose project"));
         AssertContainsAll(
             await rig.PlanTextAsync(Tool, new { guest = 100, app = "vpn" }),

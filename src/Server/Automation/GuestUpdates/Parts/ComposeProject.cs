@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Jarvis.Server.Apps;
+using Jarvis.Server.Apps.Catalog;
 using Jarvis.Server.Apps.Discovery;
 
 namespace Jarvis.Server.Automation.GuestUpdates.Parts;
@@ -42,6 +43,18 @@ internal sealed partial record ComposeProject(
 
     [GeneratedRegex(@"\A(?:sha256:)?(?<hex>[0-9a-f]{64})\z")]
     private static partial Regex ImageId { get; }
+
+    /// <summary>The version of the operating system in a tag, as in <c>alpine3.22</c>.</summary>
+    [GeneratedRegex(@"(?:alpine|ubi|oraclelinux|ubuntu|debian)[0-9.]+")]
+    private static partial Regex BaseImageVersion { get; }
+
+    public static bool IsDatabase(GuestContainer container) =>
+        Infrastructure.Contains("database", ImageReference.Parse(container.Image).Repository.Split('/')[^1]);
+
+    /// <summary>Whether the container is a database whose tag can move to another major version.</summary>
+    public static bool IsUnversionedDatabase(GuestContainer container) =>
+        IsDatabase(container)
+        && !BaseImageVersion.Replace(ImageReference.Parse(container.Image).Tag ?? "", "").Any(char.IsAsciiDigit);
 
     public static List<ComposeProject> FindAll(GuestReport report) =>
         [

@@ -65,7 +65,10 @@ internal sealed record UpdateSelection(
                 Projects = request.Compose ? projects : [],
                 Script = request.CommunityScript ? script : null,
             };
-        return selection.Refuse(project => project.FindObstacle()).LeaveOutSharedNetworks(report);
+        return selection
+            .Refuse(project => project.FindObstacle())
+            .LeaveOutUnversionedDatabases(request.App)
+            .LeaveOutSharedNetworks(report);
     }
 
     /// <summary>Leaves out the projects for which the function returns a reason.</summary>
@@ -96,9 +99,38 @@ internal sealed record UpdateSelection(
                 .Containers.Except(project.Running)
                 .FirstOrDefault(other => other.Status is "running" && affected.Exists(other.UsesNetworkOf))
             where user is not null
-            select (Container: container, User: user)
+            select (
+                container,
+                $"Jarvis cannot update {container.Compose!.Service}: {UpdateText.ShowName(user.Name)} is not in its "
+                    + "Compose project, and would lose its network. Put both in one project."
+            )
         ).ToList();
-        return this with
+        return LeaveOut(blocked);
+    }
+
+    /// <summary>A new major version may not open the data, so the request must name the container or its service.</summary>
+    private UpdateSelection LeaveOutUnversionedDatabases(string? app)
+    {
+        var blocked = (
+            from project in Projects
+            from container in project.Pullable
+            where ComposeProject.IsUnversionedDatabase(container)
+            where !project.Selected.Any(other => other.Image == container.Image && IsNamed(other))
+            select (
+                container,
+                $"Jarvis does not update the database {container.Compose!.Service}: its tag has no version, so it could "
+                    + "get a new major version. Put the major version in the tag, or update this app by itself."
+            )
+        ).ToList();
+        return LeaveOut(blocked);
+
+        bool IsNamed(GuestContainer container) =>
+            string.Equals(container.Name, app, StringComparison.OrdinalIgnoreCase)
+            || string.Equals(container.Compose!.Service, app, StringComparison.OrdinalIgnoreCase);
+    }
+
+    private UpdateSelection LeaveOut(List<(GuestContainer Container, string Reason)> blocked) =>
+        this with
         {
             Projects =
             [
@@ -111,16 +143,8 @@ internal sealed record UpdateSelection(
                     )
                     .Where(project => project.Pullable.Any()),
             ],
-            Refusals =
-            [
-                .. Refusals,
-                .. blocked.Select(entry =>
-                    $"Jarvis cannot update {entry.Container.Compose!.Service}: {UpdateText.ShowName(entry.User.Name)} is not in its "
-                    + "Compose project, and would lose its network. Put both in one project."
-                ),
-            ],
+            Refusals = [.. Refusals, .. blocked.Select(entry => entry.Reason).Distinct()],
         };
-    }
 
     /// <summary>Matches a container, then a project, a community script and a service.</summary>
     private static UpdateSelection SelectApp(

@@ -1,5 +1,4 @@
 using Jarvis.Safety;
-using Jarvis.Server.Apps.Catalog;
 using Jarvis.Server.Apps.Discovery;
 using Jarvis.Server.Automation.GuestUpdates.Comparison;
 using Jarvis.Server.Automation.GuestUpdates.Parts;
@@ -312,14 +311,13 @@ internal static class GuestUpdatePlanText
 
     private static PlanWarning? DescribeDatabase(GuestContainer container)
     {
-        var image = ImageReference.Parse(container.Image);
-        if (!Infrastructure.Contains("database", image.Repository.Split('/')[^1]))
+        if (!ComposeProject.IsDatabase(container))
         {
             return null;
         }
 
         var service = container.Compose!.Service;
-        return image.Tag?.Any(char.IsAsciiDigit) is true
+        return !ComposeProject.IsUnversionedDatabase(container)
             ? new PlanWarning($"{service} is a database. Its clients lose their connections while it is replaced.")
             : PlanWarning.DataLoss(
                 $"{service} is a database, and its tag has no version. The update can install a new major version, which may "
