@@ -83,7 +83,13 @@ internal sealed class PowerService(
         await upses.LoadAsync(cancellationToken);
         var settings = await store.GetAsync(cluster.Key, cancellationToken);
         var nodes = ShutdownPlanner.GetRunningNodes(cluster);
-        var survey = await surveyor.ReadAsync(cluster, nodes, OptionalPlanRead.Timeout, cancellationToken);
+        var survey = await surveyor.ReadAsync(
+            cluster,
+            nodes,
+            isOnBattery: false,
+            OptionalPlanRead.Timeout,
+            cancellationToken
+        );
         var (expected, max) = ShutdownOrder.Estimate(survey.Guests, ShutdownPlanner.HasHaGuests(cluster, nodes));
         var warnings = ShutdownPlanText.GetSetupWarnings(cluster, survey).ToList();
         if (settings.Plan?.GetArguments().Settings is { } plan)

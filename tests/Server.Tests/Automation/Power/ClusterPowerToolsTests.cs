@@ -23,6 +23,20 @@ public sealed class ClusterPowerToolsTests
     public Task Without_disarming_the_HA_resources_are_ignored() => AssertRoundTripAsync("8", "vm:100 ignored");
 
     [Fact]
+    public async Task A_requested_shutdown_gives_a_guest_as_long_as_Proxmox_does()
+    {
+        await using var rig = await PowerRig.StartAsync();
+        await rig.Tools.FaultAsync("guest-hang", "104");
+
+        await rig.RunAsync("shutdown_node", new { node = "pve3" });
+
+        Assert.Contains(
+            "ci (104) did not shut down within 180 s and was forced off.",
+            (await rig.FindSequenceAsync())!.ShutdownProblems
+        );
+    }
+
+    [Fact]
     [CoversTools("shutdown_node")]
     public async Task One_node_shuts_down_and_HA_does_not_move_its_guest()
     {

@@ -65,7 +65,7 @@ export function ShutdownOrderDialog({ cluster, readiness, onClose }: Props) {
       >
         <Field
           label="Force a guest off after (seconds)"
-          hint="A guest’s own shutdown timeout in Proxmox takes precedence."
+          hint="A guest’s own shutdown timeout in Proxmox takes precedence. A shutdown that you request waits at least 180 seconds."
           type="number"
           min={10}
           max={1800}

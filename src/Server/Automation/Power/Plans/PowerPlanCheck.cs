@@ -42,6 +42,7 @@ internal sealed class PowerPlanCheck(PowerSettingsStore store, ShutdownSurveyor 
         var survey = await surveyor.ReadAsync(
             cluster,
             RollingUpdateChecks.GetOnlineNodes(cluster),
+            isOnBattery: true,
             OptionalPlanRead.Timeout,
             cancellationToken
         );

@@ -169,7 +169,7 @@ internal sealed class PowerPlanTools(
             settings = settings with { MinSupplies = supply.Required };
         }
 
-        var (shutdown, survey) = await planner.PlanAsync(liveCluster, null, cancellationToken);
+        var (shutdown, survey) = await planner.PlanAsync(liveCluster, null, isOnBattery: true, cancellationToken);
         var early = (settings.EarlyGuests ?? [])
             .Distinct()
             .Select(vmid => GetEarlyGuest(liveCluster, survey, vmid))

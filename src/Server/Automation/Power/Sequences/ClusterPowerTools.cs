@@ -149,10 +149,10 @@ internal sealed class ClusterPowerTools(
         NodeName node,
         ClusterKey? cluster,
         CancellationToken cancellationToken
-    ) => (await planner.PlanAsync(planner.GetCluster(cluster), node.Value, cancellationToken)).Plan;
+    ) => (await planner.PlanAsync(planner.GetCluster(cluster), node.Value, isOnBattery: false, cancellationToken)).Plan;
 
     private async Task<Plan> PlanShutdownClusterAsync(ClusterKey? cluster, CancellationToken cancellationToken) =>
-        (await planner.PlanAsync(planner.GetCluster(cluster), null, cancellationToken)).Plan;
+        (await planner.PlanAsync(planner.GetCluster(cluster), null, isOnBattery: false, cancellationToken)).Plan;
 
     private async Task<Plan> PlanStartAsync(NodeName? node, ClusterKey? cluster, CancellationToken cancellationToken)
     {

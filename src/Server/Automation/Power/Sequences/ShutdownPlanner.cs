@@ -62,6 +62,7 @@ internal sealed class ShutdownPlanner(
     public async Task<(Plan Plan, ShutdownSurvey Survey)> PlanAsync(
         LiveCluster cluster,
         string? node,
+        bool isOnBattery,
         CancellationToken cancellationToken
     )
     {
@@ -81,7 +82,7 @@ internal sealed class ShutdownPlanner(
             };
         }
 
-        var survey = await surveyor.ReadAsync(cluster, nodes, OptionalPlanRead.Timeout, cancellationToken);
+        var survey = await surveyor.ReadAsync(cluster, nodes, isOnBattery, OptionalPlanRead.Timeout, cancellationToken);
         if (await FindMissingPrivilegeAsync(cluster, survey, cancellationToken) is { } denial)
         {
             throw new WrongStateException(

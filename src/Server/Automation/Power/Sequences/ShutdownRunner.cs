@@ -31,13 +31,14 @@ internal sealed class ShutdownRunner(
     )
     {
         var nodes = GetTargetIds(session, Kind.Node);
+        var isOnBattery = reason is not null;
         await session.BeginStepAsync(PowerSequenceStep.Prepare, "Recording what is running.", cancellationToken);
-        var survey = await RecordAsync(session, nodes, cancellationToken);
+        var survey = await RecordAsync(session, nodes, isOnBattery, cancellationToken);
         var untouchable = await RequireIncludedAsync(session, nodes, included, cancellationToken);
         if (await GuestStopSteps.AbortBackupsAsync(session, cancellationToken))
         {
             // An aborted backup in stop mode starts its guest again.
-            survey = await RecordAsync(session, nodes, cancellationToken);
+            survey = await RecordAsync(session, nodes, isOnBattery, cancellationToken);
         }
 
         var all = session.Sequence.Guests;
@@ -99,6 +100,7 @@ internal sealed class ShutdownRunner(
         var survey = await surveyor.ReadAsync(
             cluster,
             RollingUpdateChecks.GetOnlineNodes(cluster),
+            isOnBattery: true,
             SurveyTimeout,
             cancellationToken
         );
@@ -131,10 +133,11 @@ internal sealed class ShutdownRunner(
     private async Task<ShutdownSurvey> RecordAsync(
         PowerSession session,
         List<string> nodes,
+        bool isOnBattery,
         CancellationToken cancellationToken
     )
     {
-        var survey = await surveyor.ReadAsync(session.Cluster, nodes, SurveyTimeout, cancellationToken);
+        var survey = await surveyor.ReadAsync(session.Cluster, nodes, isOnBattery, SurveyTimeout, cancellationToken);
         await session.SaveAsync(s => SequenceMerger.Merge(s, survey) with { IsEarlyStop = false });
         foreach (var gap in survey.Gaps)
         {

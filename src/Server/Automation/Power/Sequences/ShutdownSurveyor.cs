@@ -39,19 +39,29 @@ internal sealed class ShutdownSurveyor(
     Func<SafetyKernel> getKernel
 )
 {
+    /// <summary>The time that a node which shuts down gives a guest without a shutdown timeout.</summary>
+    private const int ProxmoxTimeoutSeconds = 180;
+
     /// <param name="cluster">The cluster.</param>
     /// <param name="nodes">The nodes to shut down.</param>
+    /// <param name="isOnBattery">Whether the power plan shuts down, which may force guests off sooner than Proxmox.</param>
     /// <param name="timeout">The time for all reads, which run in parallel.</param>
     /// <param name="cancellationToken">Cancels the reads.</param>
     public async Task<ShutdownSurvey> ReadAsync(
         LiveCluster cluster,
         IReadOnlyList<string> nodes,
+        bool isOnBattery,
         TimeSpan timeout,
         CancellationToken cancellationToken
     )
     {
         var client = resolver.GetClient(cluster);
         var settings = (await settingsStore.GetAsync(cluster.Key, cancellationToken)).Shutdown;
+        if (!isOnBattery)
+        {
+            settings = settings with { TimeoutSeconds = Math.Max(settings.TimeoutSeconds, ProxmoxTimeoutSeconds) };
+        }
+
         var views = cluster
             .Current.View.Guests.Where(g => !g.Missing && !g.Template && nodes.Contains(g.Node))
             .ToList();
