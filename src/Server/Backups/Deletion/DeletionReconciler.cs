@@ -38,6 +38,15 @@ internal sealed class DeletionReconciler(
                 return NotDeleted;
             }
 
+            if (guest.IsBeingBackedUp())
+            {
+                await store.DeleteAsync(guest.Id);
+                var advice =
+                    $"The Backup option of {guest.LostDisks!.Replace(";", ", ", StringComparison.Ordinal)} may still be on. "
+                    + "Turn it off on the Hardware tab.";
+                return NotDeleted with { Text = $"{NotDeleted.Text} {advice}" };
+            }
+
             return guest.IsPending ? await ResolveAsync(guest, run, cancellationToken) : Completed(guest);
         }
         catch (Exception e) when (!cancellationToken.IsCancellationRequested)
@@ -63,17 +72,6 @@ internal sealed class DeletionReconciler(
         }
 
         var client = resolver.GetClient(cluster);
-        if (guest.IsBeingBackedUp())
-        {
-            if (await client.FindRunningTaskAsync(guest.Node, guest.Vmid, cancellationToken) is not null)
-            {
-                return new(RunState.Unknown, "A task of the guest is still running.");
-            }
-
-            await recorder.ExcludeAgainAsync(cluster, guest, client, cancellationToken);
-            return NotDeleted;
-        }
-
         if (!await client.IsVmidFreeAsync(guest.Vmid, cancellationToken))
         {
             if (await client.FindRunningTaskAsync(guest.Node, guest.Vmid, cancellationToken) is not null)

@@ -41,27 +41,6 @@ internal sealed class DeletionRecorder(
         return marks.Hash == guest.Identity || known?.Compare(marks) is MarkMatch.Same;
     }
 
-    /// <summary>Turns off the Backup option that was turned on for the final backup, and drops the record of that.</summary>
-    /// <exception cref="ProxmoxException">The guest cannot be read or changed.</exception>
-    public async Task ExcludeAgainAsync(
-        LiveCluster cluster,
-        DeletedGuestEntity guest,
-        ProxmoxClient client,
-        CancellationToken cancellationToken
-    )
-    {
-        if (
-            await ExistsAsync(cluster, guest, guest.Vmid, client, cancellationToken)
-            && cluster.Current.Guest(guest.Vmid) is { } view
-        )
-        {
-            var slots = guest.LostDisks!.Split(';');
-            await ExcludedDisks.SetBackupAsync(new(cluster, view, client), slots, isIncluded: false, cancellationToken);
-        }
-
-        await store.DeleteAsync(guest.Id);
-    }
-
     /// <summary>Deletes Jarvis's own data first, so that an interruption repeats that step.</summary>
     public async Task CompleteAsync(DeletedGuestEntity guest)
     {

@@ -27,6 +27,8 @@ internal sealed class DeletionRunner(
         "No retention removes it. If you do not need it, turn off its protection in Proxmox.";
 
     private static readonly LongRunKind RunKind = new("guest deletion");
+    private static readonly TimeSpan UnlockTimeout = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan UnlockPollInterval = TimeSpan.FromSeconds(2);
 
     public async Task<DeletedGuest> RunAsync(
         GuestHandle handle,
@@ -175,7 +177,7 @@ internal sealed class DeletionRunner(
             return await CreateBackupAsync();
         }
 
-        // From this record, the reconciler excludes the disks again if the run cannot.
+        // From this record, the reconciler names the disks if the run cannot exclude them again.
         var record = CreateRecord(handle, config, null, run);
         record.LostDisks = string.Join(';', excluded);
         await store.SaveAsync(record);
@@ -186,7 +188,12 @@ internal sealed class DeletionRunner(
         }
         finally
         {
-            await ExcludeAgainAsync(handle, record, cancellationToken);
+            await ExcludeAgainAsync(
+                handle,
+                record,
+                excluded,
+                run.Cancelled ? CancellationToken.None : cancellationToken
+            );
         }
 
         Task<StorageVolume> CreateBackupAsync() =>
@@ -203,17 +210,31 @@ internal sealed class DeletionRunner(
     private async Task ExcludeAgainAsync(
         GuestHandle handle,
         DeletedGuestEntity record,
+        List<string> slots,
         CancellationToken cancellationToken
     )
     {
+        using var timeout = new CancellationTokenSource(UnlockTimeout, time);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
         try
         {
-            await recorder.ExcludeAgainAsync(handle.Cluster, record, handle.Client, cancellationToken);
+            // A backup that was stopped holds its lock until it has cleaned up.
+            while ((await handle.ReadConfigAsync(linked.Token)).Lock is "backup")
+            {
+                await Task.Delay(UnlockPollInterval, time, linked.Token);
+            }
+
+            if (await DeletionRecorder.ExistsAsync(handle.Cluster, record, record.Vmid, handle.Client, linked.Token))
+            {
+                await ExcludedDisks.SetBackupAsync(handle, slots, isIncluded: false, linked.Token);
+            }
         }
-        catch (Exception e) when (e is not OperationCanceledException)
+        catch (Exception e) when (!cancellationToken.IsCancellationRequested)
         {
             throw new DisksStillIncludedException(e);
         }
+
+        await store.DeleteAsync(record.Id);
     }
 
     private async Task DestroyAsync(GuestHandle handle, ToolRun run, CancellationToken cancellationToken)
@@ -266,7 +287,7 @@ internal sealed class DeletionRunner(
                 ),
         };
 
-    /// <summary>Leaves the run's outcome unknown, so that the reconciler tries again.</summary>
+    /// <summary>Leaves the run's outcome unknown, so that the reconciler names the disks and drops the record.</summary>
     private sealed class DisksStillIncludedException(Exception cause)
-        : Exception($"Jarvis could not exclude its disks from backups again, and will retry: {cause.Message}", cause);
+        : Exception($"Jarvis could not exclude its disks from backups again: {cause.Message}", cause);
 }

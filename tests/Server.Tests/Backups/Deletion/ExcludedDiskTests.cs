@@ -63,46 +63,68 @@ public sealed class ExcludedDiskTests
     }
 
     [Theory]
-    [InlineData("failure")]
-    [InlineData("kill switch")]
-    [InlineData("restart")]
-    public async Task A_disk_is_excluded_again_if_the_guest_is_not_deleted(string cause)
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_disk_is_excluded_again_if_the_backup_fails_or_is_stopped(bool isStopped)
     {
         await using var rig = await DeletionRig.StartAsync();
         await rig.PutToProxmoxAsync($"{SparePath}/config", ("scsi1", "local-lvm:4,backup=0"));
         var before = await ReadDiskAsync(rig, SparePath, "scsi1");
-        if (cause is "failure")
+        if (!isStopped)
         {
             await rig.FaultAsync("backup-fail", "105");
         }
 
         var run = await rig.ApproveAsync(await rig.RequestAsync(Spare));
-        while (
-            cause is not "failure" && rig.Cluster.Simulators[0].Cluster.Read(c => c.Guests[105].Lock) is not "backup"
-        )
+        if (isStopped)
         {
-            await rig.TickAsync();
-        }
-
-        if (cause is "kill switch")
-        {
+            await WaitForBackupAsync(rig);
             await rig.RequireAsync(HttpMethod.Put, "/api/monitor/killswitch", new { active = true });
         }
-        else if (cause is "restart")
-        {
-            await rig.Cluster.RestartAsync();
-        }
 
-        while (!HasFailed(await rig.Cluster.RequestAsync($"/api/tools/runs/{run.GetProperty("auditId")}")))
-        {
-            await rig.TickAsync();
-        }
+        await WaitForFailureAsync(rig, run);
 
         Assert.Equal(before, await ReadDiskAsync(rig, SparePath, "scsi1"));
         Assert.Empty(await rig.ListDeletedAsync());
     }
 
-    private static bool HasFailed(JsonElement run) => run.GetProperty("outcome").ValueEquals("failed");
+    [Fact]
+    public async Task After_a_restart_during_the_backup_the_result_names_the_disk_that_is_still_included()
+    {
+        await using var rig = await DeletionRig.StartAsync();
+        await rig.PutToProxmoxAsync($"{SparePath}/config", ("scsi1", "local-lvm:4,backup=0"));
+        var run = await rig.ApproveAsync(await rig.RequestAsync(Spare));
+        await WaitForBackupAsync(rig);
+
+        await rig.Cluster.RestartAsync();
+
+        Assert.Contains(
+            "The Backup option of scsi1 may still be on.",
+            await WaitForFailureAsync(rig, run),
+            StringComparison.Ordinal
+        );
+        Assert.True(rig.Exists(105));
+        Assert.Empty(await rig.ListDeletedAsync());
+    }
+
+    private static async Task WaitForBackupAsync(ToolRig rig)
+    {
+        while (rig.Cluster.Simulators[0].Cluster.Read(cluster => cluster.Guests[105].Lock) is not "backup")
+        {
+            await rig.TickAsync();
+        }
+    }
+
+    private static async Task<string?> WaitForFailureAsync(ToolRig rig, JsonElement run)
+    {
+        while (!run.GetProperty("outcome").ValueEquals("failed"))
+        {
+            await rig.TickAsync();
+            run = await rig.Cluster.RequestAsync($"/api/tools/runs/{run.GetProperty("auditId")}");
+        }
+
+        return run.GetProperty("why").GetString();
+    }
 
     private static async Task<string> ReadDiskAsync(ToolRig rig, string path, string slot) =>
         (await rig.GetFromProxmoxAsync($"{path}/config")).GetProperty(slot).GetString()!;
