@@ -1,8 +1,6 @@
 using System.Collections.Frozen;
 using System.Globalization;
-using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 
@@ -51,7 +49,7 @@ internal sealed class TaskRunReconciler(LiveClusters clusters, LiveStateReader f
 
         try
         {
-            if (Upid.Parse(upid).Type is "hastart" or "hastop" && PowerStates.TryGetValue(run.Tool, out var expected))
+            if (LiveStateReader.IsHaPowerTask(upid) && PowerStates.TryGetValue(run.Tool, out var expected))
             {
                 return await ReconcileHaRequestAsync(cluster, run, expected, cancellationToken);
             }
@@ -81,15 +79,13 @@ internal sealed class TaskRunReconciler(LiveClusters clusters, LiveStateReader f
             return new(RunState.Unknown, "It is unknown whether HA carried out the request.");
         }
 
-        var status = await facts
-            .GetClient(cluster)
-            .GetGuestStatusNowAsync(guest.Node, LookupService.GetApiGuestType(guest), vmid, cancellationToken);
-        if (status.Status == expected)
+        var (status, haState) = await facts.GetPowerStateAsync(cluster, guest, cancellationToken);
+        if (status == expected)
         {
             return new(RunState.Completed, $"{guest.DisplayName} is {expected}.");
         }
 
-        return status.Ha?.State is "error"
+        return haState is "error"
             ? new(RunState.Failed, "HA did not carry out the request. HA state: error.")
             : new(RunState.Unknown, "HA has not carried out the request yet.");
     }

@@ -60,20 +60,26 @@ internal sealed class LiveStateReader(ClusterClients clients, GuestTracker guest
         CancellationToken cancellationToken
     ) => GuestIds.FindFreeAsync(cluster, GetClient(cluster), reserved, cancellationToken);
 
+    public static bool IsHaPowerTask(string upid) => Upid.Parse(upid).Type is "hastart" or "hastop";
+
+    /// <exception cref="ProxmoxException">The guest could not be read.</exception>
+    public async Task<(string? Status, string? HaState)> GetPowerStateAsync(
+        LiveCluster cluster,
+        GuestView guest,
+        CancellationToken cancellationToken
+    )
+    {
+        var type = LookupService.GetApiGuestType(guest);
+        var status = await GetClient(cluster).GetGuestStatusNowAsync(guest.Node, type, guest.Vmid, cancellationToken);
+        return (status.Status, status.Ha?.State);
+    }
+
     /// <summary>Whether a guest is running. False if its status cannot be read.</summary>
     public async Task<bool> IsRunningAsync(LiveCluster cluster, GuestView guest, CancellationToken cancellationToken)
     {
         try
         {
-            return (
-                    await GetClient(cluster)
-                        .GetGuestStatusNowAsync(
-                            guest.Node,
-                            LookupService.GetApiGuestType(guest),
-                            guest.Vmid,
-                            cancellationToken
-                        )
-                ).Status == "running";
+            return (await GetPowerStateAsync(cluster, guest, cancellationToken)).Status == "running";
         }
         catch (ProxmoxException)
         {
