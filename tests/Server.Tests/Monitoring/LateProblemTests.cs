@@ -41,13 +41,20 @@ public sealed class LateProblemTests
         Assert.Contains("db (102)", $"{hook.Requests[0].Body!["title"]}", StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task A_failed_restore_test_is_a_problem_until_a_test_passes()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_failed_restore_test_is_a_problem_until_a_test_passes(bool isIntentionallyOff)
     {
         await using var hook = await FakeWebhookServer.StartAsync();
         await using var rig = await RemediationRig.StartAsync(level: 2, settings: [("Auth:AccessMinutes", "60")]);
         await rig.AddWebhookAsync(hook);
         var fault = await rig.FaultAsync("restore-fail", "102");
+        if (isIntentionallyOff)
+        {
+            var window = new { cluster = rig.Lab, target = "guest/102" };
+            await rig.SendAsync(HttpMethod.Post, "/api/monitor/windows", window, HttpStatusCode.Created);
+        }
 
         await TestRestoreAsync(rig);
         await rig.AdvanceAsync(Minute * 3, 3);

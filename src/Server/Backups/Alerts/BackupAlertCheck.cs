@@ -12,11 +12,11 @@ using Jarvis.Server.Monitoring.HealthChecks;
 namespace Jarvis.Server.Backups.Alerts;
 
 /// <summary>Reports the verdicts of the backup evaluator as alerts.</summary>
-[AlertKind(AlertKinds.BackupFailed, "has a failed backup")]
+[AlertKind(AlertKinds.BackupFailed, "has a failed backup", AppliesWhileOff = true)]
 [AlertKind(AlertKinds.BackupOverdue, "has an overdue backup")]
-[AlertKind(BackupDamageCheck.VerificationKind, "has a damaged backup")]
-[AlertKind(BackupDamageCheck.KeyKind, "has backups whose encryption key is missing")]
-[AlertKind(BackupDamageCheck.RestoreTestKind, "has failed a restore test")]
+[AlertKind(BackupDamageCheck.VerificationKind, "has a damaged backup", AppliesWhileOff = true)]
+[AlertKind(BackupDamageCheck.KeyKind, "has backups whose encryption key is missing", AppliesWhileOff = true)]
+[AlertKind(BackupDamageCheck.RestoreTestKind, "has failed a restore test", AppliesWhileOff = true)]
 [AlertKind(NoBackupsCondition.Kind, "has no backups")]
 internal sealed class BackupAlertCheck(
     BackupTaskHistory history,

@@ -12,4 +12,7 @@ internal sealed class AlertKindAttribute(string name, string title) : Attribute
 
     /// <summary>The message when an alert clears, with <c>{name}</c> for its target. The default quotes its summary.</summary>
     public string? Cleared { get; set; }
+
+    /// <summary>Whether the problem matters for a guest that is intentionally off. Only a window that ends postpones it.</summary>
+    public bool AppliesWhileOff { get; set; }
 }

@@ -173,7 +173,7 @@ internal sealed class CheckRunner(
         [
             .. conditions
                 .Where(w => !expectedStates.Explains(state.Cluster, w.Kind, w.Target))
-                .Where(w => activeKeys.Contains(w.Key) || !context.IsInMaintenance(w.Target, w.Node)),
+                .Where(w => activeKeys.Contains(w.Key) || !context.Postpones(w)),
         ];
     }
 }

@@ -1,3 +1,6 @@
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.Alerts;
+
 namespace Jarvis.Server.Monitoring.Detection;
 
 /// <summary>The inputs of an evaluation other than the cluster state.</summary>
@@ -26,6 +29,9 @@ internal sealed record EvaluationContext(TimeSpan Elapsed, DateTimeOffset Now)
     /// <summary>Given a target and its node, whether a maintenance window covers it. A window only postpones an alert.</summary>
     public Func<string, string?, bool> IsInWindow { get; init; } = static (_, _) => false;
 
+    /// <summary>Like <see cref="IsInWindow"/>, but without the windows that mark a target as intentionally off.</summary>
+    public Func<string, string?, bool> IsInTimedWindow { get; init; } = static (_, _) => false;
+
     /// <summary>Whether a one-time window names exactly this target, which says that a user knows about its state.</summary>
     public Func<string, bool> HasOwnWindow { get; init; } = static _ => false;
 
@@ -35,4 +41,16 @@ internal sealed record EvaluationContext(TimeSpan Elapsed, DateTimeOffset Now)
     /// <summary>Whether a maintenance window, or a reboot or shutdown by Jarvis, covers a target on a node.</summary>
     public bool IsInMaintenance(string target, string? node) =>
         IsInWindow(target, node) || FindShutdown(target, node) is not null;
+
+    /// <summary>Whether the alert of a new condition waits for the end of maintenance.</summary>
+    public bool Postpones(AlertCondition condition)
+    {
+        var (target, node) = (condition.Target, condition.Node);
+        var appliesWhileOff =
+            condition.Resource.Kind is ResourceKind.Guest
+            && AlertCatalog.Kinds.GetValueOrDefault(condition.Kind)?.AppliesWhileOff is true;
+        return appliesWhileOff
+            ? IsInTimedWindow(target, node) || FindShutdown(target, node) is not null
+            : IsInMaintenance(target, node);
+    }
 }

@@ -28,6 +28,7 @@ internal sealed class EvaluationContextFactory(
         return new(time.GetElapsedTime(_startedAt), now)
         {
             IsInWindow = (target, node) => windows.Any(w => w.Covers(key, target, node, now)),
+            IsInTimedWindow = (target, node) => windows.Any(w => !w.MarksOff && w.Covers(key, target, node, now)),
             HasOwnWindow = target =>
                 windows.Any(w => w.Target == target && w.Repeat is null && w.Covers(key, target, null, now)),
             FindShutdown = CreateLookup(shutDown),

@@ -30,6 +30,9 @@ public sealed record MaintenanceWindow
     public string? Reason { get; init; }
     public required string By { get; init; }
 
+    /// <summary>Whether the window marks its target as intentionally off.</summary>
+    internal bool MarksOff => Until is null && Repeat is null;
+
     [JsonIgnore]
     public string Description =>
         $"{(Target == ResourceRef.Cluster ? $"The cluster {Cluster}" : ResourceRef.Parse(Target).DescribeCapitalized())} is in maintenance "
