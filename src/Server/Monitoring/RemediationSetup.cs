@@ -31,7 +31,7 @@ internal static class RemediationSetup
             .AddSingleton<ProposalPreviewCache>()
             .AddSingleton<FixProposalService>()
             .AddSingleton<IAutonomySetupStatus, AutonomySetupStatus>();
-        builder.Services.AddWorker<IncidentReconciler>();
+        builder.Services.AddWorker<IncidentReconciler>().AddWorker<WindowExpiryWorker>();
         return builder;
     }
 }

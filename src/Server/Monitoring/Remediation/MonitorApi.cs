@@ -275,7 +275,7 @@ internal static partial class MonitorApi
                 .BadRequest(
                     "WINDOW_SPAN",
                     "A maintenance window can start at most one day in the past and must end within a year. "
-                        + "Omit the end to keep it open until it is ended manually."
+                        + "Omit the end to mark the target as intentionally off."
                 )
                 .ToProblem();
         }

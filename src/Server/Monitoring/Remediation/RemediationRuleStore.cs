@@ -128,7 +128,20 @@ internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvid
 
     /// <summary>Ends a window now. Returns null if it does not exist or has already ended.</summary>
     /// <exception cref="DbException">The database cannot be written.</exception>
-    public async Task<MaintenanceWindow?> EndWindowAsync(string id, string user, CancellationToken cancellationToken)
+    public Task<MaintenanceWindow?> EndWindowAsync(string id, string user, CancellationToken cancellationToken) =>
+        EndAsync(id, user, null, cancellationToken);
+
+    /// <summary>Ends a window without a user's request, with an event that is notified.</summary>
+    /// <exception cref="DbException">The database cannot be written.</exception>
+    public Task ExpireWindowAsync(string id, string summary, CancellationToken cancellationToken) =>
+        EndAsync(id, null, summary, cancellationToken);
+
+    private async Task<MaintenanceWindow?> EndAsync(
+        string id,
+        string? user,
+        string? summary,
+        CancellationToken cancellationToken
+    )
     {
         var now = time.GetUtcNow();
         if (
@@ -147,7 +160,7 @@ internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvid
             ended.Cluster,
             ended.Target,
             user,
-            $"Ended the maintenance window for {ResourceRef.Parse(ended.Target).Describe()}.",
+            summary ?? $"Ended the maintenance window for {ResourceRef.Parse(ended.Target).Describe()}.",
             JsonSerializer.SerializeToElement(ended, RemediationRuleJson.Default.MaintenanceWindow)
         );
         return ended;
@@ -212,7 +225,7 @@ internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvid
         string type,
         string cluster,
         string? target,
-        string user,
+        string? user,
         string summary,
         JsonElement data
     ) =>
@@ -220,8 +233,8 @@ internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvid
             new()
             {
                 Type = type,
-                Severity = Severity.Info,
-                Source = Source.User,
+                Severity = user is null ? Severity.Warning : Severity.Info,
+                Source = user is null ? Source.Monitor : Source.User,
                 Actor = user,
                 Cluster = cluster,
                 Target = target == ResourceRef.Cluster ? null : target,

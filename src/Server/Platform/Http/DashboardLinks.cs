@@ -13,6 +13,7 @@ internal static class DashboardLinks
     public const string SmartHome = "/home";
     public const string Cameras = "/cameras";
     public const string CameraEvents = "/cameras/seen";
+    public const string MonitoringSettings = "/settings/monitoring";
     public const string NotificationSettings = "/settings/notifications";
     public const string SshSettings = "/settings/ssh";
     public const string StandingRequests = "/automation/requests";

@@ -27,7 +27,7 @@ const DURATION_OPTIONS = [
   ['60', '1 hour'],
   ['240', '4 hours'],
   ['1440', '1 day'],
-  ['', 'Until ended manually'],
+  ['', 'Until further notice'],
 ] as const
 
 const formatRepeat = ({ timeZone, durationMinutes }: MaintenanceRepeat, description: string) =>
@@ -72,7 +72,7 @@ export function MaintenanceWindows() {
                     <span className="row-description">
                       {repeat && formatRepeat(repeat, repeatDescription ?? repeat.schedule)}
                       From {formatTimestamp(from)} until{' '}
-                      {until === null ? 'ended manually' : formatTimestamp(until)} ·{' '}
+                      {until === null ? 'further notice' : formatTimestamp(until)} ·{' '}
                       {reason ?? 'No reason given'} · {by}
                     </span>
                   </span>
