@@ -22,6 +22,12 @@ namespace Jarvis.Migrations.History
                 type: "INTEGER",
                 nullable: false,
                 defaultValue: false);
+
+            migrationBuilder.AddColumn<long>(
+                name: "warned_at",
+                table: "accounts",
+                type: "INTEGER",
+                nullable: true);
         }
 
         /// <inheritdoc />
@@ -34,6 +40,10 @@ namespace Jarvis.Migrations.History
             migrationBuilder.DropColumn(
                 name: "is_chosen",
                 table: "sign_in_policy");
+
+            migrationBuilder.DropColumn(
+                name: "warned_at",
+                table: "accounts");
         }
     }
 }

@@ -360,6 +360,10 @@ namespace Jarvis.Migrations.History
                         .HasColumnType("TEXT")
                         .HasColumnName("scope");
 
+                    b.Property<long?>("WarnedAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("warned_at");
+
                     b.HasKey("Name");
 
                     b.ToTable("accounts", (string)null);

@@ -128,14 +128,14 @@ public sealed class CredentialTests
             .WriteSqlAsync(db => db.Run("UPDATE accounts SET password_hash = '' WHERE name = 'ada'"), Cancellation);
 
         await server.Time.StepAsync(TimeSpan.FromDays(22));
-        Assert.Empty(await ListEventsAsync());
+        Assert.Empty(await ListEventsAsync(server));
         await server.Time.StepAsync(TimeSpan.FromDays(2));
         await server.Time.StepAsync(TimeSpan.FromDays(1));
-        Assert.Equal(["sso.sign-in-due"], await ListEventsAsync());
+        Assert.Equal(["sso.sign-in-due"], await ListEventsAsync(server));
         Assert.Equal((true, true, true), await ada.TryAsync());
 
         await server.Time.StepAsync(TimeSpan.FromDays(6));
-        Assert.Equal(["sso.access-suspended", "sso.sign-in-due"], await ListEventsAsync());
+        Assert.Equal(["sso.access-suspended", "sso.sign-in-due"], await ListEventsAsync(server));
         Assert.Equal((false, false, false), await ada.TryAsync());
         using var refused = await server.SendAsync(HttpMethod.Get, "/api/tools", ada.Key);
         await Problem.AssertAsync(HttpStatusCode.Unauthorized, "KEY_SUSPENDED", refused);
@@ -144,14 +144,35 @@ public sealed class CredentialTests
             .Services.GetRequiredService<SessionService>()
             .StartSsoAsync("ada", Role.Admin, server.Time.GetUtcNow().AddHours(12), new("::1", ""), Cancellation);
         Assert.Equal((true, true, true), await ada.TryAsync());
+    }
 
-        async Task<List<string>> ListEventsAsync()
-        {
-            var page = await server
-                .Services.GetRequiredService<EventLog>()
-                .ReadAsync(new() { Type = "sso" }, Cancellation);
-            return [.. page.Items.Select(row => row.Event.Type)];
-        }
+    [Fact]
+    public async Task Single_sign_on_access_that_is_overdue_at_an_upgrade_is_suspended_7_days_after_the_warning()
+    {
+        await using var server = await TestServer.StartAsync();
+        var ada = await AdaAccess.CreateAsync(server);
+        await server
+            .Services.GetRequiredService<AppDb>()
+            .WriteSqlAsync(
+                db => db.Run("UPDATE accounts SET password_hash = '', seen_at = 0 WHERE name = 'ada'"),
+                Cancellation
+            );
+        Assert.Equal((true, true, true), await ada.TryAsync());
+
+        await server.Time.StepAsync(TimeSpan.FromMinutes(15));
+        await server.Time.StepAsync(TimeSpan.FromDays(7) - TimeSpan.FromMinutes(20));
+        Assert.Equal(["sso.sign-in-due"], await ListEventsAsync(server));
+        Assert.Equal((true, true, true), await ada.TryAsync());
+
+        await server.Time.StepAsync(TimeSpan.FromHours(1));
+        Assert.Equal(["sso.access-suspended", "sso.sign-in-due"], await ListEventsAsync(server));
+        Assert.Equal((false, false, false), await ada.TryAsync());
+    }
+
+    private static async Task<List<string>> ListEventsAsync(TestServer server)
+    {
+        var page = await server.Services.GetRequiredService<EventLog>().ReadAsync(new() { Type = "sso" }, Cancellation);
+        return [.. page.Items.Select(row => row.Event.Type)];
     }
 
     private static async Task SendAsAdminAsync(TestServer server, HttpMethod method, string path, object body)

@@ -88,7 +88,10 @@ public sealed class TelegramScopeTests
         await rig
             .Server.Services.GetRequiredService<AppDb>()
             .WriteSqlAsync(
-                db => db.Run("UPDATE accounts SET password_hash = '', seen_at = 0 WHERE name = 'olga'"),
+                db =>
+                    db.Run(
+                        "UPDATE accounts SET password_hash = '', seen_at = 0, warned_at = 24 * 86400000 WHERE name = 'olga'"
+                    ),
                 TestContext.Current.CancellationToken
             );
 

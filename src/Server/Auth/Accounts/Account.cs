@@ -38,6 +38,7 @@ public sealed record Account
     internal const string NamePattern = "[a-z0-9][a-z0-9._-]{0,63}";
     internal const string NameFormatMessage = "1 to 64 characters from a-z 0-9 . _ -, starting with a letter or digit";
     internal const int MaxDaysWithoutSso = 30;
+    internal const int SuspensionWarningDays = 7;
 
     /// <summary>The permanent ID. A later account with the same name has another one.</summary>
     public Guid Id { get; init; } = Guid.NewGuid();
@@ -60,11 +61,34 @@ public sealed record Account
     /// <summary>When a session of this account was last started or renewed, or null if never.</summary>
     public DateTimeOffset? LastSeenAt { get; init; }
 
+    /// <summary>When the latest warning of a suspension was issued, or null if never.</summary>
+    internal DateTimeOffset? WarnedAt { get; init; }
+
+    /// <summary>When the warning of a suspension is sent, if Jarvis runs then.</summary>
+    private DateTimeOffset WarningDueAt => (LastSeenAt ?? CreatedAt).AddDays(MaxDaysWithoutSso - SuspensionWarningDays);
+
     /// <summary>
     /// When the API keys, connected apps and links of a single sign-on account are suspended, or null for an account with
-    /// a password. Only a sign-in shows that the provider still knows the user.
+    /// a password. Only a sign-in shows that the provider still knows the user. A late warning, as after an upgrade
+    /// or a downtime, postpones the suspension.
     /// </summary>
-    public DateTimeOffset? SignInDueAt => HasPassword ? null : (LastSeenAt ?? CreatedAt).AddDays(MaxDaysWithoutSso);
+    public DateTimeOffset? GetSignInDueAt(DateTimeOffset now)
+    {
+        if (HasPassword)
+        {
+            return null;
+        }
+
+        var warningAt = NeedsWarning(now) ? now : WarningDueAt;
+        return (HasCurrentWarning(now) ? WarnedAt!.Value : warningAt).AddDays(SuspensionWarningDays);
+    }
+
+    public bool IsSignInOverdue(DateTimeOffset now) => GetSignInDueAt(now) <= now;
+
+    internal bool NeedsWarning(DateTimeOffset now) => !HasPassword && WarningDueAt <= now && !HasCurrentWarning(now);
+
+    /// <summary>A warning in the future was recorded while the clock was wrong.</summary>
+    private bool HasCurrentWarning(DateTimeOffset now) => WarningDueAt <= WarnedAt && WarnedAt <= now;
 
     /// <summary>Returns the name in the form used for storage and comparison.</summary>
     public static string NormalizeName(string name) => name.Trim().ToLowerInvariant();

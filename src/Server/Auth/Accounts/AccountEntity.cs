@@ -13,6 +13,7 @@ internal sealed class AccountEntity
     public required DateTimeOffset CreatedAt { get; set; }
     public required DateTimeOffset PasswordChangedAt { get; set; }
     public DateTimeOffset? LastSeenAt { get; set; }
+    public DateTimeOffset? WarnedAt { get; set; }
 
     /// <summary>The access scope as JSON, or null for unrestricted access.</summary>
     public string? Scope { get; set; }

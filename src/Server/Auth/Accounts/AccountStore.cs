@@ -21,12 +21,22 @@ public sealed class AccountStore(AppDb db, AccountDataCleaner cleaner)
     internal static Account? Find(AppDbContext context, string name) =>
         context.Find<AccountEntity>(name) is { } row ? ToAccount(row) : null;
 
-    /// <summary>Whether the account's credentials are suspended. See <see cref="Account.SignInDueAt"/>.</summary>
+    /// <summary>Whether the account's credentials are suspended. See <see cref="Account.GetSignInDueAt"/>.</summary>
     public async Task<bool> IsSignInOverdueAsync(
         string name,
         DateTimeOffset now,
         CancellationToken cancellationToken
-    ) => (await FindAccountAsync(name, cancellationToken))?.SignInDueAt <= now;
+    ) => (await FindAccountAsync(name, cancellationToken))?.IsSignInOverdue(now) is true;
+
+    internal Task RecordWarningAsync(string name, DateTimeOffset at, CancellationToken cancellationToken) =>
+        db.WriteAsync(
+            context =>
+                context
+                    .Set<AccountEntity>()
+                    .Where(e => e.Name == name)
+                    .ExecuteUpdate(s => s.SetProperty(e => e.WarnedAt, at)),
+            cancellationToken
+        );
 
     internal Task<List<Credential>> ListCredentialsAsync(string name, CancellationToken cancellationToken) =>
         db.ReadAsync(context => CredentialStore.ListAll(context, name), cancellationToken);
@@ -243,6 +253,7 @@ public sealed class AccountStore(AppDb db, AccountDataCleaner cleaner)
             CreatedAt = row.CreatedAt,
             PasswordChangedAt = row.PasswordChangedAt,
             LastSeenAt = row.LastSeenAt,
+            WarnedAt = row.WarnedAt,
         };
 
     private static AccountEntity ToEntity(Account account, AccountEntity? existing) =>
@@ -256,5 +267,6 @@ public sealed class AccountStore(AppDb db, AccountDataCleaner cleaner)
             CreatedAt = account.CreatedAt,
             PasswordChangedAt = account.PasswordChangedAt,
             LastSeenAt = existing?.LastSeenAt,
+            WarnedAt = existing?.WarnedAt,
         };
 }

@@ -280,7 +280,7 @@ public sealed class UserService(
         return account;
     }
 
-    private static UserView ToView(Account account, ActiveSession[] activeSessions, CurrentUser currentUser)
+    private UserView ToView(Account account, ActiveSession[] activeSessions, CurrentUser currentUser)
     {
         DateTimeOffset? lastSeenAt = activeSessions.Length == 0 ? null : activeSessions.Max(s => s.LastSeenAt);
         return new(
@@ -295,7 +295,7 @@ public sealed class UserService(
         {
             Scope = account.Scope,
             Sso = !account.HasPassword,
-            SignInDueAt = account.SignInDueAt,
+            SignInDueAt = account.GetSignInDueAt(time.GetUtcNow()),
         };
     }
 }

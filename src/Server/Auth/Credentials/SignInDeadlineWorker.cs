@@ -5,7 +5,7 @@ using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Auth.Credentials;
 
-/// <summary>Warns before <see cref="Account.SignInDueAt"/> suspends an account's credentials, and reports when it has.</summary>
+/// <summary>Warns before <see cref="Account.GetSignInDueAt"/> suspends an account's credentials, and reports when it has.</summary>
 internal sealed class SignInDeadlineWorker(
     AccountStore accounts,
     EventLog events,
@@ -14,7 +14,6 @@ internal sealed class SignInDeadlineWorker(
 ) : PeriodicWorker(supervisor, "single sign-on deadlines")
 {
     public const string EventFamily = "sso";
-    private const int WarningDays = 7;
 
     protected override TimeSpan Period => TimeSpan.FromMinutes(15);
 
@@ -27,7 +26,13 @@ internal sealed class SignInDeadlineWorker(
 
         foreach (var account in await accounts.ListAccountsAsync(cancellationToken))
         {
-            if (account.SignInDueAt is { } dueAt && dueAt.AddDays(-WarningDays) <= time.GetUtcNow())
+            var now = time.GetUtcNow();
+            if (account.NeedsWarning(now))
+            {
+                await accounts.RecordWarningAsync(account.Name, now, cancellationToken);
+            }
+
+            if (account.GetSignInDueAt(now) is { } dueAt && dueAt.AddDays(-Account.SuspensionWarningDays) <= now)
             {
                 await ReportOnceAsync(account, dueAt, cancellationToken);
             }

@@ -103,5 +103,5 @@ public sealed class WallTokenStore(AppDb db, TimeProvider time) : IAccountData
         };
 
     private bool CanSeeAllClusters(Account? owner) =>
-        owner is { Role: >= Role.Viewer, Scope: null } && !(owner.SignInDueAt <= time.GetUtcNow());
+        owner is { Role: >= Role.Viewer, Scope: null } && !owner.IsSignInOverdue(time.GetUtcNow());
 }

@@ -179,6 +179,6 @@ internal sealed class MessengerLinkStore(AppDb db, EnrollmentRequirement enrollm
     private LinkedUser ToUser(MessengerLinkEntity link, Account account) =>
         new(link, account.Id, CallerFactory.ToSafetyRole(account.Role), account.Scope)
         {
-            IsSignInOverdue = account.SignInDueAt <= time.GetUtcNow(),
+            IsSignInOverdue = account.IsSignInOverdue(time.GetUtcNow()),
         };
 }
