@@ -181,11 +181,11 @@ internal static class ListenerSetup
         listen.UseHttps(
             new TlsHandshakeCallbackOptions
             {
-                OnConnection = _ =>
+                OnConnection = context =>
                     ValueTask.FromResult(
                         new SslServerAuthenticationOptions
                         {
-                            ServerCertificateContext = certificate.Current,
+                            ServerCertificateContext = certificate.Select(context.ClientHelloInfo.ServerName),
                             ApplicationProtocols = [SslApplicationProtocol.Http2, SslApplicationProtocol.Http11],
                         }
                     ),

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net.Security;
 using System.Security.Cryptography;
 using Jarvis.Server.Platform.Http;
@@ -22,6 +23,8 @@ internal sealed partial class ServerCertificate : PeriodicWorker
     private readonly LocalCertificateAuthority? _localAuthority;
     private readonly IReadOnlyList<string> _names;
     private readonly ILogger<ServerCertificate> _log;
+    private readonly IReadOnlyList<string> _hostNames = LocalMachineNames.GetHostNames();
+    private readonly ConcurrentDictionary<string, bool> _requestedHostNames = new(StringComparer.OrdinalIgnoreCase);
     private volatile LoadedCertificate _loaded;
     private string? _lastError;
 
@@ -63,7 +66,17 @@ internal sealed partial class ServerCertificate : PeriodicWorker
         }
     }
 
-    public SslStreamCertificateContext Current => _loaded.Context;
+    /// <summary>Returns the certificate for a connection.</summary>
+    /// <param name="serverName">The name that the client has requested.</param>
+    public SslStreamCertificateContext Select(string serverName)
+    {
+        if (_hostNames.Contains(serverName, StringComparer.OrdinalIgnoreCase))
+        {
+            _requestedHostNames.TryAdd(serverName, true);
+        }
+
+        return _loaded.Context;
+    }
 
     /// <summary>
     /// The CA certificate that devices install to trust this server. Null if a certificate file is configured.
@@ -75,7 +88,10 @@ internal sealed partial class ServerCertificate : PeriodicWorker
             ? null
             : new(_loaded.Pair.AuthorityFingerprint, File.ReadAllText(_localAuthority.CertificateFile));
 
-    /// <summary>Returns a warning for each configured name that the built-in CA cannot certify.</summary>
+    /// <summary>
+    /// Returns a warning for each name that the built-in CA cannot certify. A name of this machine counts only once a
+    /// client has requested it, because every new container has another name that nobody uses.
+    /// </summary>
     public IEnumerable<string> GetWarnings()
     {
         if (_localAuthority is null)
@@ -84,10 +100,14 @@ internal sealed partial class ServerCertificate : PeriodicWorker
         }
 
         var authority = _loaded.Pair.Chain[0];
-        return from name in _names.Distinct()
+        return from name in _names.Union(
+                _hostNames.Where(_requestedHostNames.ContainsKey),
+                StringComparer.OrdinalIgnoreCase
+            )
             where !LocalCertificateAuthority.CanCertify(authority, name)
             select $"The TLS certificate does not cover {name}, because the built-in CA was created without that name. "
-                + $"Delete {Path.GetDirectoryName(_localAuthority.CertificateFile)}, restart Jarvis, install the new "
+                + "Use a private IP address or an earlier name in Server:AllowedHosts. To use this name, delete "
+                + $"{Path.GetDirectoryName(_localAuthority.CertificateFile)}, restart Jarvis, install the new "
                 + "ca.pem on your devices, and pair any watchers again.";
     }
 

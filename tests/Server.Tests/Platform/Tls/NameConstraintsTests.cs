@@ -3,6 +3,7 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
+using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Secrets;
 using Jarvis.Server.Platform.Tls;
 using Jarvis.Server.Platform.Workers;
@@ -111,6 +112,29 @@ public sealed class NameConstraintsTests : IDisposable
             using var certificate = new ServerCertificate(new(), hosts, _folder.Path, Protector, log, supervisor);
             return [.. certificate.GetWarnings()];
         }
+    }
+
+    [Fact]
+    public async Task A_new_machine_name_gets_a_warning_once_it_is_requested_and_an_earlier_name_stays_valid()
+    {
+        using var earlier = Issue(Names);
+        var newName = LocalMachineNames
+            .GetHostNames()
+            .FirstOrDefault(name => !LocalCertificateAuthority.CanCertify(earlier.Chain[0], name));
+        Assert.SkipWhen(newName is null, "Every CA covers the names of this machine.");
+        await using var server = await TestServer.StartAsync();
+        var supervisor = server.Services.GetRequiredService<WorkerSupervisor>();
+        var log = NullLogger<ServerCertificate>.Instance;
+        using var certificate = new ServerCertificate(new(), ["cloud"], _folder.Path, Protector, log, supervisor);
+        certificate.Select("other.example");
+        Assert.True(certificate.Select("cloud").TargetCertificate.MatchesHostname("cloud"));
+        Assert.Equal(earlier.AuthorityFingerprint, certificate.Authority!.Fingerprint);
+        Assert.Empty(certificate.GetWarnings());
+
+        certificate.Select(newName);
+
+        var warning = Assert.Single(certificate.GetWarnings());
+        Assert.StartsWith($"The TLS certificate does not cover {newName}, because", warning, StringComparison.Ordinal);
     }
 
     private CertificatePair Issue(string[] names) =>
