@@ -63,12 +63,20 @@ internal sealed class NotificationScheduler(
 internal sealed record DigestView(string Text, int Opened, int Resolved, int Escalated, bool Simulated = false);
 
 /// <summary>
-/// Calls an external URL every few minutes. The service behind it raises an alarm when the calls stop.
+/// Calls an external URL every few minutes. The service behind it raises an alarm when the calls stop, as they
+/// also do while no alert can be delivered.
 /// </summary>
-internal sealed class Heartbeat(ChannelHttpClient http, ChannelSecrets secrets, TimeProvider time)
+internal sealed class Heartbeat(
+    ChannelHttpClient http,
+    ChannelSecrets secrets,
+    DeliveryHealth delivery,
+    TimeProvider time
+)
 {
     public const string SecretName = "heartbeat";
+    private static readonly TimeSpan MaxDeliveryOutage = TimeSpan.FromMinutes(15);
     private long? _lastSentAt;
+    private long? _failingSince;
 
     /// <summary>The result of the last heartbeat, or null before the first.</summary>
     public LastDeliveryAttempt? LastAttempt { get; private set; }
@@ -92,6 +100,18 @@ internal sealed class Heartbeat(ChannelHttpClient http, ChannelSecrets secrets, 
 
     public async Task SendIfDueAsync(TimeSpan interval, CancellationToken cancellationToken)
     {
+        _failingSince =
+            !IsSet || await delivery.IsDeliveringAsync(cancellationToken) ? null : _failingSince ?? time.GetTimestamp();
+        if (_failingSince is { } since && time.GetElapsedTime(since) >= MaxDeliveryOutage)
+        {
+            LastAttempt = new(
+                time.GetUtcNow(),
+                false,
+                "Not sent, because no channel delivers alerts. Fix the channels that fail."
+            );
+            return;
+        }
+
         var isDue =
             _lastSentAt is not { } last
             || TickSchedule.IsDue(time.GetElapsedTime(last), interval, NotificationScheduler.TickInterval);

@@ -25,6 +25,7 @@ internal static class NotificationsSetup
             .AddSingleton<PushKeys>()
             .AddSingleton<ChannelStore>()
             .AddSingleton<NotificationOutbox>()
+            .AddSingleton<DeliveryHealth>()
             .AddSingleton<ChannelSender>()
             .AddSingleton<SimulatedSources>()
             .AddSingleton<NotificationEventConsumer>()

@@ -17,7 +17,6 @@ internal static class WatchersSetup
             .AddSingleton<WatcherPairingService>()
             .AddSingleton<WatcherViewFactory>()
             .AddSingleton<WatcherSettingsReader>()
-            .AddSingleton<DeliveryHealth>()
             .AddSingleton<MainStatusReader>()
             .AddSingleton<CheckInService>()
             .AddSingleton<PlannedAbsence>()

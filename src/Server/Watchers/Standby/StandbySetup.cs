@@ -83,7 +83,6 @@ internal static class StandbySetup
             .AddSingleton<OutageReporter>()
             .AddSingleton<AlertRelay>()
             .AddSingleton<TakeoverCoordinator>()
-            .AddSingleton<DeliveryHealth>()
             .AddSingleton<WatcherFaultReader>()
             .AddWorker<CheckInWorker>()
             .AddWorker<WatcherReminderWorker>();

@@ -1,5 +1,6 @@
 using System.Data.Common;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Notifications.Outbox;
 
 namespace Jarvis.Server.Watchers.Standby;
 

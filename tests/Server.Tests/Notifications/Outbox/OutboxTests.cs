@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Notifications;
 using Jarvis.Server.Platform.Secrets;
 using Jarvis.Server.Tests.Cameras;
 using Microsoft.Extensions.DependencyInjection;
@@ -498,6 +499,29 @@ public sealed class OutboxTests
             $"{digest["text"]}",
             StringComparison.Ordinal
         );
+    }
+
+    [Fact]
+    public async Task The_heartbeat_stops_after_15_minutes_without_delivery_and_resumes_with_it()
+    {
+        await using var hook = await FakeWebhookServer.StartAsync();
+        await using var heartbeatService = await FakeWebhookServer.StartAsync();
+        await using var rig = await NotificationRig.StartAsync();
+        var heartbeat = rig.Server.Services.GetRequiredService<Heartbeat>();
+        await rig.AddWebhookChannelAsync(hook.Address);
+        await rig.SendAsync(HttpMethod.Put, "/heartbeat", new { address = heartbeatService.Address });
+        hook.Respond = _ => (401, "{}");
+        var raisedAt = rig.Server.Time.GetUtcNow();
+        await rig.PostIncidentEventAsync("Escalated");
+
+        await rig.WaitUntilAsync(() => heartbeat.LastAttempt is { Accepted: false }, TimeSpan.FromSeconds(20));
+        Assert.True(heartbeat.LastAttempt!.At >= raisedAt + (15 * Minute));
+        var sent = heartbeatService.Requests.Count;
+        await rig.AdvanceAsync(20 * Minute);
+        Assert.Equal(sent, heartbeatService.Requests.Count);
+
+        hook.Respond = _ => (200, "{}");
+        await rig.WaitUntilAsync(() => heartbeatService.Requests.Count > sent, TimeSpan.FromSeconds(20));
     }
 
     [Fact]

@@ -4,6 +4,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Events;
 using Jarvis.Server.Notifications;
 using Jarvis.Server.Notifications.Channels;
+using Jarvis.Server.Notifications.Outbox;
 using Jarvis.Server.Tests.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
@@ -154,6 +155,7 @@ public sealed class NotificationContentTests
         var heartbeat = new Heartbeat(
             services.GetRequiredService<ChannelHttpClient>(),
             services.GetRequiredService<ChannelSecrets>(),
+            services.GetRequiredService<DeliveryHealth>(),
             clock
         );
         heartbeat.Set(service.Address.AbsoluteUri);

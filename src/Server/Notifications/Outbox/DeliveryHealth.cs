@@ -1,7 +1,6 @@
 using Jarvis.Server.Notifications.Channels;
-using Jarvis.Server.Notifications.Outbox;
 
-namespace Jarvis.Server.Watchers;
+namespace Jarvis.Server.Notifications.Outbox;
 
 /// <summary>Decides whether the queued alerts of this process reach a user, in the main instance and in a watcher.</summary>
 internal sealed class DeliveryHealth(NotificationOutbox outbox, ChannelStore channels)
