@@ -95,7 +95,14 @@ internal sealed class PendingUpdateTools(
         }
 
         var pending = await apt.ListAsync(handle, system, cancellationToken);
-        cache.Save(handle.Cluster, handle.Vmid, pending, system.OtherManager);
+        await cache.SaveUnrefreshedAsync(
+            handle.Cluster,
+            handle.Vmid,
+            apt.GetHost(handle),
+            pending,
+            system.OtherManager,
+            cancellationToken
+        );
         var packages = pending.Steps.OrderByDescending(step => step.IsSecurity).Select(step => step.Package);
         return new(
             handle.Cluster.Key,

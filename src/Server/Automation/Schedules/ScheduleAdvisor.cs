@@ -52,8 +52,10 @@ internal sealed class ScheduleAdvisor(
             );
         }
 
+        var refreshesByDefault = action.Tool is "upgrade_container" && action.GetArgument("refresh") is null;
         if (
             action.Tool is "upgrade_node" or "upgrade_container"
+            && !refreshesByDefault
             && !action.IsTrue("refresh")
             && !action.IsTrue("skip_failed_repositories")
         )

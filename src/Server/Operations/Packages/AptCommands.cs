@@ -24,6 +24,9 @@ internal static class AptCommands
     /// <summary>The exit code of a command that was ended because a package kept asking a question.</summary>
     public const int RepeatedQuestion = 123;
 
+    /// <summary>Older package lists do not show that a system is up to date.</summary>
+    public const int MaxListAgeDays = 3;
+
     /// <summary>Without Mark-Auto, apt would mark each named package as manually installed.</summary>
     private static readonly string[] UpgradeSelected = ["--only-upgrade", "-o", "APT::Get::Mark-Auto=true"];
 
@@ -39,6 +42,16 @@ internal static class AptCommands
 
     /// <summary>By default apt only warns about an unreachable repository, and the system would look up to date.</summary>
     public static IReadOnlyList<string> RefreshArguments { get; } = ["-o", "APT::Update::Error-Mode=any", "update"];
+
+    /// <summary>Lists the repository indexes of apt, apk and dnf that are recent. Fails for each folder that a system lacks.</summary>
+    public static IReadOnlyList<string> FindRecentLists { get; } =
+    [
+        "find",
+        .. "/var/lib/apt/lists/ /var/cache/apk/ /var/cache/dnf/ /var/cache/libdnf5/ -maxdepth 3".Split(' '),
+        .. "( -name *Release -o -name APKINDEX* -o -name repomd.xml )".Split(' '),
+        "-mtime",
+        $"-{MaxListAgeDays}",
+    ];
 
     /// <summary>Without packages, lists the repositories.</summary>
     public static IReadOnlyList<string> ReadPolicy(params IEnumerable<string> packages) =>

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Tools;
 
@@ -41,6 +42,37 @@ internal sealed class PendingUpdateCache(TimeProvider time)
                 PackageManager = manager?.Name,
             }
         );
+
+    /// <summary>Saves the updates in package lists that were not refreshed for this check.</summary>
+    /// <exception cref="WrongStateException">The lists have no updates, but are outdated. That is saved as the error.</exception>
+    public async Task SaveUnrefreshedAsync(
+        LiveCluster cluster,
+        int vmid,
+        AptHost host,
+        PendingUpgrade pending,
+        GuestPackageProgram? manager,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            pending.Steps.Count > 0
+            || (await host.QueryAsync(AptCommands.FindRecentLists, cancellationToken)).Output.Trim().Length > 0
+        )
+        {
+            Save(cluster, vmid, pending, manager);
+            return;
+        }
+
+        // A refresh does not touch the lists of a repository without changes, so its result stays until it expires.
+        if (!List(cluster).Items.Any(check => check.Vmid == vmid && check.Total == 0))
+        {
+            var error =
+                $"The package lists of {host.DisplayName} are missing or more than {AptCommands.MaxListAgeDays} days old, "
+                + "so its updates are unknown. Refresh them with Check on the Updates page.";
+            SaveError(cluster, vmid, error);
+            throw new WrongStateException(error);
+        }
+    }
 
     public void SaveError(LiveCluster cluster, int vmid, string error) =>
         Save(cluster, new(vmid, time.GetUtcNow(), null, null, error));

@@ -64,7 +64,7 @@ internal sealed class UpgradeTools(
                 CancellationToken = cancellationToken,
             },
             async (container, token) =>
-                rows[container.Index] = await GetContainerUpdateAsync(shell, container.Item, token)
+                rows[container.Index] = await GetContainerUpdateAsync(shell, container.Item, isRefreshed: false, token)
         );
         return new(shell.Cluster.Key, shell.Node, rows);
     }
@@ -104,7 +104,7 @@ internal sealed class UpgradeTools(
                 ? manager.RefreshAsync(host, run, cancellationToken)
                 : apt.RefreshAsync(host, skipThirdParty: false, run, cancellationToken)
         );
-        return await GetContainerUpdateAsync(host.Shell, handle.Guest, cancellationToken);
+        return await GetContainerUpdateAsync(host.Shell, handle.Guest, isRefreshed: true, cancellationToken);
     }
 
     [Tool(
@@ -195,8 +195,8 @@ internal sealed class UpgradeTools(
         ToolRun run,
         [Description(UpgradeOptions.SecurityOnlyDescription)] bool securityOnly = false,
         [Description(UpgradeOptions.SkipFailedRepositoriesDescription)] bool skipFailedRepositories = false,
-        [Description(UpgradeOptions.RefreshDescription)] bool refresh = false,
-        [Description(ManagedSnapshotService.ReplaceDescription)] bool replaceSnapshots = true,
+        [Description(UpgradeOptions.RefreshDescription)] bool refresh = true,
+        [Description("delete the guest's safety snapshots beyond the newest 7")] bool replaceSnapshots = true,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
@@ -215,10 +215,10 @@ internal sealed class UpgradeTools(
             return report;
         }
 
-        // A run that installs nothing must not take the undo of the last update.
+        // No service is checked, so an earlier snapshot may be the last one that works.
         var replaced = await snapshots.ReplaceEarlierAsync(
             _ => Task.FromResult(handle),
-            new(handle.Cluster.Key, handle.Vmid, snapshot, IsVerified: report.Packages.Count > 0),
+            new(handle.Cluster.Key, handle.Vmid, snapshot, IsVerified: false),
             run,
             cancellationToken
         );
@@ -289,7 +289,9 @@ internal sealed class UpgradeTools(
                 [
                     .. plan.WarningDetails,
                     PlanWarning.Note($"The snapshot is kept {retention}."),
-                    .. replaceSnapshots ? await snapshots.WarnOfReplacementAsync(handle, cancellationToken) : [],
+                    .. replaceSnapshots
+                        ? await snapshots.WarnOfReplacementAsync(handle, canVerify: false, cancellationToken)
+                        : [],
                     .. MigrationRules.WarnOfSnapshot(handle, config),
                 ],
             }
@@ -365,6 +367,7 @@ internal sealed class UpgradeTools(
     private async Task<ContainerUpdate> GetContainerUpdateAsync(
         NodeShell shell,
         GuestView guest,
+        bool isRefreshed,
         CancellationToken cancellationToken
     )
     {
@@ -372,7 +375,22 @@ internal sealed class UpgradeTools(
         {
             var host = upgrader.GetHost(shell, resolver.CreateHandle(shell.Cluster, guest));
             var (pending, manager) = await ListAvailableAsync(host, cancellationToken);
-            pendingUpdates.Save(shell.Cluster, guest.Vmid, pending, manager);
+            if (isRefreshed)
+            {
+                pendingUpdates.Save(shell.Cluster, guest.Vmid, pending, manager);
+            }
+            else
+            {
+                await pendingUpdates.SaveUnrefreshedAsync(
+                    shell.Cluster,
+                    guest.Vmid,
+                    host,
+                    pending,
+                    manager,
+                    cancellationToken
+                );
+            }
+
             return new(
                 guest.Vmid,
                 guest.Name,

@@ -139,13 +139,17 @@ internal sealed class ManagedSnapshotService(
     /// <summary>Names the snapshots that <see cref="ReplaceEarlierAsync"/> would delete, for a plan.</summary>
     public async Task<IReadOnlyList<PlanWarning>> WarnOfReplacementAsync(
         GuestHandle handle,
+        bool canVerify,
         CancellationToken cancellationToken
     )
     {
-        var earlier = await ListReplaceableAsync(handle, cancellationToken);
+        var earlier = (await ListReplaceableAsync(handle, cancellationToken))
+            .SkipLast(canVerify ? 0 : DefaultKeep - 1)
+            .ToList();
+        var update = canVerify ? "A verified update" : "The update";
         return earlier.Count == 0
             ? []
-            : [new($"A verified update deletes the earlier {Describe(earlier)} of {handle.Guest.DisplayName}.")];
+            : [new($"{update} deletes the earlier {Describe(earlier)} of {handle.Guest.DisplayName}.")];
     }
 
     /// <summary>Says how long a safety snapshot that is created now is kept, such as "until you delete it".</summary>

@@ -68,6 +68,13 @@ internal static class GuestPackages
                 return (0, Simulate(guest.Packages, words), "");
             case ["env", ..] when words.Contains("apt-cache"):
                 return (0, words[^1] is "policy" ? Repositories : "", "");
+            // The guest refreshes its package lists daily, unless a repository is dead.
+            case ["find", "/var/lib/apt/lists/", ..]:
+                return (
+                    1,
+                    HasFault(cluster, guest, "guest-dead-repository") ? "" : "/var/lib/apt/lists/InRelease\n",
+                    ""
+                );
             case ["dpkg-query", ..]:
                 return (0, guest.Packages is PackageState.HalfConfigured ? "iF  openssl\n" : "ii  openssl\n", "");
             case ["dpkg", "--configure", "-a"]:

@@ -3,6 +3,7 @@ using Jarvis.Server.Automation.PendingUpdates;
 using Jarvis.Server.Operations.Packages;
 using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Tests.Operations;
+using Jarvis.Simulator.Engine.Guests;
 using static Jarvis.Server.Tests.Clusters.Readings;
 
 namespace Jarvis.Server.Tests.Automation.PendingUpdates;
@@ -45,6 +46,28 @@ public sealed class PendingUpdateToolsTests
             )
         );
         Assert.Equal("lab1: packages in web (100), dns (101), db (102), cache (103)", GetUnknown(after)[0]);
+    }
+
+    [Fact]
+    public async Task A_guest_without_updates_is_up_to_date_only_if_its_package_lists_are_recent()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var simulator = rig.Cluster.Simulators[0];
+        using (simulator.Cluster.Enter())
+        {
+            simulator.Cluster.Guests[104].Packages = PackageState.Upgraded;
+        }
+
+        var fault = await simulator.AddFaultAsync("guest-dead-repository", "104", null, ToolRig.Cancellation);
+        var (_, answer) = await rig.CallAsync("get_guest_updates", new { guest = 104 }, confirmed: true);
+        Assert.Contains("more than 3 days old", answer.ToString(), StringComparison.Ordinal);
+        var report = await rig.ReadAsync("get_pending_updates");
+        Assert.DoesNotContain("ci", GetRows(report).Keys);
+        Assert.Contains("lab1: ci (104)", GetUnknown(report));
+
+        await simulator.RemoveFaultAsync(fault, ToolRig.Cancellation);
+        await rig.ReadAsync("get_guest_updates", new { guest = 104 });
+        Assert.Equal(0, GetRows(await rig.ReadAsync("get_pending_updates"))["ci"].GetProperty("total").GetInt32());
     }
 
     [Fact]

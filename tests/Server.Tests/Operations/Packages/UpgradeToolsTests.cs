@@ -86,6 +86,11 @@ public sealed class UpgradeToolsTests
     {
         await using var rig = await HostRig.StartAsync();
         var apt = await AptRoot.CreateForContainerAsync(rig, 101, ("alpha", "1.0", "1.1", ""));
+        var list = SetListAge(rig, days: 4);
+        var outdated = await GetPendingAsync();
+        Assert.Null(outdated.Total);
+        Assert.Contains("more than 3 days old", outdated.Why, StringComparison.Ordinal);
+        File.SetLastWriteTimeUtc(list, File.GetLastWriteTimeUtc(list).AddDays(2));
         Assert.Equal((0, null), await GetPendingAsync());
 
         await rig.RunAsync("refresh_container_updates", new { guest = 101 });
@@ -95,7 +100,7 @@ public sealed class UpgradeToolsTests
 
         Assert.Equal(["alpha 1.0 → 1.1"], GetChanges(plan));
         Assert.Equal(
-            [answer.GetProperty("snapshot").GetString()!],
+            ["jarvis-00000001", answer.GetProperty("snapshot").GetString()!],
             await rig.Tools.GetSnapshotNamesAsync("/nodes/pve1/lxc/101/snapshot")
         );
         Assert.True(answer.GetProperty("outcome").GetString() == "completed", answer.ToString());
@@ -105,6 +110,11 @@ public sealed class UpgradeToolsTests
             $"/api/clusters/{rig.Tools.Cluster.Clusters.Only!.Key}/pending-guest-updates"
         );
         Assert.Equal(0, Assert.Single(checks.GetProperty("items").EnumerateArray()).GetProperty("total").GetInt32());
+
+        // A repository without changes leaves the lists as they are.
+        SetListAge(rig, days: 90);
+        await rig.RunAsync("refresh_container_updates", new { guest = 101 });
+        Assert.Equal((0, null), await GetPendingAsync());
         rig.Host.AddStub("pct", "echo 'lxc-attach: 101: Failed to exec \"apt-get\"' >&2; exit 255");
         var (total, reason) = await GetPendingAsync();
         Assert.Null(total);
@@ -120,6 +130,30 @@ public sealed class UpgradeToolsTests
                 row.GetProperty("why").GetString()
             );
         }
+    }
+
+    [Fact]
+    public async Task A_container_upgrade_refreshes_first_and_keeps_seven_snapshots()
+    {
+        await using var rig = await HostRig.StartAsync();
+        var apt = await AptRoot.CreateForContainerAsync(rig, 101, ("alpha", "1.0", "1.1", ""));
+        var earlier = Enumerable.Range(1, 7).Select(number => $"jarvis-0000000{number}").ToList();
+        foreach (var name in earlier)
+        {
+            await rig.Tools.CreateSafetySnapshotAsync(101, name);
+        }
+
+        var (plan, answer) = await rig.ApproveAsync("upgrade_container", new { guest = 101 }, step: Second);
+
+        Assert.Equal("1.1", await apt.GetVersionAsync("alpha"));
+        Assert.Contains(
+            "The update deletes the earlier snapshot jarvis-00000001 of dns (101).",
+            plan.GetProperty("warnings").EnumerateArray().Select(w => w.GetString())
+        );
+        Assert.Equal(
+            [.. earlier.Skip(1), answer.GetProperty("snapshot").GetString()!],
+            await rig.Tools.GetSnapshotNamesAsync("/nodes/pve1/lxc/101/snapshot")
+        );
     }
 
     [Fact]
@@ -286,6 +320,18 @@ public sealed class UpgradeToolsTests
         Assert.True(answer.GetProperty("outcome").GetString() == "unknown", answer.ToString());
         Assert.Contains("runs to completion", answer.GetProperty("why").GetString(), StringComparison.Ordinal);
         await WaitForFileAsync($"{startedFile}.ended");
+    }
+
+    /// <summary>Redirects the search for package lists to one file, and returns its path.</summary>
+    private static string SetListAge(HostRig rig, int days)
+    {
+        var folder = Directory.CreateDirectory(Path.Combine(rig.Host.StubFolder, "lists")).FullName;
+        var list = Path.Combine(folder, "debian_InRelease");
+        File.Delete(list);
+        File.WriteAllText(list, "");
+        File.SetLastWriteTimeUtc(list, File.GetLastWriteTimeUtc(list).AddDays(-days));
+        rig.Host.AddStub("find", $"shift 4; exec /usr/bin/find {folder} /nonexistent \"$@\"");
+        return list;
     }
 
     private static async Task CancelRunAsync(HostRig rig)

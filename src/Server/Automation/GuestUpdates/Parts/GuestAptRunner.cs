@@ -101,5 +101,5 @@ internal sealed class GuestAptRunner(GuestAppShell shell, AptRunner apt, TimePro
         return restarts.Error;
     }
 
-    private GuestAptHost GetHost(GuestHandle handle) => new(shell, handle, time);
+    public GuestAptHost GetHost(GuestHandle handle) => new(shell, handle, time);
 }

@@ -286,7 +286,7 @@ internal sealed class GuestUpdatePlanner(
                 if (request.ReplaceSnapshots)
                 {
                     candidate.RestorePointWarnings.AddRange(
-                        await snapshots.WarnOfReplacementAsync(handle, cancellationToken)
+                        await snapshots.WarnOfReplacementAsync(handle, canVerify: true, cancellationToken)
                     );
                 }
             }
