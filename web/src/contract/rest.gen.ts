@@ -18763,7 +18763,7 @@ export interface components {
         };
         /**
          * @description A new maintenance window. Without a start it begins now, and without an end it needs a target, and lasts until a user
-         *     ends it.
+         *     ends it or the target has run again for an hour.
          */
         readonly WindowRequest: {
             readonly cluster?: null | string;

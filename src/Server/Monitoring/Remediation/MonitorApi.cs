@@ -61,7 +61,7 @@ public sealed record AutonomyRequest(
 
 /// <summary>
 /// A new maintenance window. Without a start it begins now, and without an end it needs a target, and lasts until a user
-/// ends it.
+/// ends it or the target has run again for an hour.
 /// </summary>
 public sealed record WindowRequest(
     [property: MaxLength(64)] string? Cluster,
