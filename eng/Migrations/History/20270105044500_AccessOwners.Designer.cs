@@ -394,7 +394,9 @@ namespace Jarvis.Migrations.History
                         .HasColumnName("id");
 
                     b.Property<bool>("IsChosen")
+                        .ValueGeneratedOnAdd()
                         .HasColumnType("INTEGER")
+                        .HasDefaultValue(false)
                         .HasColumnName("is_chosen");
 
                     b.Property<bool>("RequireRecentSignIn")

@@ -1,7 +1,6 @@
 using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.Auth.ApiKeys;
-using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Persistence;
 using ApiKey = Jarvis.Server.Auth.ApiKeys.ApiKey;
 
@@ -23,9 +22,8 @@ internal sealed class GuestGrantCleanup(ApiKeyStore keys) : IGuestData
         from key in await keys.ListKeysAsync(cancellationToken)
         from target in ApiKeyCallerFactory.GetPermissions(key).Grants.SelectMany(grant => grant.Targets)
         where target.Kind is Kind.Guest && target.Cluster == cluster
-        let vmid = ResourceRef.Parse($"guest/{target.Id}").Vmid
-        where vmid is not null
-        select new GuestSetting(vmid.Value, key.CreatedAt);
+        let vmid = int.TryParse(target.Id, CultureInfo.InvariantCulture, out var id) ? id : 0
+        select new GuestSetting(vmid, key.CreatedAt);
 
     public Task RevokeAsync(GuestKey guest, CancellationToken cancellationToken) =>
         DeleteAsync(guest, cancellationToken);

@@ -135,7 +135,8 @@ public sealed class ShowcaseTests
             Assert.Null(await ReadAsync(rig, id));
         }
 
-        // The job's snapshot and memory would be in the way of a second run.
+        // The job's snapshot and memory would be in the way of a second run. Proxmox's answers are cached briefly.
+        await rig.AdvanceAsync(TimeSpan.FromSeconds(5));
         await PlayAsync(rig, "job");
         await rig.SendAsync(HttpMethod.Delete, $"{Scenes}/job", null, HttpStatusCode.NoContent);
         await rig.AdvanceAsync(TimeSpan.FromSeconds(40));

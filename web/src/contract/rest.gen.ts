@@ -12813,6 +12813,8 @@ export interface components {
         readonly BackupList: {
             readonly items: readonly components["schemas"]["BackupView"][];
             readonly unread: readonly components["schemas"]["UnreadableStorage"][];
+            /** @description Says why other backups with the guest's VMID are not listed. Null if there are none. */
+            readonly note: null | string;
         };
         /**
          * @description Ordered from worst to best. `none` includes a guest whose backups are all unusable.

@@ -1,4 +1,4 @@
-import { afterAll, describe, expect, test } from 'vitest'
+import { afterAll, describe, expect, test, vi } from 'vitest'
 import type { JobReport } from '../../src/contract/rest.gen.ts'
 import { jarvis, listWith, proxmox, resources, setup } from './support/context.ts'
 import { Guest } from './support/guest.ts'
@@ -28,7 +28,10 @@ describe.each([new Guest('reused-qemu'), new Guest('reused-lxc')])('the VMID of 
       (check) => check.vmid === vmid,
     )
 
-  afterAll(() => removeOwnResources(proxmox, { first: vmid, last: vmid }))
+  afterAll(async () => {
+    await removeOwnResources(proxmox, { first: vmid, last: vmid })
+    await vi.waitUntil(async () => (await getName()) === undefined, { timeout: 120_000, interval: 500 })
+  })
 
   test('has a job, a backup and a service check', async () => {
     await guest.create()

@@ -20,6 +20,7 @@ internal sealed class SignInPolicyEntity
         {
             builder.ToTable("sign_in_policy");
             builder.Property(e => e.Id).ValueGeneratedNever();
+            builder.Property(e => e.IsChosen).HasDefaultValue(false);
         }
     }
 }

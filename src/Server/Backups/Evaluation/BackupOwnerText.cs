@@ -18,15 +18,8 @@ internal static class BackupOwnerText
     }
 
     /// <summary>Returns a sentence with a leading space, or an empty text if there are no such backups.</summary>
-    public static string DescribeEarlierBackups(BackupInventory inventory, GuestView guest)
-    {
-        if (!inventory.GetEarlierBackups(guest).Any())
-        {
-            return "";
-        }
-
-        return inventory.Ledger.Find(guest.Vmid)?.Last.Succession is Succession.Uncertain
-            ? " Jarvis cannot tell whether the older backups with its ID are of this guest, so they do not count."
-            : " The backups with its ID are of an earlier guest.";
-    }
+    public static string DescribeEarlierBackups(BackupInventory inventory, GuestView guest) =>
+        inventory.GetEarlierBackups(guest).Any()
+            ? $" {BackupOwner.DescribeEarlierBackups(inventory.Ledger, guest.Vmid)}"
+            : "";
 }

@@ -43,7 +43,11 @@ internal sealed record BackupFile(string Storage, StorageVolume Volume)
 internal sealed record BackupListing(
     IReadOnlyList<BackupFile> Items,
     IReadOnlyList<UnreadableStorage> UnreadableStorages
-);
+)
+{
+    /// <summary>Whether the list of one guest leaves out backups of an earlier guest with its VMID.</summary>
+    public bool OmitsEarlierGuest { get; init; }
+}
 
 /// <summary>
 /// Lists the backups on all storages of a cluster. An unreadable storage does not hide the others and is never treated
@@ -142,7 +146,17 @@ internal sealed class BackupLister(LookupService lookupService)
                     .OrderByDescending(b => b.Volume.CTime ?? 0),
             ],
             [.. unreadable.OrderBy(u => u.Storage, StringComparer.Ordinal)]
-        );
+        )
+        {
+            OmitsEarlierGuest =
+                owner is not null
+                && listings
+                    .SelectMany(a => a.Items)
+                    .Any(b =>
+                        BackupOwner.HasIdAndType(b.Volume, owner)
+                        && !BackupOwner.BelongsTo(b.Volume, owner, cluster.Ledger)
+                    ),
+        };
     }
 
     private static async Task<(IReadOnlyList<BackupFile> Items, UnreadableStorage? Unread)> ReadAsync(

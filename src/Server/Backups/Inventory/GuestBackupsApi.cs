@@ -39,7 +39,10 @@ internal static class GuestBackupsApi
         var backups = new BackupList(
             [.. files.Items.Select(f => ToBackupView(f.Storage, f.Volume))],
             files.UnreadableStorages
-        );
+        )
+        {
+            Note = files.OmitsEarlierGuest ? BackupOwner.DescribeEarlierBackups(cluster!.Ledger, vmid) : null,
+        };
         return TypedResults.Ok(LookupRedaction.Apply(backups, user));
     }
 

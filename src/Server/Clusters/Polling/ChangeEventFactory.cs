@@ -177,7 +177,11 @@ internal static class ChangeEventFactory
         foreach (var guest in change.Delta.Guests ?? [])
         {
             var old = change.Before.Guest(guest.Vmid);
-            foreach (var newEvent in EventsForGuest(old, guest, change.After))
+            var isSuccessor =
+                old is not null && change.Cluster.Ledger.Find(guest.Vmid)?.IsNameOfEarlierGuest(old.Name) is true;
+            var events = EventsForGuest(old, guest, change.After)
+                .Where(e => !isSuccessor || e.Type is not "guest.renamed");
+            foreach (var newEvent in events)
             {
                 yield return newEvent with
                 {

@@ -32,7 +32,11 @@ public sealed record BackupView(
 );
 
 /// <summary>The backups that were listed, newest first, and the unreadable storages that may contain more.</summary>
-public sealed record BackupList(IReadOnlyList<BackupView> Items, IReadOnlyList<UnreadableStorage> Unread);
+public sealed record BackupList(IReadOnlyList<BackupView> Items, IReadOnlyList<UnreadableStorage> Unread)
+{
+    /// <summary>Says why other backups with the guest's VMID are not listed. Null if there are none.</summary>
+    public string? Note { get; init; }
+}
 
 /// <summary>
 /// A storage (<c>NAME</c> when shared, else <c>NODE/NAME</c>) that could not be read. <c>why</c> is the error.

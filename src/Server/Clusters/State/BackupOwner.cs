@@ -50,6 +50,12 @@ internal static class BackupOwner
                 .Select(ofGuest => ofGuest.MaxBy(backup => backup.CTime)!),
         ];
 
+    /// <summary>Says why the older backups with a guest's VMID do not count for it.</summary>
+    public static string DescribeEarlierBackups(GuestLedger ledger, int vmid) =>
+        ledger.Find(vmid)?.Last.Succession is Succession.Uncertain or Succession.Unchecked
+            ? "Jarvis cannot tell whether the older backups with its ID are of this guest, so they do not count."
+            : "The backups with its ID are of an earlier guest.";
+
     public static bool HasIdAndType(StorageVolume backup, GuestView guest) =>
         backup.VmId == guest.Vmid && (GetGuestType(backup) ?? guest.Type) == guest.Type;
 }

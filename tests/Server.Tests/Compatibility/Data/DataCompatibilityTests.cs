@@ -338,7 +338,8 @@ public sealed class DataCompatibilityTests : IDisposable
         foreach (var call in expected["outgoing"]!.AsArray())
         {
             // The mock rejects everything, so only the request matters.
-            using var response = await admin.SendAsync(HttpMethod.Post, $"{call!["path"]}", call["body"]);
+            var request = admin.SendAsync(HttpMethod.Post, $"{call!["path"]}", call["body"]);
+            using var response = await time.RunUntilAsync(request, TimeSpan.FromSeconds(1));
             Assert.All(call["sends"]!.AsArray(), text =>
                 Assert.True(mock.HasReceived($"{text}"), $"{call["path"]} did not send the stored value {text}.")
             );

@@ -99,7 +99,7 @@ internal sealed class RollbackRisks(DependencyMapReader maps)
         var sockets =
             from socket in report?.Ports.Items ?? []
             where
-                !Infrastructure.Contains("process", socket.Process)
+                (socket.Process is not null && !Infrastructure.Contains("process", socket.Process))
                 || !published.Exists(p => p.Port.Port == socket.Port)
             select (
                 Port: new AppPort(socket.Protocol, socket.Address.ToString(), socket.Port, socket.Port),
@@ -113,9 +113,8 @@ internal sealed class RollbackRisks(DependencyMapReader maps)
 
     private static bool StoresData(AppPort port, string program)
     {
-        var hasDataPort =
-            Infrastructure.Contains("share", FormatPort(port.Port))
-            || Infrastructure.Contains("share", FormatPort(port.InnerPort));
+        // A container's port on the guest can be any free one.
+        var hasDataPort = Infrastructure.Contains("share", FormatPort(port.InnerPort));
         return Infrastructure.Contains("store", program)
             || Infrastructure.Contains("database", program)
             || (hasDataPort && !Infrastructure.Contains("stateless", program));

@@ -125,7 +125,7 @@ export function GuestBackupsTab({ cluster, guest }: GuestProps) {
   return (
     <Panel title="Backups" actions={actions} flush>
       <QueryBoundary subject="backups" query={backups}>
-        {({ unread: unavailable }) => (
+        {({ unread: unavailable, note }) => (
           <>
             <UnavailableSources
               sources={unavailable.map(({ storage, why: reason }) => ({ cluster, storage, reason: reason }))}
@@ -139,7 +139,7 @@ export function GuestBackupsTab({ cluster, guest }: GuestProps) {
               empty={
                 isEmpty ? (
                   <EmptyState title="No backups" action={backUpButton}>
-                    A backup restores this guest even if its disks are lost.
+                    {note ?? 'A backup restores this guest even if its disks are lost.'}
                   </EmptyState>
                 ) : (
                   'No backups on the readable storages'
