@@ -22,6 +22,7 @@ const expectedPages: Readonly<Record<string, readonly [pageId: string, part?: st
   Incidents: ['incidents'],
   Job: ['job'],
   Manual: ['manual'],
+  MonitoringSettings: ['settings', 'Monitoring'],
   NotificationSettings: ['settings', 'Notifications'],
   OAuthConsent: ['consent'],
   Overview: ['/'],
