@@ -62,7 +62,7 @@ publish() {
   dotnet publish src/Server/Server.csproj -c Release -r "$runtime" --self-contained -o "$staging" \
     --artifacts-path "$work/build" --disable-build-servers -v quiet -clp:ErrorsOnly \
     -p:PublishReadyToRun=true -p:RunAnalyzers=false -p:SatelliteResourceLanguages=en -p:PathMap="$repo=/jarvis"
-  for file in wwwroot/index.html manual/guide/install.md manual/moved.tsv models/minilm.onnx models/silero_vad_v5.onnx; do
+  for file in wwwroot/index.html manual/guide/install.md models/minilm.onnx models/silero_vad_v5.onnx; do
     [[ -f $staging/$file ]] || fail "the published program lacks $file; run the stage web first"
   done
 
@@ -94,16 +94,6 @@ build_tar() {
   mv "$work/$name.tar.gz" "$dist/"
 }
 
-# Leaves a note at the former path of each moved page, because stored messages and logs still name it.
-write_moved_page_notes() {
-  local former current
-  while IFS=$'\t' read -r former current; do
-    [[ $former != *'#'* ]] || continue
-    mkdir -p "$(dirname "$1/$former")"
-    echo "This page has moved to /usr/share/doc/jarvis/docs/$current" >"$1/$former"
-  done <docs/moved.tsv
-}
-
 build_deb() {
   local arch=$1 program tree="$work/deb-$1" source=packaging/debian name=jarvis_${version}_$1.deb
   local doc="$tree/usr/share/doc/jarvis" maintainer=${DEB_MAINTAINER:-Jarvis maintainers <maintainers@jarvis.example>}
@@ -125,7 +115,6 @@ build_deb() {
   rm "$tree/usr/lib/jarvis/LICENSE"
   # Error messages refer to these pages.
   cp -r --no-preserve=mode README.md ARCHITECTURE.md docs "$doc/"
-  write_moved_page_notes "$doc/docs"
   cat LICENSE "$source/copyright" >"$doc/copyright"
   gzip -9 --no-name <CHANGELOG.md >"$doc/NEWS.gz"
   printf 'jarvis (%s) stable; urgency=medium\n\n  * Release %s. NEWS.gz lists the changes.\n\n -- %s  %s\n' \

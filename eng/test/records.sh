@@ -23,7 +23,7 @@ read_source_tree() (
 
 # The environment variables that select tests or change their target, such as JARVIS_SEEDS.
 list_test_variables() {
-  compgen -e | grep -E '^(JARVIS_|JOURNEY_|UPDATE_GOLDEN$|RECORD_API$)' | grep -vx JARVIS_LONG | sort || true
+  compgen -e | grep -E '^(JARVIS_|JOURNEY_|UPDATE_GOLDEN$)' | grep -vx JARVIS_LONG | sort || true
 }
 
 open_records() {

@@ -2,11 +2,10 @@ using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
-using static Jarvis.Architecture.SqliteStructure;
 
 namespace Jarvis.Architecture;
 
-/// <summary>Compares the C# migrations, which this project compiles, with the model and with the SQL in the server.</summary>
+/// <summary>Compares the unreleased C# migrations, which this project compiles, with the model and with the SQL in the server.</summary>
 public sealed class MigrationScriptTests
 {
     [Fact]
@@ -23,30 +22,24 @@ public sealed class MigrationScriptTests
         using var context = CreateContext();
         var ids = context.Database.GetMigrations().ToList();
 
-        foreach (var (previous, id) in ids.Zip(ids.Skip(1)))
+        foreach (var (previous, id) in ids.Prepend(Migration.InitialDatabase).Zip(ids))
         {
             Golden.Matches($"../../src/Server/Migrations/{id}.sql", GenerateScript(previous, id));
         }
 
-        Assert.Equal(ids, AppDbMigrator.Migrations.Select(m => m.Id));
+        Assert.Equal(ids, AppDbMigrator.Migrations.Select(m => m.Id).TakeLast(ids.Count));
     }
 
-    [Fact]
-    public void The_scripts_of_EF_Core_create_the_same_tables_and_history()
-    {
-        using var migrated = OpenInMemory();
-        AppDbMigrator.Migrate(migrated, AppDbMigrator.Migrations, TimeProvider.System);
-        using var fromScripts = OpenInMemory();
-        fromScripts.Run(GenerateScript(null, null));
-
-        Assert.Equal(Query(migrated, Structure), Query(fromScripts, Structure));
-        Assert.Equal(AppDbMigrator.ReadApplied(migrated), AppDbMigrator.ReadApplied(fromScripts));
-    }
-
-    private static string GenerateScript(string? from, string? to)
+    private static string GenerateScript(string from, string to)
     {
         using var context = CreateContext();
-        return context.GetService<IMigrator>().GenerateScript(from, to, MigrationsSqlGenerationOptions.NoTransactions);
+        var script = context
+            .GetService<IMigrator>()
+            .GenerateScript(from, to, MigrationsSqlGenerationOptions.NoTransactions);
+
+        // EF Core takes the first migration that it knows for the one that creates the history table.
+        var history = context.GetService<IHistoryRepository>().GetCreateIfNotExistsScript();
+        return script.Replace(history, "", StringComparison.Ordinal).TrimStart();
     }
 
     private static AppDbContext CreateContext() => AppDbContext.CreateInMemory(typeof(MigrationScriptTests).Assembly);

@@ -28,19 +28,7 @@ public sealed record SearchResultView(
 public sealed record ManualEntryView(string Id, string Title);
 
 /// <summary>A page of the manual. Its links to other pages are paths of the web UI.</summary>
-/// <param name="Id">The page's current ID.</param>
-/// <param name="Title">The first heading.</param>
-/// <param name="Markdown">The content.</param>
-/// <param name="MovedTo">
-/// The current paths in the web UI of the requested page's moved sections, by their former anchors. The empty key is
-/// present if the whole page has moved.
-/// </param>
-public sealed record ManualPageView(
-    string Id,
-    string Title,
-    string Markdown,
-    IReadOnlyDictionary<string, string> MovedTo
-);
+public sealed record ManualPageView(string Id, string Title, string Markdown);
 
 internal static class SearchApi
 {
@@ -93,18 +81,10 @@ internal static class SearchApi
                 .ToArray()
         );
 
-    private static Results<Ok<ManualPageView>, ProblemHttpResult> GetManualPage(string page)
-    {
-        var moves = ManualReader.ReadMoves().Where(move => move.From.PageId == page).ToList();
-        var currentId = moves.Find(move => move.From.Anchor.Length == 0)?.To.PageId ?? page;
-        if (ManualReader.Find(currentId) is not { } found)
-        {
-            return ApiError.NotFound("MANUAL_PAGE_UNKNOWN", "The manual has no such page.").ToProblem();
-        }
-
-        var movedTo = moves.ToDictionary(move => move.From.Anchor, move => move.To.Link, StringComparer.Ordinal);
-        return TypedResults.Ok(new ManualPageView(found.Id, found.Title, found.Markdown, movedTo));
-    }
+    private static Results<Ok<ManualPageView>, ProblemHttpResult> GetManualPage(string page) =>
+        ManualReader.Find(page) is { } found
+            ? TypedResults.Ok(new ManualPageView(found.Id, found.Title, found.Markdown))
+            : ApiError.NotFound("MANUAL_PAGE_UNKNOWN", "The manual has no such page.").ToProblem();
 }
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]

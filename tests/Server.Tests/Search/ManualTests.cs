@@ -74,22 +74,6 @@ public sealed partial class ManualTests
     }
 
     [Fact]
-    public void Every_former_address_leads_to_one_section()
-    {
-        var sections = ManualReader
-            .ReadAll()
-            .SelectMany(page => page.Sections, (page, section) => new ManualAddress(page.Id, section.Anchor))
-            .ToHashSet();
-        var moves = ManualReader.ReadMoves().ToList();
-
-        Assert.NotEmpty(moves);
-        Assert.Distinct(moves.Select(move => move.From));
-        Assert.Empty(moves.Select(move => move.To).Except(sections));
-        // The redirect would hide a section that has this address again.
-        Assert.Empty(moves.Select(move => move.From).Intersect(sections));
-    }
-
-    [Fact]
     public void The_example_of_a_runbook_is_valid()
     {
         var parser = new RunbookParser(ProductCatalogue.Instance, [], writesPerIncident: 3);

@@ -56,8 +56,7 @@ public sealed class SearchApiTests(SharedServers shared) : IClassFixture<SharedS
     [InlineData("/api/manual", HttpStatusCode.OK)]
     [InlineData("/api/manual/README", HttpStatusCode.OK)]
     [InlineData("/api/manual/guide--notifications", HttpStatusCode.OK)]
-    [InlineData("/api/manual/notifications", HttpStatusCode.OK)]
-    [InlineData("/api/manual/decisions--memory", HttpStatusCode.OK)]
+    [InlineData("/api/manual/development--decisions--memory", HttpStatusCode.OK)]
     [InlineData("/api/manual/..--README", HttpStatusCode.NotFound)]
     public async Task The_routes_need_a_session_and_validate_their_input(string path, HttpStatusCode expected)
     {
@@ -68,21 +67,6 @@ public sealed class SearchApiTests(SharedServers shared) : IClassFixture<SharedS
 
         Assert.Equal(HttpStatusCode.Unauthorized, anonymous.StatusCode);
         Assert.Equal(expected, response.StatusCode);
-    }
-
-    [Fact]
-    public async Task A_moved_page_returns_its_successor_and_the_links_of_its_sections()
-    {
-        var server = await shared.GetAsync(StartAsync);
-        var access = (await server.SignInAsync()).Access;
-
-        using var response = await server.SendAsync(HttpMethod.Get, "/api/manual/accounts", access);
-
-        var page = await response.Content.ReadFromJsonAsync<JsonElement>(Cancellation);
-        var movedTo = page.GetProperty("movedTo");
-        Assert.Equal("guide--users", page.GetProperty("id").GetString());
-        Assert.Equal("/manual/guide--users", movedTo.GetProperty("").GetString());
-        Assert.Equal("/manual/reference--accounts#sessions", movedTo.GetProperty("sessions").GetString());
     }
 
     private static async Task<TestServer> StartAsync()

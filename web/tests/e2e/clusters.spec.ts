@@ -102,9 +102,9 @@ test('two clusters with the same node names and guest IDs are added and kept apa
   const stopEvents = page
     .locator('.event-list .event', { hasText: crashed.name ?? '' })
     .filter({ hasText: /stopped/ })
-  await page.goto(`${server.url}/c/west/feed`)
+  await page.goto(`${server.url}/c/west/activity`)
   await expect(stopEvents.first()).toBeVisible()
-  await page.goto(`${server.url}/c/east/feed`)
+  await page.goto(`${server.url}/c/east/activity`)
   await expect(page.getByRole('heading', { name: 'Events', exact: true })).toBeVisible()
   await expect(page.getByText('Loading events')).toHaveCount(0)
   await expect(stopEvents).toHaveCount(0)

@@ -20,7 +20,7 @@ test.afterAll(async () => {
 
 test('verifies the update of a guest that has no service check', async ({ page }) => {
   const pageErrors = collectPageErrors(page)
-  await signIn(page, server.url, '/c/lab/automation/guest-updates')
+  await signIn(page, server.url, '/c/lab/updates/history')
   await expect(page.getByText('No updates installed yet')).toBeVisible()
   await page.getByRole('link', { name: 'Pending' }).click()
 

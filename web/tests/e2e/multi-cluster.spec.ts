@@ -113,7 +113,7 @@ test('two clusters that share names and ids are never mixed', async ({ page }) =
   await expect(pageStatus(page)).toHaveText('Offline')
   await page.goto(`${server.url}/c/east/node/${node}`)
   await expect(pageStatus(page)).toHaveText('Online')
-  await page.goto(`${server.url}/c/east/feed`)
+  await page.goto(`${server.url}/c/east/activity`)
   await expect(page.getByRole('list', { name: 'Events, newest first' })).toBeVisible()
   await expect(page.locator('.event-list .event', { hasText: 'offline' })).toHaveCount(0)
 })

@@ -165,7 +165,7 @@ test.describe('on a phone', () => {
 
   test('every link of the server opens a page without an error', async ({ page }) => {
     const pageErrors = collectPageErrors(page)
-    await signIn(page, server.url, '/feed')
+    await signIn(page, server.url, '/activity')
     // These pages need a token or parameters, and have their own tests.
     for (const { url } of serverLinks.filter(({ name }) => name !== 'Setup' && name !== 'OAuthConsent')) {
       await page.goto(server.url + url)

@@ -163,7 +163,7 @@ test('break-glass skips approvals for one session, and any operator can see and 
   for (const openPage of [page, other]) {
     await expect(openPage.getByText('Break-glass is active.')).toHaveCount(0)
   }
-  await other.goto(`${server.url}/c/lab/feed`)
+  await other.goto(`${server.url}/c/lab/activity`)
   await expect(other.getByText('nora ended break-glass mode.').first()).toBeVisible()
   await context.close()
   expect(pageErrors).toEqual([])

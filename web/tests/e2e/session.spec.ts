@@ -65,7 +65,7 @@ test('keeps the session on reload and stores no token where scripts can read it'
 })
 
 test('returns to the same page after an expired session', { tag: '@journey' }, async ({ page }) => {
-  await signIn(page, server.url, '/c/lab/feed')
+  await signIn(page, server.url, '/c/lab/activity')
   await expect(liveIndicator(page)).toHaveText('Live')
   const status = await page.evaluate(async () => (await fetch('/api/auth/logout', { method: 'POST' })).status)
   expect(status).toBe(204)
@@ -74,7 +74,7 @@ test('returns to the same page after an expired session', { tag: '@journey' }, a
   await page.getByLabel('Password').fill(admin.password)
   await page.getByRole('button', { name: 'Sign in' }).click()
   await expect(liveIndicator(page)).toHaveText('Live')
-  await expect(page).toHaveURL(/\/c\/lab\/feed$/)
+  await expect(page).toHaveURL(/\/c\/lab\/activity$/)
 })
 
 test('signing out ends the session', { tag: '@journey' }, async ({ page }) => {

@@ -29,7 +29,7 @@ test('a new user creates the account, connects a cluster and sees it live', { ta
 }) => {
   const server = await Server.startWithoutAccount()
   const pageErrors = collectPageErrors(page)
-  await page.goto(`${server.url}/c/lab/feed`)
+  await page.goto(`${server.url}/c/lab/activity`)
   await expect(page).toHaveURL(`${server.url}/setup`)
   await expect(page.getByLabel('One-time token')).toBeVisible()
   await checkAccessibility(page, 'without the link')
@@ -73,12 +73,12 @@ test('a new user creates the account, connects a cluster and sees it live', { ta
 
 test('the demo opens without the wizard, which stays available in the settings', async ({ page }) => {
   const server = await Server.start([], { Jarvis__Demo__First: 'three-nodes' })
-  await page.goto(`${server.url}/c/demo/feed`)
+  await page.goto(`${server.url}/c/demo/activity`)
   await page.getByLabel('User', { exact: true }).fill(admin.user)
   await page.getByLabel('Password').fill(admin.password)
   await clickButton(page, 'Sign in')
   await expect(page.getByRole('heading', { level: 1, name: 'Activity' })).toBeVisible()
-  await expect(page).toHaveURL(`${server.url}/c/demo/feed`)
+  await expect(page).toHaveURL(`${server.url}/c/demo/activity`)
 
   await page.goto(server.url)
   await expect(page).toHaveURL(`${server.url}/c/demo`)

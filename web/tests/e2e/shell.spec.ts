@@ -125,12 +125,6 @@ test('the palette finds a setting by its name, and a section of the manual', asy
   await checkAccessibility(page, 'manual')
 })
 
-test('a former address of the manual opens its section', async ({ page }) => {
-  await signIn(page, server.url, '/manual/accounts#failed-sign-ins')
-  await expect(page).toHaveURL(`${server.url}/manual/reference--accounts#failed-sign-ins`)
-  await expect(page.getByRole('heading', { name: 'Failed sign-ins' })).toBeInViewport()
-})
-
 test('has no accessibility violations in any theme', async ({ page }) => {
   await openOverview(page)
   for (const scheme of ['dark', 'light']) {

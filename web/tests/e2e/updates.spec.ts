@@ -124,7 +124,7 @@ test('lists only update schedules, and redirects the released URLs', async ({ pa
     })
   await schedule('refresh_vm_updates', { guest: 104 })
   await schedule('restart_vm', { guest: 102 })
-  await signIn(page, server.url, '/c/lab/automation/rolling-updates')
+  await signIn(page, server.url, '/c/lab/updates/history')
   await expect(page).toHaveURL(/\/c\/lab\/updates\/history$/)
   await page
     .getByRole('navigation', { name: 'Update sections' })
@@ -137,7 +137,6 @@ test('lists only update schedules, and redirects the released URLs', async ({ pa
   await expect(page.getByRole('dialog').getByLabel('Apply to')).toBeVisible()
   await checkAccessibility(page, 'update schedules')
 
-  await page.goto(`${server.url}/c/lab/updates/pve2`)
-  await expect(page).toHaveURL(/\/c\/lab\/node\/pve2\/updates$/)
+  await page.goto(`${server.url}/c/lab/node/pve2/updates`)
   await expect(page.getByText('Updating nodes and containers needs SSH.')).toBeVisible()
 })

@@ -11,17 +11,6 @@ internal static class ManualReader
     public static ManualPage? Find(string id) =>
         ListPaths().FirstOrDefault(path => ManualParser.GetId(path) == id) is { } found ? Read(found) : null;
 
-    /// <summary>Returns the former addresses of pages and sections, or none if the manual is not installed.</summary>
-    public static IEnumerable<ManualMove> ReadMoves()
-    {
-        var file = Path.Combine(Folder, "moved.tsv");
-        return from line in File.Exists(file) ? File.ReadAllLines(file) : []
-            where !line.StartsWith('#')
-            let cells = line.Split('\t')
-            where cells.Length == 2
-            select new ManualMove(ManualAddress.Parse(cells[0]), ManualAddress.Parse(cells[1]));
-    }
-
     private static IEnumerable<string> ListPaths() =>
         (Directory.Exists(Folder) ? Directory.GetFiles(Folder, "*.md", SearchOption.AllDirectories) : [])
             .Select(file => Path.GetRelativePath(Folder, file).Replace(Path.DirectorySeparatorChar, '/'))

@@ -3,7 +3,6 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Jarvis.Server.Tests.Cli;
 using Jarvis.Server.Tests.Clusters.Registry;
-using Jarvis.Server.Tests.Compatibility.Api;
 using Jarvis.Simulator;
 using static Jarvis.Server.Tests.Automation.Jobs.JobTestSupport;
 

@@ -5,7 +5,6 @@ using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Tests.Compatibility.Api;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator.Engine;
 using Microsoft.Extensions.DependencyInjection;

@@ -2,7 +2,6 @@ using System.Net;
 using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Demo;
 using Jarvis.Server.Tests.Clusters;
-using Jarvis.Server.Tests.Compatibility.Api;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -2,7 +2,6 @@ using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Automation.RollingUpdates;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Tests.Automation.Schedules;
-using Jarvis.Server.Tests.Compatibility.Api;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Server.Watchers;
 using Jarvis.Simulator.Engine;

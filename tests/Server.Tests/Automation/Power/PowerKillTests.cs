@@ -5,7 +5,6 @@ using Jarvis.Server.Automation.Power;
 using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Tests.Cli;
-using Jarvis.Server.Tests.Compatibility.Api;
 using Jarvis.Server.Tests.Ups;
 using Jarvis.Simulator;
 using Microsoft.Data.Sqlite;

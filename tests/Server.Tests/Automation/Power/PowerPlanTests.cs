@@ -1,7 +1,6 @@
 using System.Net;
 using Jarvis.Safety;
 using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Tests.Compatibility.Api;
 using Jarvis.Server.Tests.Notifications;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator.Engine;

@@ -1,6 +1,5 @@
 using Jarvis.Server.Automation.Power;
 using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Tests.Compatibility.Api;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator.Engine;
 

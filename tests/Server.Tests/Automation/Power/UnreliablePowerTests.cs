@@ -1,7 +1,6 @@
 using System.Net;
 using Jarvis.Server.Automation.Power;
 using Jarvis.Server.Automation.Power.Sequences;
-using Jarvis.Server.Tests.Compatibility.Api;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator.Engine;
 using Jarvis.Simulator.Nut;

@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Metadata;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
-using static Jarvis.Architecture.SqliteStructure;
+using static Jarvis.Server.Tests.Platform.Persistence.SqliteStructure;
 
 namespace Jarvis.Server.Tests.Platform.Persistence;
 

@@ -36,7 +36,7 @@ export const wallPage = appPage('wall', '/wall', () => import('../../features/wa
   layout: 'public',
 })
 
-/** Every page, in the order in which they are preloaded. Released paths must stay: see docs/development/compatibility.md. */
+/** Every page, in the order in which they are preloaded. */
 export const pages: readonly PageDefinition[] = [
   { id: 'overview', paths: ['/c/$cluster', '/overview'], component: OverviewPage, needsCluster: true },
   clusterPage(
@@ -87,7 +87,7 @@ export const pages: readonly PageDefinition[] = [
   ),
   clusterPage(
     'events',
-    ['/c/$cluster/activity', '/activity', '/c/$cluster/feed', '/feed'],
+    ['/c/$cluster/activity', '/activity'],
     () => import('../../features/activity/events/EventsPage.tsx'),
   ),
   clusterPage(
@@ -97,7 +97,7 @@ export const pages: readonly PageDefinition[] = [
   ),
   clusterPage(
     'automation',
-    ['/c/$cluster/automation/{-$tab}', '/automation/{-$tab}', '/c/$cluster/runbooks'],
+    ['/c/$cluster/automation/{-$tab}', '/automation/{-$tab}'],
     () => import('../../features/automation/AutomationPage.tsx'),
   ),
   clusterPage(

@@ -99,7 +99,7 @@ it('shows why a session was revoked and keeps the URL', async () => {
     ],
     'POST /api/auth/login': session('ada', 'admin'),
   })
-  navigate('/c/lab/feed', true)
+  navigate('/c/lab/activity', true)
   await signInAsAda()
   const [, ensureSession] = startSubscriptions.mock.lastCall ?? []
   expect(await ensureSession?.(true)).toBe(false)
@@ -108,7 +108,7 @@ it('shows why a session was revoked and keeps the URL', async () => {
     expired: true,
     signOutReason: 'Revoked by bob. Sign in again.',
   })
-  expect(usePathname.getState().path).toBe('/c/lab/feed')
+  expect(usePathname.getState().path).toBe('/c/lab/activity')
 })
 
 it('sends a revoked wall display to /wall', async () => {

@@ -47,9 +47,3 @@ export const automationTabs: readonly AutomationTab[] = [
     allowScoped: true,
   },
 ]
-
-/** Released tabs that are now part of the Updates page, with their tab there. */
-export const movedToUpdates: ReadonlyMap<string, string> = new Map([
-  ['guest-updates', 'history'],
-  ['rolling-updates', 'history'],
-])

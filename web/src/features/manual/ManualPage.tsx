@@ -4,11 +4,8 @@ import { useEffect, useRef } from 'react'
 import { Page } from '../../components/layout/Page.tsx'
 import { QueryBoundary } from '../../components/status/QueryBoundary.tsx'
 import { api } from '../../lib/api/request.ts'
-import { navigate } from '../../lib/routing/navigation.ts'
 import type { PageProps } from '../../lib/routing/pageProps.ts'
-import { buildPath } from '../../lib/routing/urlPath.ts'
 import Markdown from '../chat/messages/Markdown.tsx'
-import { findMovedLink } from './findMovedLink.ts'
 import './manual.css'
 
 /** The table of contents is a page of the manual. */
@@ -28,15 +25,7 @@ export default function ManualPage({ params }: PageProps) {
     queryKey: ['manual', '', id],
     queryFn: () => api.get('/api/manual/{page}', { path: { page: id } }),
   })
-  const { pathname, hash } = useLocation()
-  // The location changes before the parameters do, and the next page's anchor must not be looked up on this one.
-  const isCurrent = pathname === buildPath('manual', id)
-  const movedLink = isCurrent && query.data ? findMovedLink(query.data.movedTo, hash) : undefined
-  useEffect(() => {
-    if (movedLink) {
-      navigate(movedLink, true)
-    }
-  }, [movedLink])
+  const { hash } = useLocation()
   return (
     <Page title={query.data?.title ?? 'Manual'} breadcrumb={id === CONTENTS_ID ? [] : breadcrumb}>
       <QueryBoundary subject="the manual" query={query} lines={8}>

@@ -3,7 +3,6 @@ import { Page } from '../../components/layout/Page.tsx'
 import { PageTabs } from '../../components/layout/PageTabs.tsx'
 import type { PageProps } from '../../lib/routing/pageProps.ts'
 import { scopedPath } from '../../lib/routing/paths.ts'
-import { nodeTabPath } from '../nodes/nodeTabs.ts'
 import { HistoryTab } from './HistoryTab.tsx'
 import { PendingTab } from './PendingTab.tsx'
 import { updateTabs } from './tabs.ts'
@@ -15,8 +14,7 @@ export default function UpdatesPage({ cluster, params: { tab = '' } }: PageProps
   const path = scopedPath(cluster, 'updates')
   const current = updateTabs.find(({ id }) => id === tab)
   if (!current) {
-    // The released URL /c/KEY/updates/NODE names a node.
-    return <Navigate to={cluster === '' ? path : nodeTabPath(cluster, tab, 'updates')} replace />
+    return <Navigate to={path} replace />
   }
   const Tab = tabComponents[current.id]
   return (

@@ -18,7 +18,7 @@ it('requests the selected filters and keeps them in the URL', async () => {
     [`GET ${first}&type=guest`]: page,
     [`GET ${first}&severity=error&type=guest`]: page,
   })
-  renderWithProviders(<EventsPage cluster="lab" params={{}} />, { path: '/c/lab/feed' })
+  renderWithProviders(<EventsPage cluster="lab" params={{}} />, { path: '/c/lab/activity' })
   expect(await screen.findByText('No events')).toBeTruthy()
   fireEvent.change(screen.getByLabelText('Type'), { target: { value: 'guest' } })
   expect(await screen.findByText('No matching events')).toBeTruthy()

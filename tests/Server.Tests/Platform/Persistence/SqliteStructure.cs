@@ -1,7 +1,7 @@
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.Data.Sqlite;
 
-namespace Jarvis.Architecture;
+namespace Jarvis.Server.Tests.Platform.Persistence;
 
 /// <summary>Compares the tables of databases in memory.</summary>
 internal static class SqliteStructure

@@ -7,19 +7,16 @@ import { steps } from '../src/app/pages/setup/steps.ts'
 import { allDestinations } from '../src/app/routing/destinations.ts'
 import { readFiltersFromUrl } from '../src/features/activity/events/feedUrlFilters.ts'
 import { useSessionStore } from '../src/features/auth/store.ts'
-import { automationTabs, movedToUpdates } from '../src/features/automation/tabs.ts'
+import { automationTabs } from '../src/features/automation/tabs.ts'
 import { BACKUP_TABS } from '../src/features/backups/backupTabs.ts'
 import { getCurrentClusterKey } from '../src/features/clusters/store.ts'
 import { useTimeRangeStore } from '../src/features/history/timeRangeStore.ts'
 import { ToolDetail } from '../src/features/tools/ToolDetail.tsx'
-import { updateTabs } from '../src/features/updates/tabs.ts'
 import { navigate } from '../src/lib/routing/navigation.ts'
 import { renderWithProviders } from './support/render.tsx'
 import { matchRoute } from './support/routes.ts'
 import { buildTool } from './support/toolFixtures.ts'
 
-// Released URLs: they are in bookmarks and in notifications that were already sent. Add rows; never change or remove
-// one. See docs/development/compatibility.md.
 const urls: readonly (readonly [url: string, values: readonly string[]])[] = [
   ['/approvals/a1', ['a1']],
   ['/audit', []],
@@ -31,7 +28,7 @@ const urls: readonly (readonly [url: string, values: readonly string[]])[] = [
   ['/home', []],
   ['/jobs/j1', ['j1']],
   ['/manual', []],
-  ['/manual/accounts', ['accounts']],
+  ['/manual/guide--users', ['guide--users']],
   ['/settings', []],
   ['/settings/account', ['account']],
   ['/setup', []],
@@ -40,7 +37,6 @@ const urls: readonly (readonly [url: string, values: readonly string[]])[] = [
   ['/tools', []],
   ['/tools/start_vm', ['start_vm']],
   ['/wall', []],
-  ['/c/lab/feed', ['lab']],
   ['/c/lab/guest/100', ['lab', '100']],
   ['/c/lab/guest/100/config', ['lab', '100', 'config']],
   ['/c/lab/incidents', ['lab']],
@@ -50,10 +46,8 @@ const urls: readonly (readonly [url: string, values: readonly string[]])[] = [
   ['/c/lab/node/pve1/files/%2Fvar%2Flog', ['lab', 'pve1', '/var/log']],
   ['/c/lab/past', ['lab']],
   ['/c/lab/past/2026-06-01T12:00:00Z', ['lab', '2026-06-01T12:00:00Z']],
-  ['/c/lab/runbooks', ['lab']],
   ['/c/lab/storage/pve1/local', ['lab', 'pve1', 'local']],
   ['/c/lab/updates', ['lab']],
-  ['/c/lab/updates/pve1', ['lab', 'pve1']],
   ['/c/lab/guest/100/console', ['lab', '100']],
   ['/c/lab/node/pve1/disks', ['lab', 'pve1', 'disks']],
   ['/c/lab/guests', ['lab']],
@@ -74,7 +68,6 @@ const urls: readonly (readonly [url: string, values: readonly string[]])[] = [
   ['/tasks', []],
   ['/automation', []],
   ['/incidents/i1', ['i1']],
-  ['/feed', []],
   ['/report', []],
   ['/automation/runs', ['runs']],
   ['/backups/drills', ['drills']],
@@ -110,10 +103,8 @@ it.each(urls)('%s opens a page that receives its parameters', (url, values) => {
 })
 
 it.each([
-  ['/c/lab/feed', 'events'],
-  ['/feed', 'events'],
+  ['/c/lab/activity', 'events'],
   ['/incidents/i1', 'incidents'],
-  ['/c/lab/runbooks', 'automation'],
   ['/c/lab/node/pve1/files', 'files'],
   ['/c/lab/guest/100/console', 'console'],
 ])('%s opens the page "%s"', (url, pageId) => {
@@ -151,10 +142,6 @@ it.each(['config', 'snapshots', 'backups', 'tasks', 'apps'])('/c/lab/guest/100/%
   expect(ids(guestTabs)).toContain(id)
 })
 
-it.each(['guest-updates', 'rolling-updates'])('/automation/%s leads to a tab of Updates', (id) => {
-  expect(ids(updateTabs)).toContain(movedToUpdates.get(id))
-})
-
 it.each(['runs'])('/automation/%s is a tab', (id) => {
   expect(ids(automationTabs)).toContain(id)
 })
@@ -173,7 +160,7 @@ it.each(['day', 'week', 'month', 'year', 'hour'])('?range=%s selects the range o
 })
 
 it('the feed reads its filters from the query string', () => {
-  navigate('/c/lab/feed?severity=error&kind=guest&target=100&from=2026-06-01&to=2026-06-02&everywhere')
+  navigate('/c/lab/activity?severity=error&kind=guest&target=100&from=2026-06-01&to=2026-06-02&everywhere')
   expect(readFiltersFromUrl()).toMatchObject({
     severity: 'error',
     more: { kind: 'guest', target: '100', from: '2026-06-01', to: '2026-06-02', allClusters: true },
