@@ -1,6 +1,7 @@
 using System.Globalization;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Hosting;
+using Jarvis.Server.Platform.Inputs;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Persistence.Backups;
 using Jarvis.Server.Platform.Secrets;
@@ -103,7 +104,7 @@ internal static class BackupCommands
             var restore = new DataFolderRestore(data, CommandSettings.GetSchemas(), TimeProvider.System)
             {
                 GetPassphrase = token => ReadRestorePassphraseAsync(args, token),
-                GetRecoveryKey = (id, token) => ReadRecoveryKeyAsync(args, id, token),
+                GetRecoveryKey = (backup, token) => ReadRecoveryKeyAsync(args, backup, token),
             };
             var (manifest, previousDataFolder) = await restore.RunAsync(
                 args.Positionals[0],
@@ -199,23 +200,28 @@ internal static class BackupCommands
     /// <returns>Null if the user has no key.</returns>
     private static async Task<RecoveryKey?> ReadRecoveryKeyAsync(
         ParsedArguments args,
-        string id,
+        BackupManifest manifest,
         CancellationToken cancellationToken
     )
     {
+        var id = manifest.RecoveryKeyId!;
         var hasFile = args.Flags.TryGetValue(RecoveryKeyFlag, out var file);
         if (file is "")
         {
             throw new BackupException($"{RecoveryKeyFlag} needs a file name.");
         }
 
-        if (!hasFile && IsStandardInput(args))
+        var text = hasFile ? TextFile.Read(file!) : await AskForRecoveryKeyAsync(args, id, cancellationToken);
+
+        // A script that offers no key must not report success for a server that cannot start.
+        if (text is null && manifest.ExternalKeyId is null)
         {
-            return null;
+            throw new BackupException(
+                $"this backup needs the recovery key with the ID {id}. Provide it with {RecoveryKeyFlag}. "
+                    + "If it is lost, run the command on a terminal, or with an empty line as its input."
+            );
         }
 
-        var prompt = $"Recovery key with the ID {id} (press Enter if it is lost): ";
-        var text = await SecretPrompt.ReadAsync(args, RecoveryKeyFlag, prompt, null, cancellationToken);
         if (!hasFile && string.IsNullOrWhiteSpace(text))
         {
             return null;
@@ -223,6 +229,24 @@ internal static class BackupCommands
 
         return RecoveryKey.Parse(text ?? "")
             ?? throw new BackupException("this is not a recovery key, which has 8 groups of 4 letters and digits.");
+    }
+
+    /// <returns>Null if there is no input.</returns>
+    private static async Task<string?> AskForRecoveryKeyAsync(
+        ParsedArguments args,
+        string id,
+        CancellationToken cancellationToken
+    )
+    {
+        if (IsStandardInput(args))
+        {
+            return null;
+        }
+
+        var prompt = $"Recovery key with the ID {id} (press Enter if it is lost): ";
+        return args.Console.Input() is { } input
+            ? await input.ReadLineAsync(cancellationToken)
+            : await SecretPrompt.ReadAsync(args, RecoveryKeyFlag, prompt, null, cancellationToken);
     }
 
     private static bool IsStandardInput(ParsedArguments args) =>

@@ -1,6 +1,7 @@
 using System.Net;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Persistence.Backups;
 using Jarvis.Server.Tests.Clusters;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
@@ -133,7 +134,15 @@ public sealed class BackupConsistencyTests : IDisposable
         );
         Assert.Equal(
             0,
-            (await CliRun.ExecuteAsync("restore", _folder.File("copy.tar.gz"), "--data", _folder.File("back"))).Code
+            (
+                await CliRun.ExecuteWithInputAsync(
+                    RecoveryKey.Find(new(Data))!.Text,
+                    "restore",
+                    _folder.File("copy.tar.gz"),
+                    "--data",
+                    _folder.File("back")
+                )
+            ).Code
         );
         Assert.DoesNotContain(Directory.EnumerateFileSystemEntries(_folder.File("back")), e =>
             Path.GetFileName(e) is "file" or "loop"
@@ -144,7 +153,10 @@ public sealed class BackupConsistencyTests : IDisposable
     private async Task<IReadOnlyList<string>> RestoreClusterKeysAsync(string archive)
     {
         var folder = _folder.File($"{archive}.restored");
-        Assert.Equal(0, (await CliRun.ExecuteAsync("restore", _folder.File(archive), "--data", folder)).Code);
+        Assert.Equal(
+            0,
+            (await CliRun.ExecuteWithInputAsync("\n", "restore", _folder.File(archive), "--data", folder)).Code
+        );
         using var connection = new SqliteConnection(
             $"Data Source={Path.Combine(folder, "jarvis.db")};Mode=ReadOnly;Pooling=False"
         );

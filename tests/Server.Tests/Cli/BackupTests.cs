@@ -105,7 +105,18 @@ public sealed class BackupTests : IDisposable
 
         Assert.Equal(0, (await CliRun.ExecuteAsync("backup", Archive, "--data", Data)).Code);
 
-        Assert.Equal(0, (await CliRun.ExecuteAsync("restore", Archive, "--data", _folder.File("elsewhere"))).Code);
+        Assert.Equal(
+            0,
+            (
+                await CliRun.ExecuteWithInputAsync(
+                    RecoveryKey.Find(new(Data))!.Text,
+                    "restore",
+                    Archive,
+                    "--data",
+                    _folder.File("elsewhere")
+                )
+            ).Code
+        );
         Assert.Empty(Directory.GetFiles(_folder.File("elsewhere"), "*.cache"));
     }
 
@@ -217,7 +228,13 @@ public sealed class BackupTests : IDisposable
         Directory.CreateDirectory(Path.Combine(target, "lost+found"));
         await File.WriteAllTextAsync(Path.Combine(target, "lost+found", "#12"), "recovered", Cancellation);
 
-        var run = await CliRun.ExecuteAsync("restore", Archive, "--data", target);
+        var run = await CliRun.ExecuteWithInputAsync(
+            RecoveryKey.Find(new(Data))!.Text,
+            "restore",
+            Archive,
+            "--data",
+            target
+        );
 
         Assert.Equal(0, run.Code);
         Assert.True(File.Exists(Path.Combine(target, "jarvis.db")));

@@ -14608,6 +14608,8 @@ export interface components {
         readonly JobView: {
             readonly report: components["schemas"]["JobReport"];
             readonly args: components["schemas"]["JsonElement"];
+            /** @description Whether another guest has got the VMID of one of the job's guests, so that the arguments now name it. */
+            readonly hasReplacedGuest: boolean;
         };
         /** @description A redacted journal line, with its time in the node's time zone. */
         readonly JournalLine: {
@@ -14748,19 +14750,9 @@ export interface components {
         };
         /** @description A page of the manual. Its links to other pages are paths of the web UI. */
         readonly ManualPageView: {
-            /** @description The page's current ID. */
             readonly id: string;
-            /** @description The first heading. */
             readonly title: string;
-            /** @description The content. */
             readonly markdown: string;
-            /**
-             * @description The current paths in the web UI of the requested page's moved sections, by their former anchors. The empty key is
-             *     present if the whole page has moved.
-             */
-            readonly movedTo: {
-                readonly [key: string]: string;
-            };
         };
         /** @enum {string} */
         readonly MapResourceType: "guest" | "storage" | "node" | "volume" | "pool" | "disk" | "app" | "ups";

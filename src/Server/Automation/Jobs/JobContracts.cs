@@ -72,7 +72,11 @@ public sealed record JobStepReport(
 }
 
 /// <summary>A job's report, and the arguments of <c>run_job</c> that repeat or schedule it.</summary>
-public sealed record JobView(JobReport Report, JsonElement Args);
+public sealed record JobView(JobReport Report, JsonElement Args)
+{
+    /// <summary>Whether another guest has got the VMID of one of the job's guests, so that the arguments now name it.</summary>
+    public bool HasReplacedGuest { get; init; }
+}
 
 /// <summary>An unsaved runbook with the steps of a job. Its trigger is still to be chosen.</summary>
 public sealed record JobRunbookDraft(string Yaml);

@@ -1,7 +1,9 @@
+using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Activities;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Automation.Jobs;
@@ -9,7 +11,8 @@ namespace Jarvis.Server.Automation.Jobs;
 /// <summary>Builds the report of a job, and the job that undoes it, from the gate's records.</summary>
 /// <param name="getKernel">Resolved on use, so that a tool can use this class.</param>
 /// <param name="undoPlanner">Builds the undo.</param>
-internal sealed class JobReporter(Func<SafetyKernel> getKernel, JobUndoPlanner undoPlanner)
+/// <param name="clusters">Tell whether a guest was replaced.</param>
+internal sealed class JobReporter(Func<SafetyKernel> getKernel, JobUndoPlanner undoPlanner, LiveClusters clusters)
 {
     private const int MaxResultLength = 1500;
     private const string UndoField = "undo";
@@ -37,7 +40,15 @@ internal sealed class JobReporter(Func<SafetyKernel> getKernel, JobUndoPlanner u
         return new(
             Create(outcome?.CancelledBy is { } actor ? NameActor(job, actor) : job, status),
             JsonElement.Parse(job.Arguments)
-        );
+        )
+        {
+            HasReplacedGuest = job.Steps.SelectMany(step => step.Targets).Any(WasReplaced),
+        };
+
+        bool WasReplaced(Target target) =>
+            target.Kind is Kind.Guest
+            && int.TryParse(target.Id, CultureInfo.InvariantCulture, out var vmid)
+            && clusters.Find(target.Cluster)?.Ledger.WasReplacedSince(vmid, job.StartedAt) is true;
     }
 
     public JobReport Create(Job job, JobStatus status)

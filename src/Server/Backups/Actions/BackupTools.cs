@@ -376,7 +376,7 @@ internal sealed class BackupTools(
                     ? (PlanWarning[])
                         [PlanWarning.Note("The VMID may differ: the next free one is used when the restore starts.")]
                     : [],
-                .. FindOriginalGuest(liveCluster, backup) is { } original
+                .. !backup.IsOfEarlierGuest && FindOriginalGuest(liveCluster, backup) is { } original
                     ? WarnOfOriginal(original, config, keepMacAddresses)
                     : [],
                 .. config is not null && DescribeDroppedSettings(config.Settings.Keys) is { } dropped

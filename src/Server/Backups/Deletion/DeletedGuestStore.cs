@@ -1,11 +1,12 @@
 using System.Data.Common;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Server.Backups.Deletion;
 
 /// <summary>Stores deleted guests. Every method throws <see cref="DbException"/> while the database is unavailable.</summary>
-internal sealed class DeletedGuestStore(AppDb db, TimeProvider time)
+internal sealed class DeletedGuestStore(AppDb db, LiveClusters liveClusters, TimeProvider time)
 {
     /// <summary>An entry with a final backup is listed until a user deletes that backup.</summary>
     private static readonly TimeSpan RetentionWithoutBackup = TimeSpan.FromDays(30);
@@ -53,6 +54,17 @@ internal sealed class DeletedGuestStore(AppDb db, TimeProvider time)
                     .ToList(),
             cancellationToken
         );
+        foreach (var guest in guests.Where(IsGoneAgain))
+        {
+            guest.RestoredAt = null;
+        }
+
         return guests.FindAll(guest => guest.IsVisible());
     }
+
+    /// <summary>A guest that was lost after its restore can be restored again, and its VMID may be another's.</summary>
+    private bool IsGoneAgain(DeletedGuestEntity guest) =>
+        guest.RestoredAt is { } at
+        && liveClusters.Find(guest.Cluster)?.Ledger is { } ledger
+        && (ledger.WasReplacedSince(guest.RestoredVmid, at) || ledger.Find(guest.RestoredVmid)?.Last.GoneAt > at);
 }

@@ -130,10 +130,15 @@ internal sealed class GuestDataCleaner(Lazy<IEnumerable<IGuestData>> guestData, 
     private static string Describe(VmidRecord record, string earlier, GuestCleanup cleanup, List<GuestDataItem> items)
     {
         var guest = ResourceRef.FormatGuest(record.Last.Name ?? "guest", record.Vmid);
-        var summary =
-            record.Last.Succession is Succession.Known
-                ? $"{guest} is a new guest with the ID of {earlier}, whose backups and history do not count for it."
-                : $"Cannot tell whether {guest} is the guest that had this ID before. Earlier backups do not count for it.";
+        var hasReturned = record.Tenures.Count(tenure => tenure.Identity == record.Last.Identity) > 1;
+        var summary = record.Last.Succession switch
+        {
+            _ when hasReturned => $"{guest} was restored in place of {earlier}, and has its own backups again.",
+            Succession.Known =>
+                $"{guest} is a new guest with the ID of {earlier}. Earlier backups and history do not count for it.",
+            _ =>
+                $"Cannot tell whether {guest} is the guest that had this ID before. Earlier backups do not count for it.",
+        };
         var effects =
             cleanup is GuestCleanup.Revoke
                 ? ["Its API key grants and maintenance windows have ended."]

@@ -33,6 +33,11 @@ internal sealed class GuestLedger
     /// <summary>Whether one of Jarvis's own records is of another guest than the one that has its VMID now.</summary>
     public bool IsEarlierRecord(int? vmid, DateTimeOffset? at) => at < Find(vmid)?.RecordsSince;
 
+    /// <summary>Whether a guest that had this VMID at or after the given time has been replaced.</summary>
+    public bool WasReplacedSince(int? vmid, DateTimeOffset at) =>
+        Find(vmid) is { } record
+        && record.Tenures.Exists(tenure => tenure.GoneAt > at && tenure.Identity != record.Last.Identity);
+
     /// <summary>Whether the settings under this VMID may still be those of an earlier guest.</summary>
     public bool IsChangingHands(int? vmid) =>
         Find(vmid) is { } record && (record.IsInDoubt || record.Cleanup is not GuestCleanup.None);

@@ -5,6 +5,7 @@ using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Events;
 using Jarvis.Server.Notifications.Routing;
 using Jarvis.Server.Operations.Snapshots;
+using Jarvis.Server.Tests.Clusters.Identity;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -245,9 +246,13 @@ public sealed class ScheduleRunTests
         await CreateAsync(rig, "test_restore", new { guest = 102 }, InFiveMinutes(rig));
         if (isReplaced)
         {
-            await rig.PutToProxmoxAsync(
-                "/nodes/pve2/qemu/102/config",
-                ("smbios1", "uuid=00000000-0000-4000-8000-000000000001")
+            // While Jarvis is off, it cannot tell such an edit from a replacement.
+            await rig.RestartAsync(() =>
+                rig.PutToProxmoxAsync(
+                    "/nodes/pve2/qemu/102/config",
+                    ("smbios1", "uuid=00000000-0000-4000-8000-000000000001"),
+                    ("net0", "virtio,bridge=vmbr0")
+                )
             );
         }
 

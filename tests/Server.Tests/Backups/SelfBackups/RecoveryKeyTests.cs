@@ -109,7 +109,10 @@ public sealed class RecoveryKeyTests : IDisposable
 
         await CliRun.ExecuteAsync("backup", Archive, "--data", data.Path);
         await rig.Server.DisposeAsync();
-        var restore = await CliRun.ExecuteAsync("restore", Archive, "--data", NewMachine);
+        var withoutInput = await CliRun.ExecuteAsync("restore", Archive, "--data", NewMachine);
+        Assert.Equal(1, withoutInput.Code);
+        Assert.Contains("needs the recovery key", withoutInput.Error, StringComparison.Ordinal);
+        var restore = await CliRun.ExecuteWithInputAsync("\n", "restore", Archive, "--data", NewMachine);
 
         var protector = new SecretProtector(data.Path);
         AssertHidden(

@@ -41,6 +41,9 @@ public sealed class ReusedVmidTests
         await (whileJarvisIsOff ? rig.RestartAsync(ReplaceAsync) : ReplaceAsync());
         await rig.AdvanceOneMinuteAsync();
 
+        Assert.True(
+            (await rig.GetAsync($"/api/jobs/{job.GetProperty("auditId")}")).GetProperty("hasReplacedGuest").GetBoolean()
+        );
         var coverage = await rig.GetCoverageAsync(vmid);
         Assert.Equal(
             ("none", 0),
@@ -416,6 +419,29 @@ public sealed class ReusedVmidTests
             .List()
             .ToDictionary(row => $"{row.GetProperty("id")}", row => row.GetProperty("paused").GetBoolean());
         Assert.Equal((true, false), (paused[job], paused[byTag]));
+    }
+
+    [Fact]
+    public async Task A_deleted_guest_whose_restored_VMID_has_passed_on_can_be_restored_again()
+    {
+        await using var rig = await DeletionRig.StartAsync();
+        var id = (await rig.RunApprovedAsync(new { guest = Vm, confirm_name = "spare" })).GetProperty("id").GetString();
+        await rig.RunAsync("restore_deleted_guest", new { id }, confirmed: true);
+        await rig.AdvanceOneMinuteAsync();
+        Assert.Equal(Vm, Assert.Single(await rig.ListDeletedAsync()).GetProperty("restoredVmid").GetInt32());
+
+        await rig.DestroyAsync(Vm);
+        await rig.CreateAsync(Vm, "later");
+        await rig.AdvanceOneMinuteAsync();
+
+        Assert.Equal(
+            JsonValueKind.Null,
+            Assert.Single(await rig.ListDeletedAsync()).GetProperty("restoredVmid").ValueKind
+        );
+        await rig.RunAsync("restore_deleted_guest", new { id }, confirmed: true);
+        await rig.AdvanceOneMinuteAsync();
+        var guests = rig.Cluster.Clusters.Only!.Current;
+        Assert.Equal(("later", "spare"), (guests.Guest(Vm)!.Name, guests.Guest(107)!.Name));
     }
 
     private static async Task<string> ReplaceAfterBackupAsync(ToolRig rig, int vmid)

@@ -41,7 +41,7 @@ const createUndoRequest = (
     .map(({ number, summary }) => `Step ${number} of the original job is not undone: ${summary}`),
 })
 
-export function FinishedJobActions({ job: { report, args } }: { readonly job: JobView }) {
+export function FinishedJobActions({ job: { report, args, hasReplacedGuest } }: { readonly job: JobView }) {
   const isAdmin = useHasRole('admin')
   const [isScheduling, setScheduling] = useState(false)
   const planUndo = useMutation({ mutationFn: planConfirmation })
@@ -50,6 +50,9 @@ export function FinishedJobActions({ job: { report, args } }: { readonly job: Jo
   const noUndoReason =
     report.noUndoReason ?? (!undo && stepsWithoutUndo.length > 0 && 'No step can be undone from here.')
   const undoNote = noUndoReason || (undoneBy && 'This job was partly undone.')
+  if (hasReplacedGuest) {
+    return <p className="dim">A guest of this job was replaced, so the job cannot be undone or repeated.</p>
+  }
   return (
     <>
       {undoNote && <p className="dim">{undoNote}</p>}

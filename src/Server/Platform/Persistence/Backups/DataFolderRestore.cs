@@ -17,10 +17,10 @@ public sealed class DataFolderRestore(DataFolder folder, IReadOnlyList<Schema> s
     internal Func<CancellationToken, Task<string>>? GetPassphrase { get; init; }
 
     /// <summary>
-    /// Provides the recovery key with an ID, or null to restore without the secret files. Called only if the data folder
+    /// Provides the recovery key of a backup, or null to restore without the secret files. Called only if the data folder
     /// does not have that key.
     /// </summary>
-    internal Func<string, CancellationToken, Task<RecoveryKey?>>? GetRecoveryKey { get; init; }
+    internal Func<BackupManifest, CancellationToken, Task<RecoveryKey?>>? GetRecoveryKey { get; init; }
 
     /// <param name="archive">The backup archive.</param>
     /// <param name="replace">Whether a non-empty folder is moved aside. Otherwise the restore fails.</param>
@@ -116,14 +116,14 @@ public sealed class DataFolderRestore(DataFolder folder, IReadOnlyList<Schema> s
     )
     {
         var manifest = await UnpackFilesAsync(archive, archive, stagingFolder, null, cancellationToken);
-        if (manifest.RecoveryKeyId is not { } id)
+        if (manifest.RecoveryKeyId is null)
         {
             return (manifest, null);
         }
 
         var secretsFile = Path.Combine(stagingFolder, BackupManifest.SecretsName);
         manifest = manifest with { Files = [.. manifest.Files.Where(file => file.Path != BackupManifest.SecretsName)] };
-        var key = await FindRecoveryKeyAsync(id, cancellationToken);
+        var key = await FindRecoveryKeyAsync(manifest, cancellationToken);
         if (key is not null)
         {
             var secrets = await UnpackFilesAsync(secretsFile, archive, stagingFolder, key, cancellationToken);
@@ -139,14 +139,15 @@ public sealed class DataFolderRestore(DataFolder folder, IReadOnlyList<Schema> s
         return (manifest, key);
     }
 
-    private async Task<RecoveryKey?> FindRecoveryKeyAsync(string id, CancellationToken cancellationToken)
+    private async Task<RecoveryKey?> FindRecoveryKeyAsync(BackupManifest manifest, CancellationToken cancellationToken)
     {
+        var id = manifest.RecoveryKeyId;
         if (RecoveryKey.Find(folder) is { } own && own.Id == id)
         {
             return own;
         }
 
-        var key = GetRecoveryKey is null ? null : await GetRecoveryKey(id, cancellationToken);
+        var key = GetRecoveryKey is null ? null : await GetRecoveryKey(manifest, cancellationToken);
         return key is null || key.Id == id
             ? key
             : throw new BackupException(
