@@ -17,23 +17,20 @@ public sealed class JobReservationTests : IDisposable
         var earlier = await _rig.Rig.RequestApproval("tune", """{"guest":102}""", Rig.Model);
         var started = await HoldBeforeSecondStepAsync();
 
-        ToolOutcome[] refused =
-        [
-            await _rig.Rig.Invoke("tune", """{"guest":102}""", User),
-            await _rig.Invoke(User, "tune 103", "tune 102"),
-            await _rig.Rig.Approve(earlier),
-        ];
-
-        Assert.All(refused, outcome =>
-        {
-            Assert.StartsWith(Named, Assert.IsType<ToolOutcome.Refused>(outcome).Why, StringComparison.Ordinal);
-            Assert.Equal(CauseCode.RunInProgress, outcome.Cause);
-        });
+        AssertRefused(await _rig.Rig.Invoke("tune", """{"guest":102}""", User));
+        AssertRefused(await _rig.Invoke(User, "tune 103", "tune 102"));
+        AssertRefused(await _rig.Rig.Approve(earlier));
         Assert.IsType<ToolOutcome.Completed>(await _rig.Rig.Invoke("power_off", """{"guest":101}""", User));
         _rig.Cluster.Release.SetResult();
         Assert.IsType<ToolOutcome.Completed>(await _rig.End(started));
         Assert.IsType<ToolOutcome.Completed>(await _rig.Rig.Invoke("power_off", """{"guest":102}""", User));
         Assert.Equal(["tune 101 to 1", "off 101", "tune 102 to 1", "off 102"], _rig.Cluster.Effects);
+
+        static void AssertRefused(ToolOutcome outcome)
+        {
+            Assert.StartsWith(Named, Assert.IsType<ToolOutcome.Refused>(outcome).Why, StringComparison.Ordinal);
+            Assert.Equal(CauseCode.RunInProgress, outcome.Cause);
+        }
     }
 
     [Fact]
