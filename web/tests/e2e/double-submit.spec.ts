@@ -33,7 +33,7 @@ function collectWrites(page: Page): string[] {
 
 test('a double click creates one backup job', async ({ page }) => {
   await signIn(page, server.url, '/c/lab/backups/jobs')
-  await button(page, 'Create job').click()
+  await button(page, 'Create job…').click()
   const dialog = page.getByRole('dialog')
   await dialog.getByLabel('db (102)').check()
   await dialog.getByLabel('Comment', { exact: true }).fill('once')
