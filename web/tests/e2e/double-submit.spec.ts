@@ -42,7 +42,8 @@ test('a double click creates one backup job', async ({ page }) => {
 
   await button(page, 'Create job').dblclick()
 
-  await expect(page.getByRole('row').filter({ hasText: 'once' })).toHaveCount(1)
+  const table = page.getByRole('table', { name: 'Backup jobs' })
+  await expect(table.getByRole('row').filter({ hasText: 'once' })).toHaveCount(1)
   const jobs = await proxmoxRequest<{ comment?: string }[]>(lab, 'GET', '/cluster/backup')
   expect(jobs.filter(({ comment }) => comment === 'once')).toHaveLength(1)
   expect(writes).toEqual(['/api/tools/execute'])

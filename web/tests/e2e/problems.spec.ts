@@ -190,7 +190,7 @@ test('replays the cluster before a crash and previews a runbook', async ({ page 
   await page.goto(`${server.url}/c/lab/past/${encodeURIComponent(before)}`)
   const pastGuest = page.locator('.replay-guests li').filter({ hasText: 'db (102)' })
   await expect(pastGuest).toContainText('Running')
-  await page.goto(`${server.url}/c/lab/runbooks`)
+  await page.goto(`${server.url}/c/lab/automation/runbooks`)
   await page.getByRole('button', { name: 'Preview run: Restart crashed VM' }).click()
   const runbook = page.getByRole('dialog', { name: 'Restart crashed VM' })
   await runbook.getByLabel('Target').selectOption('guest/102')

@@ -64,8 +64,8 @@ for (const { name, vmid, type, settings } of [
     await expect(dialog).toContainText(`${name} (${vmid})`)
     await expect(dialog).toContainText(`The ID ${vmid} is in use`)
     await dialog.getByRole('button', { name: 'Restore these guests' }).click()
-    await expect(dialog.getByRole('region', { name: 'Plan' })).toContainText(name)
-    await dialog.getByRole('button', { name: /^(Run|Restore)/ }).click()
+    await expect(dialog.getByRole('heading', { name: /Restore 1 guest/ })).toBeVisible()
+    await dialog.getByRole('button', { name: 'Restore guests', exact: true }).click()
 
     await expect
       .poll(async () => (await getClusterResources(lab)).find((guest) => guest.name === name)?.vmid, TASK)
