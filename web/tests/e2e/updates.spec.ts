@@ -25,13 +25,18 @@ function writeFakeProgram(name: string, script: string): void {
 test.beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'updates-'))
   writeFakeProgram('pct', 'shift 3; exec "$@"')
-  for (const name of ['apt-mark', 'apt-cache', 'dpkg-query', 'find']) {
+  for (const name of ['apt-mark', 'apt-cache', 'dpkg-query']) {
     writeFakeProgram(name, 'exit 0')
   }
+  writeFakeProgram(
+    'find',
+    'case "$1" in /var/lib/apt/lists/) echo /var/lib/apt/lists/debian_InRelease;; esac',
+  )
   writeFakeProgram(
     'apt-get',
     `case "$*" in
       *--simulate*) [ -e ${folder}/done ] || echo 'Inst openssl [3.5.1-1] (3.5.1-1+deb13u1 Debian-Security:13/stable-security [amd64])';;
+      *" update") ;;
       *) touch ${folder}/done; echo 'Setting up openssl';;
     esac`,
   )
@@ -115,7 +120,7 @@ test('says that the updates of a VM are unknown, and checks them', async ({ page
   await page.screenshot({ path: testInfo.outputPath('updates-phone.png'), fullPage: true })
 })
 
-test('lists only update schedules, and redirects the released URLs', async ({ page }) => {
+test('lists only update schedules', async ({ page }) => {
   const schedule = (tool: string, args: object) =>
     server.api('/api/tools/execute', {
       tool: 'create_schedule',
