@@ -62,9 +62,9 @@ internal sealed class DeletedGuestStore(AppDb db, LiveClusters liveClusters, Tim
         return guests.FindAll(guest => guest.IsVisible());
     }
 
-    /// <summary>A guest that was lost after its restore can be restored again, and its VMID may be another's.</summary>
+    /// <summary>A restored guest whose VMID has passed to another guest can be restored again.</summary>
     private bool IsGoneAgain(DeletedGuestEntity guest) =>
         guest.RestoredAt is { } at
         && liveClusters.Find(guest.Cluster)?.Ledger is { } ledger
-        && (ledger.WasReplacedSince(guest.RestoredVmid, at) || ledger.Find(guest.RestoredVmid)?.Last.GoneAt > at);
+        && ledger.WasReplacedSince(guest.RestoredVmid, at);
 }
