@@ -26,6 +26,9 @@ public sealed partial class ProxmoxClient
         ReadUncachedAsync<IReadOnlyList<BackupJob>>(ApiPath.Create("/cluster/backup"), cancellationToken);
 
     /// <summary>Returns the guests of a job, and whether each of their volumes is backed up.</summary>
+    /// <remarks>
+    /// A VM disk has the reason <c>backup=no</c> whenever it has a <c>backup</c> option, even if it is included.
+    /// </remarks>
     public Task<BackupJobContent> GetBackupJobContentAsync(string id, CancellationToken cancellationToken) =>
         ReadUncachedAsync<BackupJobContent>(
             ApiPath.Create("/cluster/backup/{id}/included_volumes", id),
@@ -33,6 +36,10 @@ public sealed partial class ProxmoxClient
         );
 
     /// <summary>Returns a job's vzdump options as request parameters. A list option appears once per value.</summary>
+    /// <remarks>
+    /// Proxmox returns <c>prune-backups</c>, <c>performance</c> and <c>fleecing</c> as objects, but accepts them only
+    /// as property strings.
+    /// </remarks>
     public async Task<IReadOnlyList<KeyValuePair<string, string>>> GetBackupJobOptionsAsync(
         string id,
         CancellationToken cancellationToken
@@ -67,6 +74,10 @@ public sealed partial class ProxmoxClient
         );
 
     /// <summary>Sets and deletes settings of a job, and keeps all others.</summary>
+    /// <remarks>
+    /// Needs the same privileges as creating a job, and VM.Backup on a pool. <c>vmid</c>, <c>all</c> and <c>pool</c>
+    /// replace each other. There is no digest.
+    /// </remarks>
     public Task UpdateBackupJobAsync(
         string id,
         IReadOnlyDictionary<string, string> settings,

@@ -26,6 +26,9 @@ public sealed partial class ProxmoxClient
         ReadUncachedAsync<CephOsdTree>(ApiPath.Create("/nodes/{node}/ceph/osd", node), cancellationToken);
 
     /// <summary>Asks Ceph whether an <c>osd</c>, <c>mon</c> or <c>mds</c> can stop without making data unavailable. From Proxmox VE 7.3.</summary>
+    /// <remarks>
+    /// <c>safe</c> is 0 or 1 before Proxmox VE 9. From 9 it is a boolean, and an empty <c>status</c> is omitted.
+    /// </remarks>
     public Task<CephStopCheck> CheckCephStopAsync(
         string node,
         string service,

@@ -12,6 +12,11 @@ public sealed partial class ProxmoxClient
     /// Returns all nodes, guests, storages and pools. Proxmox updates this data about every 10 s. A token without
     /// privileges gets an empty list.
     /// </summary>
+    /// <remarks>
+    /// Filtered by VM.Audit, Datastore.Audit and Pool.Audit; a node's figures need Sys.Audit on it. A guest or storage
+    /// without statistics is <c>unknown</c>, and disabled storages are omitted. Nodes have <c>hastate</c> from Proxmox
+    /// VE 8. Version 9 adds <c>memhost</c> and rows of type <c>network</c>.
+    /// </remarks>
     public Task<IReadOnlyList<ClusterResource>> GetResourcesAsync(CancellationToken cancellationToken) =>
         GetResourcesAsync(options.StatusAge, cancellationToken);
 
@@ -23,6 +28,9 @@ public sealed partial class ProxmoxClient
         CancellationToken cancellationToken
     ) => ReadAsync<IReadOnlyList<ClusterResource>>(ApiPath.Create("/cluster/resources"), maxAge, cancellationToken);
 
+    /// <summary>
+    /// Returns the nodes and the quorum. A standalone node has no <c>cluster</c> row. Needs Sys.Audit on <c>/</c>.
+    /// </summary>
     public Task<IReadOnlyList<ClusterStatusRow>> GetClusterStatusAsync(CancellationToken cancellationToken) =>
         GetClusterStatusAsync(options.StatusAge, cancellationToken);
 
@@ -59,6 +67,9 @@ public sealed partial class ProxmoxClient
     }
 
     /// <summary>Returns the running tasks of all nodes and about 25 finished tasks per node.</summary>
+    /// <remarks>
+    /// Other users' tasks need Sys.Audit on <c>/</c>. A token's ID is split into <c>user</c> and <c>tokenid</c>.
+    /// </remarks>
     public Task<IReadOnlyList<ClusterTask>> GetClusterTasksAsync(CancellationToken cancellationToken) =>
         GetClusterTasksAsync(options.TasksAge, cancellationToken);
 
@@ -77,6 +88,10 @@ public sealed partial class ProxmoxClient
             cancellationToken
         );
 
+    /// <summary>
+    /// Returns the cluster log, which has the configuration updates of VMs, but not those of containers, networks or
+    /// storages. Other users' rows need Sys.Syslog on <c>/</c>.
+    /// </summary>
     public Task<IReadOnlyList<ClusterLogRow>> GetClusterLogAsync(int most, CancellationToken cancellationToken) =>
         ReadAsync<IReadOnlyList<ClusterLogRow>>(
             ApiPath.Create("/cluster/log").WithQuery(new Form().Add("max", most)),
@@ -85,6 +100,7 @@ public sealed partial class ProxmoxClient
         );
 
     /// <summary>Returns a VMID that is currently free. Another client may take it before it is used.</summary>
+    /// <remarks>It is the lowest one in the <c>next-id</c> range.</remarks>
     public Task<int> GetNextIdAsync(CancellationToken cancellationToken) =>
         ReadUncachedAsync<int>(ApiPath.Create("/cluster/nextid"), cancellationToken);
 
@@ -96,6 +112,10 @@ public sealed partial class ProxmoxClient
             cancellationToken
         );
 
+    /// <summary>
+    /// Returns the HA status. <c>crm_state</c> is the manager's state. <c>state</c> is derived for display, and
+    /// includes <c>starting</c>, <c>queued</c>, <c>disabled</c> and, while HA is disarmed in that mode, <c>ignore</c>.
+    /// </summary>
     public Task<IReadOnlyList<HaStatusRow>> GetHaStatusAsync(CancellationToken cancellationToken) =>
         ReadAsync<IReadOnlyList<HaStatusRow>>(
             ApiPath.Create("/cluster/ha/status/current"),
@@ -103,6 +123,9 @@ public sealed partial class ProxmoxClient
             cancellationToken
         );
 
+    /// <summary>
+    /// Returns the HA resources. They have no <c>group</c> once Proxmox VE 9 has migrated groups to rules.
+    /// </summary>
     public Task<IReadOnlyList<HaResource>> GetHaResourcesAsync(CancellationToken cancellationToken) =>
         ReadAsync<IReadOnlyList<HaResource>>(
             ApiPath.Create("/cluster/ha/resources"),
@@ -113,9 +136,20 @@ public sealed partial class ProxmoxClient
     /// <summary>
     /// Returns the HA rules. Fails with <see cref="ProxmoxFailure.NotSupported"/> before Proxmox VE 9.
     /// </summary>
+    /// <remarks>
+    /// Priorities are those of groups; <c>strict</c> replaces <c>restricted</c>, and <c>failback</c> belongs to the
+    /// resource. A rule with <c>errors</c> has no effect. Resources with positive affinity share a node affinity rule,
+    /// which can be negative from 9.3.
+    /// </remarks>
     public Task<IReadOnlyList<HaRule>> GetHaRulesAsync(CancellationToken cancellationToken) =>
         ReadAsync<IReadOnlyList<HaRule>>(ApiPath.Create("/cluster/ha/rules"), options.StorageAge, cancellationToken);
 
+    /// <summary>
+    /// Returns the backup jobs. <c>pool</c> overrides <c>vmid</c>, which overrides <c>all</c>, and <c>exclude</c>
+    /// implies <c>all</c>. A job without <c>enabled</c> is enabled. <c>schedule</c> is in the node's time zone unless
+    /// it ends in <c>UTC</c>. Jobs from vzdump.cron have no <c>next-run</c>, and on Proxmox VE 7 also have <c>dow</c>
+    /// and <c>starttime</c>. Needs Sys.Audit on <c>/</c>.
+    /// </summary>
     public Task<IReadOnlyList<BackupJob>> GetBackupJobsAsync(CancellationToken cancellationToken) =>
         ReadAsync<IReadOnlyList<BackupJob>>(ApiPath.Create("/cluster/backup"), options.StorageAge, cancellationToken);
 
@@ -126,6 +160,9 @@ public sealed partial class ProxmoxClient
             cancellationToken
         );
 
+    /// <summary>
+    /// Returns the replication jobs of guests with VM.Audit. Proxmox VE 7 fails if any job's guest is hidden.
+    /// </summary>
     public Task<IReadOnlyList<ReplicationJob>> GetReplicationJobsAsync(CancellationToken cancellationToken) =>
         ReadAsync<IReadOnlyList<ReplicationJob>>(
             ApiPath.Create("/cluster/replication"),
@@ -157,6 +194,7 @@ public sealed partial class ProxmoxClient
     }
 
     /// <summary>Returns the addresses and certificate fingerprints of all nodes.</summary>
+    /// <remarks>Needs Sys.Audit on <c>/</c>. A standalone node answers with status 424.</remarks>
     public Task<JoinInfo> GetJoinInfoAsync(CancellationToken cancellationToken) =>
         ReadAsync<JoinInfo>(ApiPath.Create("/cluster/config/join"), options.StorageAge, cancellationToken);
 

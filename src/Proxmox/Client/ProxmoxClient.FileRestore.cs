@@ -12,6 +12,7 @@ public sealed partial class ProxmoxClient
     /// Lists a directory in a Proxmox Backup Server backup. Fails with status 503 while the node is still opening a
     /// disk image; repeat the call then.
     /// </summary>
+    /// <remarks>Needs Datastore.AllocateSpace and VM.Backup, or Datastore.Allocate. Paths are Base64-encoded.</remarks>
     /// <param name="node">A node that has the storage.</param>
     /// <param name="storage">The storage ID.</param>
     /// <param name="volume">The backup's volume ID.</param>

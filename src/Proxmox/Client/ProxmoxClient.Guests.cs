@@ -26,6 +26,7 @@ public sealed partial class ProxmoxClient
             cancellationToken
         );
 
+    /// <summary>Returns the guest's live status. <c>disk</c> is 0 for a VM and for a stopped container.</summary>
     public Task<GuestStatus> GetGuestStatusAsync(
         string node,
         GuestType type,
@@ -50,6 +51,7 @@ public sealed partial class ProxmoxClient
     }
 
     /// <summary>Returns the guest's configuration with pending changes applied.</summary>
+    /// <remarks>On Proxmox VE 9, a container's <c>env</c> needs VM.Config.Options.</remarks>
     public async Task<GuestConfig> GetGuestConfigAsync(
         string node,
         GuestType type,
@@ -130,6 +132,10 @@ public sealed partial class ProxmoxClient
     ) => ReadRrdAsync(GuestPath("/rrddata", node, type, vmid), span, fold, cancellationToken);
 
     /// <summary>Returns the nodes that a VM can migrate to and what blocks the migration.</summary>
+    /// <remarks>
+    /// Needs VM.Migrate, fails if the VM is locked, and does not check replication. Every other node is a key of
+    /// <c>not_allowed_nodes</c>, with an empty object if it is allowed. Proxmox VE 7 lists nodes only for a stopped VM.
+    /// </remarks>
     public Task<MigrationCheck> CheckMigrationAsync(
         string node,
         int vmid,
@@ -144,6 +150,9 @@ public sealed partial class ProxmoxClient
     /// <summary>
     /// Returns the network interfaces inside a guest. A VM needs a running guest agent; a stopped container has none.
     /// </summary>
+    /// <remarks>
+    /// Containers need Proxmox VE 8. Reading from a guest agent needs VM.GuestAgent.Audit, or VM.Monitor before 9.
+    /// </remarks>
     public async Task<IReadOnlyList<GuestInterface>> GetGuestInterfacesAsync(
         string node,
         GuestType type,
@@ -190,6 +199,10 @@ public sealed partial class ProxmoxClient
     /// Starts a command in a VM through the guest agent and returns its process ID in the guest. A command or input
     /// beyond ASCII needs <c>sh</c> in the guest.
     /// </summary>
+    /// <remarks>
+    /// Needs VM.GuestAgent.Unrestricted, or VM.Monitor before Proxmox VE 9. <c>command</c> is a string list on 7, and
+    /// an array from 8.
+    /// </remarks>
     public async Task<int> ExecuteInGuestAsync(
         string node,
         int vmid,
@@ -218,6 +231,10 @@ public sealed partial class ProxmoxClient
     }
 
     /// <summary>Returns the status of a command, with its output decoded as UTF-8.</summary>
+    /// <remarks>
+    /// A killed process has <c>signal</c> instead of <c>exitcode</c>. Incomplete output sets <c>out-truncated</c> or
+    /// <c>err-truncated</c>.
+    /// </remarks>
     public async Task<AgentExecution> GetExecutionAsync(
         string node,
         int vmid,

@@ -10,6 +10,10 @@ public sealed partial class ProxmoxClient
         ReadUncachedAsync<IReadOnlyList<HaStatusRow>>(ApiPath.Create("/cluster/ha/status/current"), cancellationToken);
 
     /// <summary>Sets the requested state of a resource: started, stopped, disabled or ignored.</summary>
+    /// <remarks>
+    /// Needs Sys.Console on <c>/</c>. The manager drops an ignored resource in its next round, and power calls then
+    /// bypass HA.
+    /// </remarks>
     public Task SetHaResourceStateAsync(string sid, string state, CancellationToken cancellationToken) =>
         WriteAsync(
             HttpMethod.Put,

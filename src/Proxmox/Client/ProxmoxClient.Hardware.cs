@@ -5,6 +5,7 @@ namespace Jarvis.Proxmox;
 public sealed partial class ProxmoxClient
 {
     /// <summary>Copies a disk to another storage and switches the guest to the copy. A container must be stopped.</summary>
+    /// <remarks>Proxmox refuses to delete the source of a disk that a snapshot uses.</remarks>
     public Task<Upid> MoveDiskAsync(
         string node,
         GuestType type,
@@ -32,6 +33,7 @@ public sealed partial class ProxmoxClient
     ) => ReadUncachedAsync<IReadOnlyList<PendingValue>>(GuestPath("/pending", node, type, vmid), cancellationToken);
 
     /// <summary>Returns the CPU types that a VM on the node can have, in no particular order.</summary>
+    /// <remarks>Custom types need Sys.Audit on <c>/nodes</c>.</remarks>
     public Task<IReadOnlyList<CpuModel>> GetCpuModelsAsync(string node, CancellationToken cancellationToken) =>
         ReadNodeAsync<IReadOnlyList<CpuModel>>(
             "/nodes/{node}/capabilities/qemu/cpu",

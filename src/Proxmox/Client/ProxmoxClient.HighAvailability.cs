@@ -18,6 +18,7 @@ public sealed partial class ProxmoxClient
         );
 
     /// <summary>Removes a guest from HA and leaves its power state unchanged. Needs Sys.Console on <c>/</c>.</summary>
+    /// <remarks>Proxmox VE 9 also removes it from its rules, and deletes a rule that has no other resource.</remarks>
     public Task RemoveHaResourceAsync(string sid, CancellationToken cancellationToken) =>
         WriteAsync(
             HttpMethod.Delete,
@@ -34,6 +35,7 @@ public sealed partial class ProxmoxClient
     /// Creates a job with an ID such as <c>100-0</c>. Needs VM.Replicate on the guest, or before Proxmox VE 9
     /// Datastore.Allocate on <c>/storage</c>.
     /// </summary>
+    /// <remarks>Proxmox checks the guest's volumes, but not the target's storages. The job is due at once.</remarks>
     public Task CreateReplicationJobAsync(
         string id,
         string targetNode,

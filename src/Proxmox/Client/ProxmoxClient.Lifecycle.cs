@@ -2,10 +2,14 @@ namespace Jarvis.Proxmox;
 
 public sealed partial class ProxmoxClient
 {
+    /// <summary>
+    /// Starts the guest. Under HA, the task is <c>hastart</c>, which ends once the request is recorded.
+    /// </summary>
     public Task<Upid> StartGuestAsync(string node, GuestType type, int vmid, CancellationToken cancellationToken) =>
         StartGuestTaskAsync("/status/start", node, type, vmid, new Form(), cancellationToken);
 
     /// <summary>Stops the guest immediately, without shutting down its operating system.</summary>
+    /// <remarks>Proxmox waits 10 s for the configuration lock, which a running shutdown holds.</remarks>
     public Task<Upid> StopGuestAsync(string node, GuestType type, int vmid, CancellationToken cancellationToken) =>
         StartGuestTaskAsync("/status/stop", node, type, vmid, new Form(), cancellationToken);
 
@@ -13,6 +17,7 @@ public sealed partial class ProxmoxClient
     /// Stops the guest and aborts a running shutdown task, which would otherwise block the stop. Falls back to a plain
     /// stop where Proxmox refuses that option: for HA resources, and before Proxmox VE 8.2.
     /// </summary>
+    /// <remarks>Another user's shutdown needs Sys.Modify on the node.</remarks>
     public async Task<Upid> StopGuestOverrulingShutdownAsync(
         string node,
         GuestType type,
@@ -43,6 +48,10 @@ public sealed partial class ProxmoxClient
     /// Shuts the guest down gracefully. With <paramref name="forceAfter"/>, stops it if it is still running after the
     /// timeout <paramref name="limit"/>.
     /// </summary>
+    /// <remarks>
+    /// A paused VM needs the forced stop; from Proxmox VE 8, so does one in <c>prelaunch</c> or <c>suspended</c>. HA
+    /// always forces the stop after the timeout.
+    /// </remarks>
     public Task<Upid> ShutDownGuestAsync(
         string node,
         GuestType type,
@@ -60,6 +69,10 @@ public sealed partial class ProxmoxClient
             cancellationToken
         );
 
+    /// <summary>
+    /// Reboots the guest. A VM's task ends with the VM off, and a separate task starts it; a paused VM is refused. A
+    /// container's task also starts it, and kills it after the timeout.
+    /// </summary>
     public Task<Upid> RebootGuestAsync(
         string node,
         GuestType type,
@@ -94,6 +107,11 @@ public sealed partial class ProxmoxClient
     public Task<Upid> ResumeVmAsync(string node, int vmid, CancellationToken cancellationToken) =>
         StartGuestTaskAsync("/status/resume", node, GuestType.Qemu, vmid, new Form(), cancellationToken);
 
+    /// <summary>
+    /// Creates a snapshot. The reserved names are <c>current</c>, <c>pending</c> in any letter case (VMs) and
+    /// <c>vzdump</c> (containers). From Proxmox VE 8, <c>vmstate</c> is refused for a VM with state that cannot be
+    /// migrated.
+    /// </summary>
     public Task<Upid> CreateSnapshotAsync(
         string node,
         GuestType type,
@@ -118,6 +136,10 @@ public sealed partial class ProxmoxClient
     /// <summary>
     /// Rolls back to a snapshot. The guest is stopped, and started again if <paramref name="start"/> is set.
     /// </summary>
+    /// <remarks>
+    /// The start is a separate task, and needs VM.PowerMgmt for a VM on Proxmox VE 9. A snapshot with RAM always starts
+    /// the VM. Volume-chain snapshots roll back only to the newest.
+    /// </remarks>
     public Task<Upid> RollBackSnapshotAsync(
         string node,
         GuestType type,
@@ -133,6 +155,10 @@ public sealed partial class ProxmoxClient
             cancellationToken
         );
 
+    /// <summary>
+    /// Deletes a snapshot. Fails after 10 s while a replication runs. Proxmox VE 9 refuses the newest volume-chain
+    /// snapshot of a running VM's TPM state.
+    /// </summary>
     public Task<Upid> DeleteSnapshotAsync(
         string node,
         GuestType type,
@@ -147,6 +173,11 @@ public sealed partial class ProxmoxClient
             cancellationToken
         );
 
+    /// <summary>
+    /// Migrates the guest. A running, replicated VM can move only to a replication target. Under HA, the task only
+    /// queues the request. HA ignores a target in maintenance mode, and moves a started guest off a node that is
+    /// excluded or, with failback, has a lower priority. On Proxmox VE 9, it also moves guests with positive affinity.
+    /// </summary>
     public Task<Upid> MigrateGuestAsync(
         string node,
         GuestType type,
@@ -165,6 +196,10 @@ public sealed partial class ProxmoxClient
         return StartGuestTaskAsync("/migrate", node, type, vmid, form, cancellationToken);
     }
 
+    /// <summary>
+    /// Clones the guest, in a task that is listed under the source's ID. The copy is locked with <c>clone</c> (VM) or
+    /// <c>create</c> (container). Needs VM.Clone, VM.Allocate on the new ID and Datastore.AllocateSpace.
+    /// </summary>
     public Task<Upid> CloneGuestAsync(
         string node,
         GuestType type,
@@ -189,6 +224,10 @@ public sealed partial class ProxmoxClient
             cancellationToken
         );
 
+    /// <summary>
+    /// Changes settings without a task. Needs VM.Config.* for each setting, and Sys.Modify on <c>/</c> for restricted
+    /// tags.
+    /// </summary>
     public Task ChangeGuestAsync(
         string node,
         GuestType type,
@@ -247,6 +286,12 @@ public sealed partial class ProxmoxClient
     /// Creates or restores a guest. A VM is restored from <c>archive</c>, a container from <c>ostemplate</c> with
     /// <c>restore=1</c>. Settings use Proxmox's parameter names.
     /// </summary>
+    /// <remarks>
+    /// Needs VM.Allocate, Datastore.AllocateSpace, VM.Config.* for each setting, VM.Backup to restore and, from Proxmox
+    /// VE 8, SDN.Use on the bridge. On 9, a privileged container needs Sys.Modify on <c>/</c>. A failed restore leaves
+    /// a new VM behind. A container's <c>storage</c> defaults to <c>local</c>. Only root@pam can restore bind mounts,
+    /// <c>lxc.*</c> settings and unmapped devices.
+    /// </remarks>
     public Task<Upid> CreateGuestAsync(
         string node,
         GuestType type,

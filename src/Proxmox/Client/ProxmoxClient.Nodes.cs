@@ -55,6 +55,10 @@ public sealed partial class ProxmoxClient
         trust.LearnAuthority(certificates.FirstOrDefault(c => c.FileName is "pve-root-ca.pem")?.Pem);
     }
 
+    /// <summary>
+    /// Returns a node's status, with <c>current-kernel</c> and <c>boot-info</c> from Proxmox VE 8, and
+    /// <c>memory.available</c> from 9. Needs Sys.Audit on the node.
+    /// </summary>
     public Task<NodeStatus> GetNodeStatusAsync(string node, CancellationToken cancellationToken) =>
         GetNodeStatusAsync(node, options.StatusAge, cancellationToken);
 
@@ -64,6 +68,12 @@ public sealed partial class ProxmoxClient
     public Task<VersionInfo> GetNodeVersionAsync(string node, CancellationToken cancellationToken) =>
         ReadNodeAsync<VersionInfo>("/nodes/{node}/version", node, options.StorageAge, cancellationToken);
 
+    /// <summary>
+    /// Returns the history that the answering node has, without unknown values. Before Proxmox VE 9 there are 70
+    /// points, so <c>hour</c> is 70 minutes, <c>day</c> 35 hours, <c>week</c> 8.75 days, <c>month</c> 35 days and
+    /// <c>year</c> 490 days. Version 9 has 1 hour and 1, 7, 30 and 360 days in up to 1,440 points, but data from before
+    /// the upgrade keeps its range and step.
+    /// </summary>
     public Task<IReadOnlyList<RrdPoint>> GetNodeRrdAsync(
         string node,
         RrdSpan span,
@@ -75,6 +85,7 @@ public sealed partial class ProxmoxClient
     /// Returns the available updates from the node's package index. <see cref="RefreshUpdatesAsync"/> refreshes the
     /// index.
     /// </summary>
+    /// <remarks>Needs Sys.Modify on the node.</remarks>
     public Task<IReadOnlyList<AptPackage>> GetUpdatesAsync(string node, CancellationToken cancellationToken) =>
         ReadNodeAsync<IReadOnlyList<AptPackage>>(
             "/nodes/{node}/apt/update",
@@ -92,10 +103,14 @@ public sealed partial class ProxmoxClient
         );
 
     /// <summary>Reads the node's package repositories, bypassing the cache.</summary>
+    /// <remarks>Proxmox VE 9 calls the test repository's component <c>pve-test</c> instead of <c>pvetest</c>.</remarks>
     public Task<AptRepositories> GetRepositoriesNowAsync(string node, CancellationToken cancellationToken) =>
         ReadUncachedAsync<AptRepositories>(ApiPath.Create("/nodes/{node}/apt/repositories", node), cancellationToken);
 
     /// <summary>Adds a standard repository, or enables its existing entry.</summary>
+    /// <remarks>
+    /// Needs Sys.Modify on the node. Proxmox VE 8 adds a duplicate if the existing entry is disabled.
+    /// </remarks>
     public Task AddRepositoryAsync(string node, string handle, string digest, CancellationToken cancellationToken) =>
         WriteAsync(
             HttpMethod.Put,
@@ -105,6 +120,7 @@ public sealed partial class ProxmoxClient
         );
 
     /// <summary>Enables or disables the entry of a source file at an index that starts at 0.</summary>
+    /// <remarks>Needs Sys.Modify on the node. Each change gives a new digest.</remarks>
     public Task SetRepositoryEnabledAsync(
         string node,
         string path,
@@ -138,6 +154,7 @@ public sealed partial class ProxmoxClient
             cancellationToken
         );
 
+    /// <summary>Controls one of the services that Proxmox lists, in a task. Needs Sys.Modify on the node.</summary>
     public Task<Upid> ControlServiceAsync(
         string node,
         string service,
@@ -173,6 +190,9 @@ public sealed partial class ProxmoxClient
     public Task<Subscription> GetSubscriptionAsync(string node, CancellationToken cancellationToken) =>
         ReadNodeAsync<Subscription>("/nodes/{node}/subscription", node, options.StorageAge, cancellationToken);
 
+    /// <summary>
+    /// Returns the cluster's CA and the node's own and custom certificates. Unreadable files are omitted.
+    /// </summary>
     public Task<IReadOnlyList<CertificateInfo>> GetCertificatesAsync(
         string node,
         CancellationToken cancellationToken
@@ -185,6 +205,10 @@ public sealed partial class ProxmoxClient
         );
 
     /// <summary>Returns the latest lines of the node's journal.</summary>
+    /// <remarks>
+    /// Needs Sys.Syslog on the node. The response is always gzip-encoded, and can contain bytes that are not UTF-8.
+    /// Filters for the unit and the priority exist from Proxmox VE 9.2.4.
+    /// </remarks>
     public Task<IReadOnlyList<string>> GetJournalAsync(string node, int lines, CancellationToken cancellationToken) =>
         ReadJournalAsync(node, new Form().Add("lastentries", lines), cancellationToken);
 
@@ -239,6 +263,10 @@ public sealed partial class ProxmoxClient
     }
 
     /// <summary>Returns the latest log lines of a systemd unit since a date in the node's time zone.</summary>
+    /// <remarks>
+    /// Needs Sys.Syslog on the node. <c>postfix</c> is an alias of <c>postfix@-</c>, which finds nothing on Proxmox VE
+    /// 9, where the unit is <c>postfix.service</c>. There, <c>sshd</c> is an alias of <c>ssh</c>.
+    /// </remarks>
     public async Task<IReadOnlyList<string>> GetUnitLogAsync(
         string node,
         string unit,
@@ -267,6 +295,10 @@ public sealed partial class ProxmoxClient
                 );
     }
 
+    /// <summary>
+    /// Returns the node's replication jobs with their status, including disabled ones. Before Proxmox VE 9, it fails if
+    /// any job's guest is hidden.
+    /// </summary>
     public Task<IReadOnlyList<ReplicationJob>> GetNodeReplicationAsync(
         string node,
         CancellationToken cancellationToken
@@ -314,6 +346,7 @@ public sealed partial class ProxmoxClient
             )
         );
 
+    /// <summary>Reboots the node two seconds later, without a task. Needs Sys.PowerMgmt on the node.</summary>
     public Task RebootNodeAsync(string node, CancellationToken cancellationToken) =>
         SendNodeCommandAsync(node, "reboot", cancellationToken);
 

@@ -27,6 +27,7 @@ public sealed partial class ProxmoxClient
         ReadAsync<IReadOnlyList<HaRule>>(ApiPath.Create("/cluster/ha/rules"), maxAge, cancellationToken);
 
     /// <summary>Returns the HA groups. Fails once Proxmox VE 9 has migrated them to rules.</summary>
+    /// <remarks>A member's default priority is 0. Other nodes have -1, unless the group is <c>restricted</c>.</remarks>
     public Task<IReadOnlyList<HaGroup>> GetHaGroupsAsync(TimeSpan maxAge, CancellationToken cancellationToken) =>
         ReadAsync<IReadOnlyList<HaGroup>>(ApiPath.Create("/cluster/ha/groups"), maxAge, cancellationToken);
 
@@ -82,6 +83,7 @@ public sealed partial class ProxmoxClient
         );
 
     /// <summary>Returns the networks that a guest can attach to: Linux bridges, OVS bridges and SDN VNets.</summary>
+    /// <remarks>From Proxmox VE 8, a bridge is listed only with SDN.Audit or SDN.Use on it.</remarks>
     public Task<IReadOnlyList<NetworkInterface>> GetBridgesAsync(string node, CancellationToken cancellationToken) =>
         ReadAsync<IReadOnlyList<NetworkInterface>>(
             ApiPath.Create("/nodes/{node}/network", node).WithQuery(new Form().Add("type", "any_bridge")),

@@ -8,6 +8,10 @@ public sealed partial class ProxmoxClient
     /// Changes settings, which may allocate disks and hot-plug devices. Settings use Proxmox's parameter names,
     /// including <c>delete</c> and <c>digest</c>. Returns null for a container, which is changed without a task.
     /// </summary>
+    /// <remarks>
+    /// Cloud-init settings need VM.Config.Cloudinit or VM.Config.Network. This call hashes <c>cipassword</c>, which
+    /// creating a VM does not. <c>sshkeys</c> is URL-encoded twice.
+    /// </remarks>
     public Task<Upid?> ConfigureGuestAsync(
         string node,
         GuestType type,
@@ -31,6 +35,9 @@ public sealed partial class ProxmoxClient
     }
 
     /// <summary>Grows a disk to a total size. Returns null on older Proxmox versions, which resize without a task.</summary>
+    /// <remarks>
+    /// A failure to grow a container's file system is only logged. Proxmox VE 7 refuses qcow2 with snapshots.
+    /// </remarks>
     public Task<Upid?> GrowDiskToAsync(
         string node,
         GuestType type,
@@ -75,6 +82,10 @@ public sealed partial class ProxmoxClient
         );
 
     /// <summary>Makes the node download a file from a URL to a storage.</summary>
+    /// <remarks>
+    /// Needs Datastore.AllocateTemplate, and either Sys.AccessNetwork on the node or Sys.Audit and Sys.Modify on
+    /// <c>/</c>. The content type <c>import</c> does not accept <c>.img</c>.
+    /// </remarks>
     public Task<Upid> DownloadUrlAsync(
         string node,
         string storage,

@@ -22,6 +22,7 @@ public sealed partial class ProxmoxClient
         CancellationToken cancellationToken
     ) => ReadNodeAsync<IReadOnlyList<StorageStatus>>("/nodes/{node}/storage", node, maxAge, cancellationToken);
 
+    /// <summary>Returns a storage's current usage on one node, without the delay of the cluster resources.</summary>
     public Task<StorageStatus> GetStorageAsync(string node, string storage, CancellationToken cancellationToken) =>
         ReadAsync<StorageStatus>(
             ApiPath.Create("/nodes/{node}/storage/{storage}/status", node, storage),
@@ -37,6 +38,10 @@ public sealed partial class ProxmoxClient
         );
 
     /// <summary>Returns the volumes on a storage.</summary>
+    /// <remarks>
+    /// Proxmox omits the volumes that the caller may not access, without an error. Backups need Datastore.AllocateSpace
+    /// and VM.Backup, and guest disks Datastore.Audit and VM.Config.Disk. Datastore.Allocate shows everything.
+    /// </remarks>
     /// <param name="node">A node that has the storage.</param>
     /// <param name="storage">The storage ID.</param>
     /// <param name="content">images, rootdir, iso, vztmpl, backup, snippets or import; null means all.</param>
@@ -72,6 +77,9 @@ public sealed partial class ProxmoxClient
         );
 
     /// <summary>Deletes a volume, such as a backup. Returns null if the deletion has already completed.</summary>
+    /// <remarks>
+    /// A backup needs Datastore.AllocateSpace and VM.Backup, and any other volume Datastore.Allocate.
+    /// </remarks>
     public Task<Upid?> DeleteVolumeAsync(
         string node,
         string storage,
@@ -85,6 +93,7 @@ public sealed partial class ProxmoxClient
             cancellationToken
         );
 
+    /// <summary>Returns a storage's history, which is stored per node, also for a shared storage.</summary>
     public Task<IReadOnlyList<RrdPoint>> GetStorageRrdAsync(
         string node,
         string storage,
@@ -116,6 +125,11 @@ public sealed partial class ProxmoxClient
         );
 
     /// <summary>Backs up a guest. Returns null if there was nothing to back up on this node.</summary>
+    /// <remarks>
+    /// Needs VM.Backup and Datastore.AllocateSpace. One backup runs per node at a time. The log has the command line
+    /// without the job ID, and only if the storage could be activated. A listed guest that no longer exists fails the
+    /// task.
+    /// </remarks>
     public Task<Upid?> BackUpAsync(string node, int vmid, BackupRequest request, CancellationToken cancellationToken) =>
         StartOptionalTaskAsync(
             HttpMethod.Post,

@@ -37,12 +37,17 @@ public sealed partial class ProxmoxClient
     }
 
     /// <summary>Stops a running task.</summary>
+    /// <remarks>Another user's task needs Sys.Modify on the node.</remarks>
     public Task StopTaskAsync(Upid upid, CancellationToken cancellationToken) =>
         WriteAsync(HttpMethod.Delete, TaskPath("", upid), new Form(), cancellationToken);
 
     /// <summary>
     /// Returns a node's finished tasks, newest first, and its running tasks if the filter includes them.
     /// </summary>
+    /// <remarks>
+    /// Other users' tasks need Sys.Audit on the node. The default is 50 tasks. Running ones come first, with the status
+    /// <c>RUNNING</c>. <c>errors=1</c> includes warnings, and <c>since</c> compares the start time.
+    /// </remarks>
     public Task<IReadOnlyList<ClusterTask>> GetNodeTasksAsync(
         string node,
         TaskFilter filter,

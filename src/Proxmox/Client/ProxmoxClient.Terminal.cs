@@ -39,6 +39,10 @@ public sealed partial class ProxmoxClient
     /// Opens the graphical console of a running guest and authenticates to its VNC server. For a container, Proxmox
     /// draws the text console.
     /// </summary>
+    /// <remarks>
+    /// Needs VM.Console. The WebSocket must be opened on the same host within 10 s. If the response has no
+    /// <c>password</c>, the ticket is the password.
+    /// </remarks>
     public async Task<ProxmoxVncConnection> OpenGuestVncAsync(
         string node,
         GuestType type,

@@ -10,6 +10,11 @@ public sealed partial class ProxmoxClient
     /// Streams a file to <c>/var/tmp</c> on the node, or on another one if it is not reachable, and returns the task that checks it and copies
     /// it to the storage. Times out only after two minutes without progress. An exception of the source is rethrown.
     /// </summary>
+    /// <remarks>
+    /// Needs Datastore.AllocateTemplate, which Proxmox checks only after the transfer. An existing file is overwritten.
+    /// The multipart body needs a length, quoted names and the file last. Proxmox closes the connection after 5 s of
+    /// silence, also while its response is pending.
+    /// </remarks>
     /// <exception cref="InvalidDataException">The source is shorter or longer than declared.</exception>
     public async Task<Upid> UploadAsync(
         string node,
