@@ -22,8 +22,10 @@ public sealed record SafetyOptions
     public TimeSpan ApprovalLives { get; init; } = TimeSpan.FromMinutes(5);
 
     /// <summary>How long a denied call is refused automatically if it is repeated.</summary>
+    [Limit("Time for which a denied call cannot be requested again")]
     public TimeSpan DenialLives { get; init; } = TimeSpan.FromMinutes(15);
 
+    [Limit("Duration of break-glass")]
     public TimeSpan BreakGlassLives { get; init; } = TimeSpan.FromMinutes(10);
 
     /// <summary>
@@ -34,6 +36,7 @@ public sealed record SafetyOptions
     /// <summary>
     /// How long a caller waits for an outcome. A longer run is reported as running and continues in the background.
     /// </summary>
+    [Limit("Time after which a call responds and continues in the background")]
     public TimeSpan AnswerWithin { get; init; } = TimeSpan.FromSeconds(15);
 
     /// <summary>The number of PBKDF2 (SHA-512) iterations for the approval passphrase.</summary>

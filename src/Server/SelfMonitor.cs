@@ -20,6 +20,7 @@ internal sealed class SelfMonitor(
     private static readonly TimeSpan StorageDelay = TimeSpan.FromSeconds(10);
 
     /// <summary>Jobs and deliveries are retried, and most failures are over by then.</summary>
+    [Limit("Time for which a background job or a channel must fail before you are notified")]
     private static readonly TimeSpan RetryTime = TimeSpan.FromMinutes(15);
 
     /// <summary>How long a problem must be gone, so that one that comes and goes is reported once.</summary>

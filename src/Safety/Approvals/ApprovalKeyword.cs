@@ -5,7 +5,10 @@ namespace Jarvis.Safety;
 /// </summary>
 public sealed class ApprovalKeyword
 {
+    [Limit("Minimum characters in the approval passphrase")]
     public const int Shortest = 6;
+
+    [Limit("Maximum characters in the approval passphrase")]
     public const int Longest = 128;
     private readonly KernelContext _context;
 

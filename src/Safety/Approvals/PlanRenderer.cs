@@ -8,6 +8,7 @@ namespace Jarvis.Safety;
 internal sealed class PlanRenderer(OutputPolicy output)
 {
     /// <summary>The summary of an ORANGE call contains its command or file content, which the approver must read.</summary>
+    [Limit("Characters of a command or a file that the plan of an ORANGE call shows")]
     public const int MaxOrangeSummaryLength = 24_000;
 
     private const int MaxTextLength = 2000;

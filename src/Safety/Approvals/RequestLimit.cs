@@ -3,6 +3,7 @@ namespace Jarvis.Safety;
 /// <summary>Identifies callers for the limit on approval requests, and reports those that reach it.</summary>
 internal sealed class RequestLimit(KernelContext context)
 {
+    [Limit("Minimum time between two warnings that a caller has made too many requests")]
     private static readonly TimeSpan ReportInterval = TimeSpan.FromMinutes(15);
     private readonly Lock _lock = new();
     private readonly Dictionary<string, DateTimeOffset> _reportedAt = new(StringComparer.Ordinal);

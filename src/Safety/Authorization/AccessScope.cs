@@ -11,6 +11,7 @@ namespace Jarvis.Safety;
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record AccessScope
 {
+    [Limit("Entries in each list of a scope")]
     public const int MaxEntries = 100;
     public const int MaxEntryLength = 128;
 

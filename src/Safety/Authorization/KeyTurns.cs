@@ -9,6 +9,8 @@ public sealed class KeyTurns(TimeProvider time)
 {
     private const int MaxSources = 8;
     private const string UnknownSource = "unknown sources, because safety.db cannot be read";
+
+    [Limit("Time for which an API key's changes need approval after it has read untrusted text")]
     private static readonly TimeSpan TaintLifetime = TimeSpan.FromMinutes(15);
 
     /// <summary>A stored taint lasts this much longer, so that a busy key causes only one write in this time.</summary>

@@ -6,10 +6,15 @@ namespace Jarvis.Safety;
 /// <summary>Runs the read-backs of one run, and combines them with the tool's declaration into the run's outcome.</summary>
 internal sealed class RunVerifier(Tool tool, OutputPolicy output, TimeProvider time)
 {
+    [Limit("Attempts to read a change back")]
     private const int MaxAttempts = 3;
     private const int MaxListedDetails = 4;
     private const int MaxDetailLength = 400;
+
+    [Limit("Time between two attempts to read a change back")]
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(2);
+
+    [Limit("Time to read a change back")]
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(2);
 
     private readonly ConcurrentQueue<Verification> _results = new();

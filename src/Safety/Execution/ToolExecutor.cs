@@ -9,6 +9,8 @@ namespace Jarvis.Safety;
 internal sealed class ToolExecutor(KernelContext context)
 {
     private const int MaxTextLength = 4000;
+
+    [Limit("Finished read-only runs whose result a client can still fetch")]
     private const int MaxCompletedReads = 32;
     private readonly ConcurrentDictionary<string, ActiveRun> _active = new(StringComparer.Ordinal);
 

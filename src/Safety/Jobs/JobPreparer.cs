@@ -13,6 +13,7 @@ internal sealed class JobPreparer(
 )
 {
     /// <summary>All steps together can take this many times as long to plan as one.</summary>
+    [Limit("Time to plan a whole job, as a multiple of `Safety:PlanSeconds`")]
     private const int TimeoutFactor = 6;
 
     /// <exception cref="InvalidArgumentsException">A step is invalid. The message names it.</exception>

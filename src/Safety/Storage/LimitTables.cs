@@ -4,6 +4,8 @@ namespace Jarvis.Safety;
 internal sealed class LimitTables(StatementCache sql)
 {
     private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
+
+    [Limit("Time for which the `Idempotency-Key` of a tool call is remembered")]
     private static readonly TimeSpan IdempotencyKeyLifetime = TimeSpan.FromDays(1);
 
     public int GetUsedBudget(

@@ -6,8 +6,11 @@ namespace Jarvis.Safety;
 /// <summary>Stores the kill switch, the approval passphrase and the policy.</summary>
 internal sealed class SafetySettingsTable(StatementCache sql)
 {
+    [Limit("Wrong attempts that lock the approval passphrase")]
     private const int MaxFailedAttempts = 5;
     private const int HashBytes = 64;
+
+    [Limit("Time for which wrong attempts lock the approval passphrase")]
     private static readonly TimeSpan LockoutDuration = TimeSpan.FromMinutes(15);
 
     /// <summary>The kill switch counts as on if it cannot be read.</summary>

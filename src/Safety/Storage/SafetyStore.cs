@@ -26,6 +26,8 @@ internal sealed class SafetyStore(string folder, TimeProvider time, MonotonicClo
     private const int MaxPendingEntries = 1024;
     private static readonly TimeSpan BatchInterval = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(5);
+
+    [Limit("Retention of a job's report")]
     private static readonly TimeSpan Retention = TimeSpan.FromDays(90);
     private readonly Lock _connectionLock = new();
     private readonly Lock _queueLock = new();

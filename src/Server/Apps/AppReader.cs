@@ -30,6 +30,7 @@ internal sealed class AppReader(
 )
 {
     /// <summary>The number of intervals after which a report is out of date.</summary>
+    [Limit("Discovery intervals without a report, after which an app's state is unknown")]
     private const int MaxIntervals = 3;
 
     public async Task<AppList> ListAsync(

@@ -9,9 +9,14 @@ internal static class AppStateRules
 {
     public const string FailedWithoutReason = "It has failed.";
 
+    [Limit("Restarts of an app that count as a restart loop")]
     public const int LoopRestarts = 3;
     private const int KilledCode = 137;
+
+    [Limit("Period in which the restarts of a restart loop are counted")]
     private static readonly TimeSpan LoopWindow = TimeSpan.FromMinutes(30);
+
+    [Limit("Uptime that ends an app's restart loop")]
     private static readonly TimeSpan StableTime = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan JustStarted = TimeSpan.FromMinutes(1);
     private static readonly AppStatus Looping = new(AppState.Restarting, AppHealth.None, "It keeps restarting.");

@@ -13,6 +13,7 @@ internal sealed class OnDemandAppReader(
     TimeProvider time
 )
 {
+    [Limit("Time to read a guest's apps on request")]
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15);
 
     // Separate from the limit of the Refresh button, which viewers and models must not be able to use up.

@@ -3,8 +3,10 @@ namespace Jarvis.Server.Apps;
 /// <summary>Limits the refreshes that users request, which the call budget does not count.</summary>
 internal sealed class RefreshLimiter(TimeProvider time)
 {
+    [Limit("Minimum time between two requested reads of a guest's apps")]
     public static readonly TimeSpan Window = TimeSpan.FromSeconds(10);
 
+    [Limit("Guests per cluster whose apps can be read on request in that time")]
     private const int MaxPerWindow = 5;
     private readonly List<(string Cluster, int Vmid, long At)> _recent = [];
     private readonly Lock _lock = new();

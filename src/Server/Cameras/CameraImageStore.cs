@@ -20,7 +20,11 @@ internal sealed class CameraImageStore(
 {
     private const string Root = "/api/cameras/pictures/";
     private const string Extension = ".jpg";
+
+    [Limit("Stored camera images from conversations and MCP")]
     private const int MaxImages = 500;
+
+    [Limit("Retention of camera images from conversations and MCP")]
     private static readonly TimeSpan Retention = TimeSpan.FromDays(30);
 
     private volatile bool _hasImages;

@@ -34,6 +34,8 @@ internal sealed partial class CameraMonitor(
     private const int FailuresUntilOffline = 2;
     private const int MaxDetectionsPerPoll = 100;
     private const int MaxDeferredEvents = 1_000;
+
+    [Limit("Time between two polls of Frigate without MQTT")]
     internal static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan StatusCheckInterval = TimeSpan.FromSeconds(30);

@@ -17,6 +17,7 @@ internal sealed class DiskForecaster(
 )
 {
     /// <summary>Bounds the history reads of one run. Guests with an alert come first, then the fullest.</summary>
+    [Limit("Guests per cluster whose disks get a forecast, the fullest first")]
     private const int MaxGuests = 200;
     private const double Gib = 1L << 30;
 

@@ -7,6 +7,7 @@ internal static class ForecastHistory
 {
     private const int MaxPoints = 400;
 
+    [Limit("History that a forecast uses")]
     private static readonly TimeSpan Window = TimeSpan.FromDays(14);
 
     /// <summary>Returns the used bytes of a series over the last two weeks.</summary>

@@ -49,6 +49,7 @@ internal sealed record NodeLossInput(
 /// <summary>Reads the input of a node loss prediction from Proxmox.</summary>
 internal static class NodeLossReader
 {
+    [Limit("Guest configurations that the prediction of a node failure reads")]
     private const int MaxConfigs = 200;
     private const int HaCalls = 5;
     private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(5);

@@ -28,12 +28,23 @@ public sealed record GuestRightsizing(
 /// <summary>Finds the guests that use much less than they are allocated.</summary>
 internal static class RightsizingCalculator
 {
+    [Limit("Guests in the list of idle and oversized guests")]
     private const int MaxItems = 100;
+
+    [Limit("Peak CPU usage below which a guest is idle")]
     private const double IdleCpuFraction = 0.03;
+
+    [Limit("Mean network traffic below which a guest is idle, in bytes per second")]
     private const double IdleBytesPerSecond = 5_000;
+
+    [Limit("Multiple of its peak usage that a guest is assumed to need")]
     private const double SafetyFactor = 1.5;
+
+    [Limit("Fewest vCPUs that are suggested for a guest")]
     private const int MinSuggestedCpus = 2;
     private const long MemoryStep = 512L << 20;
+
+    [Limit("Smallest saving of memory that is suggested")]
     private const long MinMemorySaving = 1L << 30;
 
     public static RightsizingReport CreateReport(

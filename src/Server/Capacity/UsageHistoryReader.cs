@@ -26,6 +26,8 @@ internal sealed class UsageHistoryReader(
 )
 {
     private const int WindowDays = 14;
+
+    [Limit("Nodes or guests whose graphs are read from Proxmox while Jarvis has too little history")]
     private const int MaxGraphRequests = 30;
 
     private int _graphRequests;

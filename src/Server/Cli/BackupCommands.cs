@@ -13,7 +13,11 @@ internal static class BackupCommands
 {
     private const string PassphraseFlag = "--passphrase-file";
     private const string RecoveryKeyFlag = "--recovery-key-file";
+
+    [Limit("Minimum characters in the passphrase of an encrypted backup")]
     private const int MinPassphraseLength = 12;
+
+    [Limit("Maximum characters in the passphrase of an encrypted backup")]
     private const int MaxPassphraseLength = 1024;
 
     public static async Task<int> BackupAsync(ParsedArguments args, CancellationToken cancellationToken)

@@ -14,6 +14,8 @@ internal sealed record EvalArguments(
 )
 {
     private const string AllJobs = "jobs";
+
+    [Limit("Longest time per scenario that `jarvis eval` accepts")]
     private const int MaxTimeoutSeconds = 3_600;
     private const int MaxUsdUpperBound = 1_000;
 

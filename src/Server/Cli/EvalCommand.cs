@@ -9,6 +9,7 @@ namespace Jarvis.Server.Cli;
 internal static class EvalCommand
 {
     /// <summary>More errors in a row suggest that the model is unreachable or misconfigured.</summary>
+    [Limit("Errors in a row that stop `jarvis eval`")]
     private const int MaxConsecutiveErrors = 3;
 
     public static async Task<int> RunAsync(ParsedArguments args, CancellationToken cancellationToken)

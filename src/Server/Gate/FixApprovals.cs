@@ -20,6 +20,8 @@ internal sealed class FixApprovals(
 {
     private const string Prefix = "fix-";
     private const string Channel = "runbook";
+
+    [Limit("Recent approval requests among which the request of a proposed fix is found")]
     private const int MaxRequestsSearched = 500;
     private const int MaxTextLength = 500;
 

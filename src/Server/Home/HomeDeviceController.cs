@@ -20,6 +20,7 @@ internal sealed class HomeDeviceController(
 )
 {
     /// <summary>How long a device may take to reach the requested state.</summary>
+    [Limit("Time for a lock, switch or cover to reach the requested state")]
     public static readonly TimeSpan ConfirmationTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>

@@ -25,6 +25,7 @@ internal sealed class McpOutcomeWaiter(
         $"If the outcome of a call is waiting or running, call {ToolName} with its auditId instead of repeating the call.";
 
     /// <summary>Below the usual client timeout of one minute.</summary>
+    [Limit("Time for which `wait_for_outcome` waits")]
     public const int MaxWaitSeconds = 40;
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);

@@ -16,6 +16,7 @@ internal sealed class UpdateDispatcher(
     TimeProvider time
 )
 {
+    [Limit("Age beyond which a Telegram message is ignored")]
     private const int MaxAgeMinutes = 2;
 
     public async Task DispatchAsync(MessengerUpdate update, CancellationToken cancellationToken)

@@ -74,6 +74,8 @@ internal sealed class Heartbeat(
 )
 {
     public const string SecretName = "heartbeat";
+
+    [Limit("Time for which notifications must fail to stop the dead-man's switch")]
     private static readonly TimeSpan MaxDeliveryOutage = TimeSpan.FromMinutes(15);
     private long? _lastSentAt;
     private long? _failingSince;

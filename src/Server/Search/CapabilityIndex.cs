@@ -11,6 +11,7 @@ namespace Jarvis.Server.Search;
 /// </summary>
 internal sealed class CapabilityIndex : IDisposable
 {
+    [Limit("Characters in a search")]
     public const int MaxQueryLength = 500;
 
     /// <summary>Shorter queries are keywords, for which the embedding model is not worth loading.</summary>

@@ -32,12 +32,14 @@ internal static class UpsAlertKinds
 internal static class UpsConditions
 {
     /// <summary>About 15 seconds, after which NUT's own monitor also gives up.</summary>
+    [Limit("Failed polls in a row that count as lost contact with a UPS")]
     public const int MinFailedPolls = 3;
 
     private const string PlanAdvice =
         "Check the mains supply and its circuit breaker. The power plan is armed, and the Power page shows its progress.";
 
     /// <summary>Some models raise flags for a few seconds, several times a day.</summary>
+    [Limit("Time for which a UPS must report a warning flag to raise an alert")]
     private static readonly TimeSpan MinFlagDuration = TimeSpan.FromSeconds(15);
 
     public static IReadOnlySet<string> Kinds { get; } = AlertCatalog.GetDeclaredKinds(typeof(UpsConditions));

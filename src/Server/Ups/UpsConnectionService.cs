@@ -18,6 +18,7 @@ internal sealed class UpsConnectionService(
     EventLog events
 )
 {
+    [Limit("Connected UPSes")]
     private const int MaxConnections = 8;
     private const int KeyLength = 10;
     private readonly EditLock _lock = new();

@@ -7,6 +7,7 @@ namespace Jarvis.Server.Ups;
 internal sealed class UpsHistoryService(MetricHistory history, AlertStore alerts, TimeProvider time)
 {
     /// <summary>The retention of the metric history.</summary>
+    [Limit("History of a UPS")]
     public const int MaxHours = 90 * 24;
 
     private const int MaxAlerts = 500;

@@ -35,6 +35,7 @@ internal static class UpsStatusFactory
     private static readonly TimeSpan MaxTestStartDelay = TimeSpan.FromMinutes(1);
 
     /// <summary>NUT cuts the output within minutes of its order, but keeps the flag until its server restarts.</summary>
+    [Limit("Time on mains power after which NUT's shutdown order (`FSD`) is ignored")]
     private static readonly TimeSpan MaxOrderAge = TimeSpan.FromMinutes(10);
 
     /// <summary>After a longer gap, the flag can come from a power cut that is over.</summary>

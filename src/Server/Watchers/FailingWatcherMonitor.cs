@@ -17,6 +17,7 @@ internal sealed class FailingWatcherMonitor(
     public const string Kind = "watcher-failing";
 
     /// <summary>Leaves time for the first retries of a message, and for a starting watcher to open its databases.</summary>
+    [Limit("Time for which a watcher must be unable to send to raise an alert")]
     private static readonly TimeSpan MinDuration = TimeSpan.FromMinutes(1);
 
     protected override TimeSpan Period => TimeSpan.FromSeconds(15);

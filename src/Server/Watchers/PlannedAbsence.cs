@@ -14,6 +14,7 @@ internal sealed class PlannedAbsence(WatcherPresence presence, TimeProvider time
     private volatile Announcement? _announcement;
 
     /// <summary>How long to wait for the watchers' check-ins.</summary>
+    [Limit("Time for which a stopping Jarvis waits for its watchers to confirm the stop")]
     private static readonly TimeSpan ConfirmationTimeout = 2 * WatchProtocol.CheckInInterval;
 
     /// <summary>An announcement expires if Jarvis is still running after its duration.</summary>

@@ -14,9 +14,11 @@ internal static class WatchProtocol
     /// <summary>The error code after which a watcher deletes its credential. A proxy's own 401 does not have it.</summary>
     public const string RevokedCode = "WATCHER_REVOKED";
 
+    [Limit("Time between two check-ins of a watcher")]
     public static readonly TimeSpan CheckInInterval = TimeSpan.FromSeconds(5);
 
     /// <summary>How long a restart or upgrade of either side may take before the other side reports it.</summary>
+    [Limit("Time for which a watcher stays silent when Jarvis is restarted or upgraded")]
     public static readonly TimeSpan RestartAllowance = TimeSpan.FromMinutes(10);
 
     /// <summary>Check-ins return the secrets of the channels, so they need TLS unless they stay on this machine.</summary>

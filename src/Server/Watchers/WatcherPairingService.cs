@@ -24,12 +24,14 @@ internal sealed class WatcherPairingService(
     ServerCertificate? certificate = null
 )
 {
+    [Limit("Paired watchers")]
     internal const int MaxWatchers = 8;
 
     private const int CodeLength = 32;
     private const int CredentialLength = 64;
     private const int TokenNameLength = 6;
 
+    [Limit("Lifetime of the command that pairs a watcher")]
     private static readonly TimeSpan CodeLifetime = TimeSpan.FromMinutes(15);
 
     private readonly Lock _lock = new();

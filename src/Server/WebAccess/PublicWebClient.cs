@@ -44,7 +44,11 @@ internal sealed record HostResolver(
 internal sealed class PublicWebClient : IDisposable
 {
     private const string ServiceClientName = $"{nameof(PublicWebClient)}.Service";
+
+    [Limit("Redirects that are followed to a web page")]
     private const int MaxRedirects = 5;
+
+    [Limit("Size of a web page")]
     private const int MaxPageBytes = 4 * 1024 * 1024;
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(15);
     private readonly TimeProvider _time;

@@ -9,6 +9,7 @@ namespace Jarvis.Server.WebAccess;
 /// <summary>Tools that read the web. All of their output is untrusted text.</summary>
 internal sealed class WebTools(PublicWebClient web, WebExfiltrationGuard guard)
 {
+    [Limit("Characters of a web page that the assistant gets")]
     private const int MaxTextLength = 5_000;
 
     [

@@ -8,6 +8,7 @@ namespace Jarvis.Server.Apps.Alerts;
 internal static class AppProblemRules
 {
     /// <summary>A container that was never seen running counts only if it exited this recently.</summary>
+    [Limit("Age of an exit beyond which a newly discovered container raises no alert")]
     private static readonly TimeSpan RecentExit = TimeSpan.FromHours(1);
 
     /// <summary>Returns the kind of alert for the app's current state, or null if that state is no problem.</summary>

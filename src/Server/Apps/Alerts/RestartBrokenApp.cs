@@ -15,6 +15,7 @@ internal abstract class RestartBrokenApp(
     TimeProvider time
 ) : Runbook
 {
+    [Limit("Automatic restarts of an app per day, after which a restart needs approval")]
     private const int MaxRestartsPerDay = 3;
     private const int MaxIncidentsRead = 200;
 

@@ -13,6 +13,7 @@ internal sealed record AppDiscoverySettings(
     bool LogsForViewers = false
 )
 {
+    [Limit("Longest interval of app discovery that you can set")]
     public const int MaxIntervalMinutes = 60;
 
     /// <summary>False in the row of an earlier release, where an upgrade may have set <see cref="LogsForViewers"/>.</summary>

@@ -34,6 +34,7 @@ internal sealed class AppDiscoveryWorker(
     private const int MaxContainerReadsPerNode = 2;
 
     /// <summary>Even if Proxmox has nothing else to do, a user's pages need some of its few workers.</summary>
+    [Limit("VMs that the first discovery reads at a time")]
     private const int MaxFirstReadsPerCluster = 4;
 
     internal static readonly TimeSpan TickInterval = TimeSpan.FromSeconds(5);
@@ -42,6 +43,7 @@ internal sealed class AppDiscoveryWorker(
     private static readonly TimeSpan BootTime = TimeSpan.FromMinutes(1);
 
     /// <summary>The interval of a guest while the fix for one of its apps is verified.</summary>
+    [Limit("Time between two reads of a guest while the fix of an app is verified")]
     private static readonly TimeSpan VerificationInterval = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan FirstPollDelay = TimeSpan.FromSeconds(4);
 

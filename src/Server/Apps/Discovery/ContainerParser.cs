@@ -14,6 +14,7 @@ internal sealed partial class ContainerParser(
     IReadOnlyList<ListeningPort> listeningPorts
 )
 {
+    [Limit("Docker or Podman containers per guest and engine")]
     public const int MaxContainers = 200;
     private const int MaxPorts = 80;
     private const int MaxDigests = 16;

@@ -13,6 +13,8 @@ internal sealed class DiscoveryPacer
     private const int MaxWaitSamples = 20;
 
     private static readonly TimeSpan Window = TimeSpan.FromMinutes(1);
+
+    [Limit("Longest time before discovery retries a guest that it could not read")]
     private static readonly TimeSpan MaxBackoff = TimeSpan.FromMinutes(30);
     private static readonly TimeSpan MaxBusyTime = TimeSpan.FromMinutes(5);
 

@@ -11,10 +11,13 @@ namespace Jarvis.Server.Apps.Discovery;
 internal static partial class GuestReportParser
 {
     /// <summary>The script's own limit.</summary>
+    [Limit("Characters in a guest's discovery report")]
     public const int MaxOutputLength = 250_000;
 
     public const string Header = "jarvis-apps 1";
     private const int MaxServices = 1_000;
+
+    [Limit("Listening sockets per guest")]
     private const int MaxPorts = 1_000;
     private const long MaxUnixSeconds = 253_402_300_799;
 

@@ -7,17 +7,25 @@ namespace Jarvis.Server.Apps.Images;
 /// <summary>Remembers the digest of each tag for all guests, and decides when a registry is asked again.</summary>
 internal sealed class ImageChecker(RegistryClient client, TimeProvider time)
 {
+    [Limit("Registry lookups for image updates per hour")]
     internal const int MaxLookupsPerHour = 300;
     private const int MaxTagsPerPass = 10;
     private const int MaxOriginsPerCheck = 4;
     private const int MaxDigestsPerOrigin = 3;
 
+    [Limit("Time between two checks of an image tag")]
     internal static readonly TimeSpan Interval = TimeSpan.FromHours(6);
+
+    [Limit("Time after which the result of an image check expires")]
     internal static readonly TimeSpan MaxAge = Interval * 3;
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMinutes(30);
     private static readonly TimeSpan MinInterval = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan OutagePause = TimeSpan.FromMinutes(5);
+
+    [Limit("Pause after a registry answers HTTP 429 without `Retry-After`")]
     private static readonly TimeSpan RateLimitPause = TimeSpan.FromHours(1);
+
+    [Limit("Longest pause that a registry can request")]
     private static readonly TimeSpan MaxPause = TimeSpan.FromDays(1);
 
     private readonly ConcurrentDictionary<ImageTag, TagState> _tags = new();

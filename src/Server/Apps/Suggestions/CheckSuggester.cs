@@ -13,7 +13,10 @@ internal sealed class CheckSuggester(
 )
 {
     /// <summary>Bounds the time and the connections of one request. Later requests test the other apps.</summary>
+    [Limit("Apps that one request for suggested checks tests")]
     private const int MaxTrialsPerRequest = 64;
+
+    [Limit("Time for which the test of a suggested check is reused")]
     private static readonly TimeSpan ResultLifetime = TimeSpan.FromMinutes(10);
 
     /// <summary>By app ID and address. Requests share a trial that is still running.</summary>

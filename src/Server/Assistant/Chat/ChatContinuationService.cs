@@ -32,6 +32,7 @@ internal sealed class ChatContinuationService(
 )
 {
     /// <summary>The most answers to one request. Stops a model that would start actions forever.</summary>
+    [Limit("Answers of a model to one request")]
     internal const int MaxAnswers = 25;
     internal const string ExpiredReason = "The request stopped, because an approval request expired.";
     private const int MaxSpokenLength = 500;

@@ -33,6 +33,8 @@ internal sealed partial class ChatOutcomeReporter(
     public const string WithdrawnVerdict = "WITHDRAWN";
 
     private const int MaxTracked = 1_000;
+
+    [Limit("Characters that a model gets of an action that ends after its answer")]
     private const int MaxResultLength = 6_000;
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);

@@ -28,7 +28,10 @@ internal sealed partial class ChatRunRegistry(TimeProvider time, ILogger<ChatRun
     /// <summary>The finish reason of an answer that was interrupted by a server shutdown.</summary>
     public const string ServerStopped = "server_stopped";
 
+    [Limit("Chat answers in progress")]
     private const int MaxRunning = 200;
+
+    [Limit("Chat answers in progress per user")]
     private const int MaxRunningPerUser = 100;
     private const int MaxRetained = 1_000;
     private static readonly TimeSpan Retention = TimeSpan.FromMinutes(10);

@@ -9,8 +9,11 @@ namespace Jarvis.Server.Assistant.Intents;
 internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNames)
 {
     /// <summary>The agent loop refuses more calls in one answer.</summary>
+    [Limit("Guests in a question that needs one lookup for each guest")]
     public const int MaxCalls = 32;
     private const int MaxMessageLength = 2_000;
+
+    [Limit("Questions in one message to the built-in assistant")]
     private const int MaxQuestions = 4;
 
     public Intent Resolve(Utterance message, DialogueContext context)

@@ -26,9 +26,14 @@ internal sealed class AgentLoop(
     TimeProvider time
 )
 {
+    [Limit("Model responses in one answer")]
     private const int MaxRounds = 10;
+
+    [Limit("Tool calls in one answer")]
     private const int MaxCalls = 32;
     private const int MaxSummaryLength = 300;
+
+    [Limit("Time for which an answer waits for a read")]
     private static readonly TimeSpan ReadToolTimeout = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan MaxReadToolTimeout = TimeSpan.FromMinutes(5);
 

@@ -22,6 +22,8 @@ internal sealed class CapabilityMatcher(
 )
 {
     private const int SearchLimit = 16;
+
+    [Limit("Choices that the built-in assistant offers for an unclear message")]
     private const int MaxChoices = 3;
     private const int MaxReplyWords = 4;
 

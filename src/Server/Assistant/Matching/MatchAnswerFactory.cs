@@ -19,6 +19,8 @@ namespace Jarvis.Server.Assistant.Matching;
 internal sealed class MatchAnswerFactory(ToolCatalogue catalog, Caller caller, Func<Capability, bool> isUsable)
 {
     private const string Volume = "volume";
+
+    [Limit("Nodes that a lookup reads if the message names none")]
     private const int MaxNodes = 8;
     private const int MaxRowChoices = 3;
 

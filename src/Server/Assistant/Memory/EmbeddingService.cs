@@ -18,6 +18,7 @@ internal sealed partial class EmbeddingService(
     public const double DefaultMinScore = 0.4;
     private const int BuiltInBatchSize = 32;
 
+    [Limit("Time before a failed embedding server is tried again")]
     public static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(30);
 
     private readonly float[] _tag = options.Value.Endpoint is { } endpoint

@@ -17,6 +17,8 @@ namespace Jarvis.Server.Assistant.Memory;
 internal sealed class OpenAiCompatibleEmbeddingGenerator : IEmbeddingGenerator<string, Embedding<float>>
 {
     private const string Name = "The embedding server";
+
+    [Limit("Dimensions of an embedding server's vectors")]
     private const int MaxDimensions = 8_192;
 
     private readonly EmbeddingServerOptions _server;

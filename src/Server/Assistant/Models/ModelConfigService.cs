@@ -29,6 +29,8 @@ internal sealed class ModelConfigService(
 )
 {
     private const int MaxModels = 16;
+
+    [Limit("Default context size of Claude, in tokens")]
     private const int ClaudeContextTokens = 200_000;
     private const int ClaudeOutputTokens = 8_192;
     private const int DefaultContextTokens = 8_192;

@@ -14,10 +14,16 @@ internal sealed record RequestTerms(string? Question, string? Until, string? Tim
 /// <summary>Validates the arguments of a new standing request. Every refusal is a <see cref="WrongStateException"/>.</summary>
 internal sealed class StandingRequestFactory(LiveClusters clusters, ChannelStore channels, TimeProvider time)
 {
+    [Limit("Default duration of a standing request with a condition")]
     internal const int DefaultConditionDays = 7;
+
+    [Limit("Longest duration of a standing request with a condition")]
     internal const int MaxConditionDays = 30;
+
+    [Limit("Longest duration of a scheduled report")]
     internal const int MaxScheduleDays = 365;
 
+    [Limit("Minimum time between the repetitions of a scheduled report")]
     internal static readonly TimeSpan MinInterval = TimeSpan.FromHours(1);
 
     public async Task<StandingRequestEntity> CreateConditionAsync(

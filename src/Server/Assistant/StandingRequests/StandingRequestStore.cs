@@ -7,7 +7,10 @@ namespace Jarvis.Server.Assistant.StandingRequests;
 /// <summary>Stores the standing requests that have not ended.</summary>
 internal sealed class StandingRequestStore(AppDb db) : IGuestData
 {
+    [Limit("Open standing requests")]
     internal const int MaxRequests = 200;
+
+    [Limit("Open standing requests per user")]
     internal const int MaxRequestsPerUser = 20;
 
     private long _additions;

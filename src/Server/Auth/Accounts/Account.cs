@@ -37,7 +37,11 @@ public sealed record Account
 {
     internal const string NamePattern = "[a-z0-9][a-z0-9._-]{0,63}";
     internal const string NameFormatMessage = "1 to 64 characters from a-z 0-9 . _ -, starting with a letter or digit";
+
+    [Limit("Time without a single sign-on session, after which a user's keys, apps and links are suspended")]
     internal const int MaxDaysWithoutSso = 30;
+
+    [Limit("Notice before that suspension")]
     internal const int SuspensionWarningDays = 7;
 
     /// <summary>The permanent ID. A later account with the same name has another one.</summary>

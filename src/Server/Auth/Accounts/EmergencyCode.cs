@@ -13,7 +13,11 @@ public sealed class EmergencyCode(OperatorConsole console, AdminPasswordFile adm
     // Omits I, L, O and U, which are easily misread. 25 characters from an alphabet of 32 give 125 bits.
     private const string Alphabet = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
     private const int Length = 25;
+
+    [Limit("Lifetime of the code for the emergency sign-in")]
     internal static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(15);
+
+    [Limit("Minimum time between two codes for the emergency sign-in")]
     internal static readonly TimeSpan MinPrintInterval = TimeSpan.FromMinutes(1);
     private readonly Lock _lock = new();
     private byte[]? _code;

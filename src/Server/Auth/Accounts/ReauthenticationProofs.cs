@@ -10,6 +10,7 @@ namespace Jarvis.Server.Auth.Accounts;
 /// </summary>
 public sealed class ReauthenticationProofs(TimeProvider time)
 {
+    [Limit("Time for which a confirmation at the identity provider is valid")]
     internal static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(5);
     private readonly ConcurrentDictionary<Guid, Entry> _entries = new();
 

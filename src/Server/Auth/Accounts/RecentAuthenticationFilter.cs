@@ -6,6 +6,7 @@ namespace Jarvis.Server.Auth.Accounts;
 /// <summary>Restricts endpoints to users who have recently signed in or confirmed their identity.</summary>
 internal static class RecentAuthenticationFilter
 {
+    [Limit("Time for which a sign-in counts as recent")]
     public const int MaxAgeMinutes = 10;
 
     private static ApiError ConfirmationNeeded =>

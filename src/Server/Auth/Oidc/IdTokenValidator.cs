@@ -9,6 +9,7 @@ namespace Jarvis.Server.Auth.Oidc;
 /// <summary>Validates the ID token of a token response, as in OpenID Connect Core, section 3.1.3.7.</summary>
 internal sealed class IdTokenValidator(TimeProvider time)
 {
+    [Limit("Clock difference between Jarvis and the identity provider")]
     public static readonly TimeSpan ClockSkew = TimeSpan.FromMinutes(1);
 
     private static readonly string[] Algorithms =

@@ -5,6 +5,7 @@ namespace Jarvis.Server.Auth.Oidc;
 /// <summary>Reads values from the JSON objects that a provider returns.</summary>
 internal static class OidcClaims
 {
+    [Limit("Groups of a single sign-on user")]
     private const int MaxGroups = 1000;
     private const int MaxListClaims = 20;
     private static readonly string[] ProtocolLists = ["aud", "amr"];

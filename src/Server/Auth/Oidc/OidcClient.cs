@@ -14,7 +14,11 @@ internal sealed class OidcClient(IHttpClientFactory clients)
     public const string HttpClientName = "oidc";
     private const string CheckClientAdvice =
         "Check the client ID, the client secret, the client authentication and the redirect URI.";
+
+    [Limit("Size of a response of the identity provider")]
     public const int MaxResponseBytes = 1024 * 1024;
+
+    [Limit("Time for a request to the identity provider")]
     public static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>Checks the provider and the client's credentials without signing anyone in.</summary>

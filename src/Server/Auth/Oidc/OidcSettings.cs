@@ -11,9 +11,13 @@ public sealed record OidcSettings
 {
     internal const string SecretBasic = "client_secret_basic";
     internal const string SecretPost = "client_secret_post";
+
+    [Limit("Mappings from groups to roles")]
     internal const int MaxMappings = 100;
     internal const int MaxTextLength = 512;
     internal const int MaxNameLength = 40;
+
+    [Limit("Longest session that you can set for single sign-on")]
     internal const int MaxSessionHours = 720;
 
     /// <summary>Whether users can sign in. A disabled provider can still be tested.</summary>

@@ -12,6 +12,7 @@ namespace Jarvis.Server.Auth.Oidc;
 /// </summary>
 internal sealed class OidcStateService(SigningKey key, TimeProvider time)
 {
+    [Limit("Time to complete a sign-in at the identity provider")]
     public static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(10);
     private readonly ConcurrentDictionary<string, DateTimeOffset> _consumed = new(StringComparer.Ordinal);
 

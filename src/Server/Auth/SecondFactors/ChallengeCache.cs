@@ -8,7 +8,10 @@ namespace Jarvis.Server.Auth.SecondFactors;
 /// </summary>
 public sealed class ChallengeCache(TimeProvider time)
 {
+    [Limit("Open passkey challenges per session")]
     internal const int MaxPerSession = 8;
+
+    [Limit("Lifetime of a passkey challenge")]
     internal static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(10);
     private readonly List<Entry> _entries = [];
     private readonly Lock _lock = new();

@@ -8,6 +8,8 @@ internal static class RecoveryCodes
 {
     // Omits I, L, O and U, which are easily misread.
     private const string Alphabet = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+
+    [Limit("Recovery codes per account")]
     private const int CodesPerAccount = 10;
     private const int Length = 16;
     private const int GroupLength = 4;

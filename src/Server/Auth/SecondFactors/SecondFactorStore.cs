@@ -13,6 +13,7 @@ namespace Jarvis.Server.Auth.SecondFactors;
 /// </summary>
 public sealed class SecondFactorStore(AppDb db)
 {
+    [Limit("Passkeys per account")]
     internal const int MaxPasskeys = 20;
 
     /// <summary>Returns the account's factors, or null if it has none.</summary>

@@ -6,13 +6,18 @@ namespace Jarvis.Server.Auth.SecondFactors;
 /// <summary>Time-based one-time passwords (RFC 6238): HMAC-SHA-1, six digits, 30 seconds. Secrets are Base32.</summary>
 internal static class TotpCodes
 {
+    [Limit("Wrong codes that block an account's authenticator app")]
     internal const int FreeAttempts = 5;
     private const int Digits = 6;
     private const int StepSeconds = 30;
     private const int SecretBytes = 20;
     private const int MaxDoublings = 10;
     private const int MaxStepsAhead = 2;
+
+    [Limit("First block of an authenticator app, which doubles with each further wrong code")]
     private static readonly TimeSpan FirstDelay = TimeSpan.FromSeconds(30);
+
+    [Limit("Longest block of an authenticator app")]
     private static readonly TimeSpan MaxDelay = TimeSpan.FromHours(1);
 
     public static string CreateSecret() => Base32Encoding.ToString(RandomNumberGenerator.GetBytes(SecretBytes));

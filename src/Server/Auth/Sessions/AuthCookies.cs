@@ -15,6 +15,8 @@ public sealed class AuthCookies(SigningKey key)
 
     public const string RefreshPath = "/api/auth";
     public const string HubPath = "/hubs";
+
+    [Limit("Time for which a browser that has signed in has its own count of failed sign-ins")]
     private static readonly TimeSpan DeviceLifetime = TimeSpan.FromDays(365);
 
     internal void Set(HttpContext context, SessionService sessionService, ActiveSession session)

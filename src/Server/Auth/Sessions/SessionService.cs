@@ -21,6 +21,7 @@ public sealed partial class SessionService(
     ILogger<SessionService> log
 ) : IDisposable
 {
+    [Limit("Lifetime of an emergency session")]
     internal static readonly TimeSpan EmergencyLifetime = TimeSpan.FromHours(4);
     private readonly ConcurrentDictionary<Guid, ActiveSession> _active = new();
     private const int MaxEndReasons = 1000;

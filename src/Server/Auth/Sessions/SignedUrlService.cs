@@ -14,6 +14,8 @@ public sealed class SignedUrlService(SigningKey key, SessionService sessionServi
     internal const string SignatureParameter = "signature";
     private const string ExpiryParameter = "until";
     private const string SessionParameter = "by";
+
+    [Limit("Lifetime of the URL of a camera image")]
     private const int LifetimeSeconds = 300;
 
     /// <summary>The URL stays the same for a minute, so that browsers can cache the response.</summary>

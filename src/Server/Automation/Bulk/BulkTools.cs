@@ -44,6 +44,7 @@ internal sealed class BulkTools(
     TimeProvider time
 )
 {
+    [Limit("Guests in one bulk action")]
     private const int MaxGuests = 100;
     private const int MaxParallelReads = 4;
     private const int SixHours = 21_600;

@@ -19,9 +19,12 @@ internal sealed class FileSystemGrower(
 )
 {
     /// <summary>The file system's own tables take up a part of the new space.</summary>
+    [Limit("Part of the planned space that a file system must gain to be verified")]
     private const double MinGainedShare = 0.8;
 
     private static readonly TimeSpan GrowTimeout = TimeSpan.FromMinutes(15);
+
+    [Limit("Time in which a VM must see the new size of its disk")]
     private static readonly TimeSpan DiskWait = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
     private static readonly string Script = EmbeddedText.Read(typeof(FileSystemGrower), "grow.sh");

@@ -16,6 +16,7 @@ public sealed record FolderSize(string Path, [Unit(UnitKind.Bytes)] long SizeByt
 /// <summary>Runs the fixed, read-only scripts that describe a file system inside a guest.</summary>
 internal sealed class GuestSpaceReader(GuestAppShell shell, TargetResolver resolver)
 {
+    [Limit("Largest folders that are listed for a file system")]
     private const int MaxFolders = 8;
     private const int MaxPathLength = 200;
     private const int MaxDigits = 13;

@@ -27,6 +27,8 @@ internal sealed class GuestTrimmer(
 {
     private const int MaxParallelReads = 4;
     private const int PartlyTrimmed = 64;
+
+    [Limit("Time to trim one guest")]
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(30);
 
     public async Task<List<TrimCandidate>> FindAsync(

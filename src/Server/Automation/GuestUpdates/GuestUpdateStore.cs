@@ -11,6 +11,7 @@ internal sealed class GuestUpdateStore(AppDb db, LongRunTracker runs)
     : RunRecordStore<GuestUpdate, GuestUpdateEntity>(db, runs, GuestUpdatesJson.Default.GuestUpdate),
         IUndoSnapshotSource
 {
+    [Limit("Stored results of guest updates per cluster")]
     private const int MaxPerCluster = 500;
 
     public override string Description => "Guest update history";

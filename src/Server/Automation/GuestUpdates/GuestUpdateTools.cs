@@ -27,6 +27,8 @@ internal sealed class GuestUpdateTools(
 )
 {
     private const int Day = 86_400;
+
+    [Limit("Guests in one update")]
     private const int MaxGuests = 50;
 
     [

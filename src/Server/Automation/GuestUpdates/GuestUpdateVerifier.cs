@@ -14,12 +14,17 @@ internal sealed record GuestVerification(ServiceCheckStatus Status, string Detai
 internal sealed class GuestUpdateVerifier(Lazy<IGuestServiceChecks> checks, TimeProvider time)
 {
     /// <summary>A single result proves little: a crashing service can pass once, and a healthy one can fail once.</summary>
+    [Limit("Checks in a row that must pass to verify an update, or fail to roll it back")]
     private const int RequiredRounds = 3;
+
+    [Limit("Further checks after the timeout, if the result has just changed")]
     private const int MaxExtraRounds = 2 * RequiredRounds;
 
+    [Limit("Time between the checks after a guest update")]
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
     /// <summary>Checks cannot run while a guest boots, so a short timeout alone must not make the result unknown.</summary>
+    [Limit("Minimum wait after an update for a check that cannot run yet")]
     private static readonly TimeSpan MinUnknownTimeout = TimeSpan.FromMinutes(3);
 
     /// <summary>Runs the service checks as <see cref="RepeatAsync"/> describes.</summary>

@@ -12,6 +12,8 @@ namespace Jarvis.Server.Automation.Jobs;
 internal sealed class JobTools(JobReporter reporter, LongRunTracker runs, LiveClusters clusters, TimeProvider time)
 {
     public const string RunTool = "run_job";
+
+    [Limit("Characters in the title of a job")]
     public const int MaxTitleLength = 80;
     private const int OneDay = 86_400;
 

@@ -15,6 +15,7 @@ namespace Jarvis.Server.Automation.Jobs;
 /// <summary>Tools with which a job waits before its next step.</summary>
 internal sealed class WaitTools(TargetResolver resolver, IGuestServiceChecks checks, TimeProvider time)
 {
+    [Limit("Duration of one wait in a job")]
     private const int MaxWaitSeconds = 3600;
     private const int ToolTimeoutSeconds = MaxWaitSeconds + 120;
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(5);

@@ -23,6 +23,8 @@ internal sealed class UpdateCheckTools(
 {
     private const int SixHours = 21_600;
     private const int MaxReasonLength = 300;
+
+    [Limit("Guests that are checked for updates at a time")]
     private const int MaxParallelGuests = 4;
 
     [

@@ -22,6 +22,7 @@ internal sealed class PowerDowntimePublisher(
 ) : PeriodicWorker(supervisor, "planned downtime"), IHostedLifecycleService
 {
     /// <summary>The time for Proxmox's statistics and the poller to catch up with a run.</summary>
+    [Limit("Time after a cluster's start in which its nodes and guests raise no alerts")]
     private static readonly TimeSpan SettleTime = TimeSpan.FromMinutes(2);
 
     /// <summary>The power plan waits this long for the battery at most.</summary>

@@ -22,7 +22,10 @@ internal sealed class PowerService(
     TimeProvider time
 )
 {
+    [Limit("Shortest guest timeout that you can set in the shutdown order")]
     private const int MinTimeoutSeconds = 10;
+
+    [Limit("Longest guest timeout that you can set in the shutdown order")]
     private const int MaxTimeoutSeconds = 1800;
 
     private static ApiError NoPlan { get; } = ApiError.NotFound("POWER_PLAN_UNKNOWN", "The cluster has no power plan.");

@@ -22,6 +22,7 @@ internal sealed class RollingUpdateReconciler(
 ) : IRunReconciler
 {
     /// <summary>How long to wait for a rebooting node and for Ceph before leaving the update to a user.</summary>
+    [Limit("Time for which an interrupted rolling update waits for its node before it asks to resume")]
     private static readonly TimeSpan ResumeTimeout = TimeSpan.FromHours(1);
 
     public bool Handles(string tool) => tool is RollingUpdate.StartTool or RollingUpdate.ResumeTool;

@@ -8,6 +8,7 @@ namespace Jarvis.Server.Automation.RollingUpdates;
 internal sealed class RollingUpdateStore(AppDb db, LongRunTracker runs)
     : RunRecordStore<RollingUpdate, RollingUpdateEntity>(db, runs, RollingUpdatesJson.Default.RollingUpdate)
 {
+    [Limit("Stored rolling updates per cluster")]
     private const int MaxPerCluster = 20;
 
     public override string Description => "Rolling update history";

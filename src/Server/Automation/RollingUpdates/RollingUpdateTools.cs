@@ -21,7 +21,10 @@ internal sealed class RollingUpdateTools(
     TimeProvider time
 )
 {
+    [Limit("Duration of a rolling update per approval")]
     private const int Day = 86_400;
+
+    [Limit("Rolling updates that `get_rolling_updates` lists")]
     private const int MaxListedUpdates = 5;
 
     [

@@ -12,6 +12,7 @@ internal sealed record DueRuns(DateTimeOffset? RunAt, int Missed, DateTimeOffset
     /// <summary>
     /// How late a run may be, unless it waits for other work: a reboot for 03:00 must not happen at noon.
     /// </summary>
+    [Limit("Time for which a scheduled run waits for a lock, an offline node or an unreachable cluster")]
     public static readonly TimeSpan MaxDelay = TimeSpan.FromMinutes(10);
 
     /// <summary>

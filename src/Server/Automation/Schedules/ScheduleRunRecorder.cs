@@ -22,6 +22,7 @@ internal sealed partial class ScheduleRunRecorder(
     private const int MaxMessageLength = 1000;
 
     /// <summary>How long a finished run is still worth an event, and its unknown outcome is looked up.</summary>
+    [Limit("Time in which the unknown result of a scheduled run can still be corrected")]
     private static readonly TimeSpan FollowUpTime = TimeSpan.FromDays(2);
 
     private readonly ConcurrentQueue<PendingRun> _pending = new();

@@ -12,10 +12,17 @@ internal enum ScheduleLimit
 /// <summary>Stores schedules and their runs.</summary>
 internal sealed class ScheduleStore(AppDb db)
 {
+    [Limit("Schedules")]
     public const int MaxSchedules = 200;
+
+    [Limit("Active or paused schedules of a user who is not an administrator")]
     public const int MaxSchedulesPerUser = 50;
+
+    [Limit("Stored runs per schedule")]
     private const int MaxRunsPerSchedule = 100;
     private const int MaxRuns = 20_000;
+
+    [Limit("Retention of the runs of a schedule")]
     private static readonly TimeSpan Retention = TimeSpan.FromDays(400);
     private long _version;
 

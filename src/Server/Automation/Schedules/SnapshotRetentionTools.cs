@@ -29,6 +29,7 @@ internal sealed class SnapshotRetentionTools(
     TimeProvider time
 )
 {
+    [Limit("Guests in one snapshot schedule")]
     private const int MaxGuests = 100;
     private const int MaxPrefixLength = 24;
     private const int TwelveHours = 43_200;

@@ -28,6 +28,7 @@ internal sealed class BackupProtectionTools(
     private const string NodeDescription = "needed if each node has a storage of that name";
 
     /// <summary>Proxmox's limit per guest if the storage sets none and the token may not manage the storage.</summary>
+    [Limit("Protected backups per guest and storage that Proxmox allows by default")]
     private const int DefaultLimit = 5;
 
     [Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanProtectAsync))]

@@ -16,6 +16,7 @@ internal sealed class BackupSourceRefresher(
 )
 {
     /// <summary>A listing is expensive, and a script can end one backup task after another.</summary>
+    [Limit("Minimum time between two listings of the backup storages")]
     private static readonly TimeSpan MinListingInterval = TimeSpan.FromMinutes(2);
 
     /// <summary>Long enough for a read that does not have to wait for the call budget.</summary>

@@ -17,6 +17,7 @@ namespace Jarvis.Server.Backups.Alerts;
 internal sealed class ReclaimStorage(IUndoSnapshotSource undoSnapshots, LiveClusters clusters) : Runbook
 {
     /// <summary>This many of each guest's newest backups are never proposed for deletion.</summary>
+    [Limit("Newest backups of a guest that the fix for a full storage never deletes")]
     private const int BackupsToKeep = 2;
 
     private const double TargetUsage = 0.92;
@@ -24,6 +25,7 @@ internal sealed class ReclaimStorage(IUndoSnapshotSource undoSnapshots, LiveClus
     private const int MaxNamed = 3;
 
     /// <summary>Deleting a smaller ISO image or template would not help a full storage.</summary>
+    [Limit("Smallest ISO image or template that the fix for a full storage offers to delete")]
     private const long MinMediaBytes = 100L << 20;
 
     public override string Name => "reclaim-storage";

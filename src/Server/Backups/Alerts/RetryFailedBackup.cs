@@ -19,12 +19,15 @@ internal sealed partial class RetryFailedBackup : Runbook
     private const int MaxLogLines = 500;
 
     /// <summary>A regular run prunes one or two backups. More suggests that the job has a longer retention than the storage.</summary>
+    [Limit("Backups that the retry of a failed backup may prune")]
     private const int MaxPruned = 2;
 
     /// <summary>A failed backup deletes its partial file, so a storage that it filled is not completely full afterwards.</summary>
+    [Limit("Highest usage of a storage at which a backup that ran out of space is retried")]
     private const double NearlyFull = 0.9;
 
     /// <summary>Smaller changes of the free space happen without anyone making room.</summary>
+    [Limit("Space that must be freed before a backup that ran out of space is retried")]
     private const long MinFreedBytes = 1L << 30;
 
     /// <summary>The least intrusive first. Only the first may run without approval.</summary>
@@ -37,6 +40,7 @@ internal sealed partial class RetryFailedBackup : Runbook
     ];
 
     /// <summary>Backups are scheduled for quiet hours, which are assumed to last this long after the failure.</summary>
+    [Limit("Age of a failed backup from which its retry needs approval")]
     private static readonly TimeSpan BackupWindow = TimeSpan.FromHours(2);
 
     public override string Name => "retry-failed-backup";

@@ -10,6 +10,7 @@ namespace Jarvis.Server.Backups.Coverage;
 /// </param>
 public sealed record BackupCalendar(DateOnly LastDay, string Days)
 {
+    [Limit("Days in the calendar of the backup coverage")]
     private const int Length = 30;
 
     /// <summary>A day with several backups shows the one that comes last here.</summary>

@@ -9,6 +9,7 @@ namespace Jarvis.Server.Backups.Deletion;
 internal sealed class DeletedGuestStore(AppDb db, LiveClusters liveClusters, TimeProvider time)
 {
     /// <summary>An entry with a final backup is listed until a user deletes that backup.</summary>
+    [Limit("Time for which a deleted guest without a final backup is listed")]
     private static readonly TimeSpan RetentionWithoutBackup = TimeSpan.FromDays(30);
 
     public Task SaveAsync(DeletedGuestEntity guest) =>

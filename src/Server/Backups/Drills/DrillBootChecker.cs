@@ -15,6 +15,7 @@ internal sealed record DrillVerdict(RestoreDrillResult Result, string Message);
 internal sealed class DrillBootChecker(GuestCommandRunner commands, TimeProvider time)
 {
     /// <summary>How long a guest that cannot be asked must keep running.</summary>
+    [Limit("Time for which a container must keep running to pass a restore test")]
     public const int MinUptimeSeconds = 30;
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan CommandTimeout = TimeSpan.FromSeconds(60);

@@ -22,7 +22,11 @@ internal sealed partial class DrillCleanupWorker(
 ) : Worker(supervisor, "restore drill cleanup"), IHostedLifecycleService
 {
     private static readonly TimeSpan MinRetryDelay = TimeSpan.FromSeconds(5);
+
+    [Limit("Longest time between two attempts to remove the temporary guest")]
     private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromMinutes(2);
+
+    [Limit("Time after which you are notified of a temporary guest that cannot be removed")]
     private static readonly TimeSpan OverdueAfter = TimeSpan.FromMinutes(15);
 
     private readonly ConcurrentDictionary<string, RestoreDrillEntity> _pending = new(StringComparer.Ordinal);

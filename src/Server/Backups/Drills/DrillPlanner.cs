@@ -24,6 +24,7 @@ internal sealed record DrillSpec(
 internal sealed class DrillPlanner(BackupVolumeReader backups)
 {
     /// <summary>The percentage of a storage that must stay free, because a full storage halts the guests on it.</summary>
+    [Limit("Part of the storage that a restore test leaves free")]
     private const int ReservePercent = 10;
 
     /// <exception cref="WrongStateException">The drill cannot run.</exception>

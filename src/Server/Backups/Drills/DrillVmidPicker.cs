@@ -11,6 +11,7 @@ internal sealed class DrillVmidPicker(IOptions<RestoreDrillsOptions> options)
     private const int MaxAttempts = 20;
 
     /// <summary>How much of the top of an enforced range is used. Proxmox suggests IDs from its bottom.</summary>
+    [Limit("IDs at the top of a range that the datacenter enforces, from which the temporary guest's is chosen")]
     private const int FallbackCount = 10_000;
 
     public async Task<string> DescribeRangeAsync(GuestHandle source, CancellationToken cancellationToken)

@@ -8,8 +8,11 @@ namespace Jarvis.Server.Backups.Drills;
 /// <summary>Stores restore tests. Every method throws <see cref="DbException"/> while the database is unavailable.</summary>
 internal sealed class RestoreDrillStore(AppDb db) : IRestoreTestHistory, IClusterData, IGuestData
 {
+    [Limit("Stored restore tests per guest, besides the last one that passed")]
     private const int MaxPerGuest = 20;
     private const int MaxListed = 500;
+
+    [Limit("Retention of the results of restore tests")]
     private static readonly TimeSpan Retention = TimeSpan.FromDays(400);
 
     string IClusterData.Description => "Restore test results";

@@ -11,21 +11,25 @@ namespace Jarvis.Server.Backups.Evaluation;
 internal static class BackupAgeCheck
 {
     /// <summary>The age at which a backup is reported although its jobs were disabled on purpose.</summary>
+    [Limit("Age at which a backup is overdue if all its jobs are disabled")]
     private const double DisabledJobDays = 30;
 
     /// <summary>The highest threshold that can be set.</summary>
     private const int MaxDays = 3650;
 
     /// <summary>Retention thins out older backups, so only the newest gaps show the schedule.</summary>
+    [Limit("Gaps between backups from which the schedule of a guest without a job is inferred")]
     private const int RecentGaps = 3;
 
     /// <summary>A run this soon after a backup is not counted: daylight saving time may have shifted it.</summary>
     private static readonly TimeSpan ClockTolerance = TimeSpan.FromHours(2);
 
     /// <summary>A run of a more frequent job can take longer than its interval, and backups are listed every 30 minutes.</summary>
+    [Limit("Shortest interval of a backup job by which overdue backups are judged")]
     private static readonly TimeSpan MinInterval = TimeSpan.FromHours(3);
 
     /// <summary>The age at which a backup that nothing renews no longer counts as recent.</summary>
+    [Limit("Age at which the coverage shows a backup without a schedule as overdue")]
     private static readonly TimeSpan MaxUnscheduledAge = TimeSpan.FromDays(7);
 
     public static bool IsStale(DateTimeOffset backup, DateTimeOffset now) => now - backup > MaxUnscheduledAge;

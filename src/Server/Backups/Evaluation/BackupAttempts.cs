@@ -28,9 +28,11 @@ internal sealed record BackupAttempt(int Vmid, BackupResult Result, DateTimeOffs
 internal sealed class BackupAttempts
 {
     /// <summary>How long a failed task matters if it cannot be attributed to any guest.</summary>
+    [Limit("Duration of the alert for a failed backup task that names no guest")]
     private static readonly TimeSpan MaxJobFailureAge = TimeSpan.FromDays(2);
 
     /// <summary>How long a failure matters that no job is going to repeat.</summary>
+    [Limit("Duration of the alert for a failed backup that no job repeats")]
     private static readonly TimeSpan MaxOneOffFailureAge = TimeSpan.FromDays(7);
 
     private static readonly TimeSpan StartTolerance = TimeSpan.FromMinutes(5);

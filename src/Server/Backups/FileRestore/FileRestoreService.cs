@@ -20,11 +20,15 @@ internal sealed record BackupAccess(LiveCluster Cluster, string Volume, BackupPa
 /// </summary>
 internal sealed class FileRestoreService(ClusterClients clients, EventLog events) : IDisposable
 {
+    [Limit("Entries in the listing of a directory in a backup")]
     private const int MaxEntries = 10_000;
     private const int MaxDownloadGib = 8;
+
+    [Limit("Size of a download from a backup")]
     private const long MaxDownloadBytes = (long)MaxDownloadGib << 30;
 
     // Each VM backup that is open runs a temporary VM on the node.
+    [Limit("File restore requests at a time")]
     private const int MaxConcurrentRequests = 4;
     private readonly SemaphoreSlim _slots = new(MaxConcurrentRequests);
 

@@ -8,6 +8,7 @@ namespace Jarvis.Server.Backups.HostConfig;
 /// <summary>Compares two sets of configuration files by content, mode and owner. Modification times are ignored.</summary>
 internal static class HostConfigComparer
 {
+    [Limit("Files in a comparison of two host configurations")]
     private const int MaxFiles = 200;
 
     public static bool HasChanges(IReadOnlyList<HostConfigFile> before, IReadOnlyList<HostConfigFile> after) =>

@@ -11,8 +11,11 @@ internal sealed record StoredHostConfig(HostConfigVersion Version, byte[] Archiv
 /// <summary>Stores the versions of the nodes' configuration, encrypted, and applies their retention.</summary>
 internal sealed class HostConfigStore(AppDb db, SecretProtector protector, TimeProvider time)
 {
+    [Limit("Versions of the host configuration per node")]
     public const int MaxVersionsPerNode = 30;
     private const int MaxExcludedPaths = 100;
+
+    [Limit("Retention of a version of the host configuration after it last matched the node")]
     private static readonly TimeSpan Retention = TimeSpan.FromDays(365);
 
     /// <summary>Lists the versions of all nodes, newest first.</summary>

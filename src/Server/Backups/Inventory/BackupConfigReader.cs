@@ -32,6 +32,7 @@ internal sealed record BackupConfig(ILookup<int, ExcludedDisk> ExcludedDisks, Ti
 /// <summary>Reads the settings that affect backups. The number of calls does not depend on the guests.</summary>
 internal sealed class BackupConfigReader(LookupService lookupService)
 {
+    [Limit("Enabled backup jobs that are checked for excluded disks")]
     private const int MaxJobs = 50;
     private const long MaxUtcOffsetMinutes = 14 * 60;
     private readonly ConditionalWeakTable<LiveCluster, Dictionary<string, StorageConfig>> _lastStorages = [];

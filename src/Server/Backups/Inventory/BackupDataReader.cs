@@ -20,6 +20,8 @@ internal sealed class BackupDataReader(
 )
 {
     private const int LogPageLines = 5_000;
+
+    [Limit("Pages of 5,000 lines that are read of a backup task's log")]
     private const int MaxLogPages = 40;
 
     /// <summary>Lists the backups on each storage separately. Fails only if no storage can be listed.</summary>

@@ -65,6 +65,7 @@ internal sealed class BackupStatusReader(
     TimeProvider clock
 )
 {
+    [Limit("Time for which pages reuse a listing of backups")]
     public static readonly TimeSpan CacheDuration = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(30);
 

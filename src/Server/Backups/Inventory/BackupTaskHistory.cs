@@ -17,8 +17,13 @@ internal sealed class BackupTaskHistory(
     TimeProvider time
 )
 {
+    [Limit("Newest backup tasks that are read per node")]
     private const int MaxTasksPerNode = 200;
+
+    [Limit("Logs of unsuccessful backup tasks that are read per node")]
     private const int MaxFailedLogsPerNode = 16;
+
+    [Limit("Logs of successful backup tasks that are read per node")]
     private const int MaxSuccessfulLogsPerNode = 8;
 
     /// <summary>With this many new tasks between two polls, others may have come and gone.</summary>
@@ -27,6 +32,7 @@ internal sealed class BackupTaskHistory(
     /// <summary>Spreads the regular reads, so that they leave the call budget to a task that has just ended.</summary>
     private const int NodesPerRegularRead = 15;
 
+    [Limit("Time between two reads of a node's backup tasks")]
     private static readonly TimeSpan ReadInterval = TimeSpan.FromMinutes(5);
 
     private readonly ConditionalWeakTable<LiveCluster, Dictionary<string, NodeHistory>> _clusters = [];

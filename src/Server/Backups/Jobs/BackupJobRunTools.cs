@@ -17,6 +17,7 @@ public sealed record BackupJobRunReport(string Cluster, string Job, IReadOnlyLis
 /// <summary>Runs a backup job. Proxmox has no endpoint for that, so each node gets a vzdump call with its options.</summary>
 internal sealed class BackupJobRunTools(TargetResolver resolver, ProxmoxTaskRunner taskRunner)
 {
+    [Limit("Time for which Jarvis follows a backup job that it has started")]
     private const int TwelveHours = 43_200;
 
     [

@@ -13,6 +13,8 @@ namespace Jarvis.Server.Backups.Pbs;
 internal static class PbsApi
 {
     private const int MaxBodyBytes = 8 * 1024;
+
+    [Limit("Snapshots of a backup server in one response")]
     private const int MaxSnapshots = 1000;
 
     public static void MapPbs(this IEndpointRouteBuilder app)

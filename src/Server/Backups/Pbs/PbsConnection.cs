@@ -9,6 +9,8 @@ internal sealed class PbsConnection : IDisposable
 {
     /// <summary>Listing a large datastore can take minutes, which a request must not wait for.</summary>
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(8);
+
+    [Limit("Time for one refresh of a backup server")]
     private static readonly TimeSpan MaxRefreshDuration = TimeSpan.FromMinutes(10);
     private readonly Lock _lock = new();
     private readonly TimeProvider _time;

@@ -11,6 +11,7 @@ namespace Jarvis.Server.Backups.Pbs;
 /// <summary>Validates, tests and records changes to the connections, one at a time.</summary>
 internal sealed partial class PbsConnectionService(PbsRegistry registry, PbsConnectionTester tester, EventLog events)
 {
+    [Limit("Connected backup servers")]
     public const int MaxServers = 16;
     private const int MaxKeyLength = 28;
     private readonly EditLock _lock = new();

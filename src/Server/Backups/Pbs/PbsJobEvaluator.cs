@@ -10,10 +10,14 @@ namespace Jarvis.Server.Backups.Pbs;
 internal sealed partial class PbsJobEvaluator(PbsJobType type, PbsJobRow row, PbsServerState server)
 {
     /// <summary>The server starts a due job within a minute. The rest allows for clock differences.</summary>
+    [Limit("Delay after which a backup server's job is overdue")]
     private static readonly TimeSpan OverdueAfter = TimeSpan.FromHours(1);
+
+    [Limit("Run time after which a backup server's job is overdue")]
     private static readonly TimeSpan MaxRunDuration = TimeSpan.FromDays(3);
 
     /// <summary>How long a datastore must have held backups before a missing first garbage collection is a fault.</summary>
+    [Limit("Age of a datastore's backups from which a garbage collection that never ran is overdue")]
     private static readonly TimeSpan MinDatastoreAge = TimeSpan.FromDays(7);
     private const int MaxScheduleDays = 800;
 

@@ -110,6 +110,8 @@ internal sealed record PbsListFailure(string Path, string Content, string Reason
 internal sealed record PbsServerState(string Key, string Name, Uri Address, string? Fingerprint)
 {
     public const int DefaultPort = 8007;
+
+    [Limit("Time for jobs and storages to catch up after a backup server returns")]
     public static readonly TimeSpan ResumeGracePeriod = TimeSpan.FromMinutes(10);
 
     /// <summary>Why the refresh failed. If set, the state has no datastores and no jobs.</summary>

@@ -11,9 +11,11 @@ namespace Jarvis.Server.Backups.Pbs;
 /// </summary>
 internal sealed class PbsStateReader(PbsClient client, TimeProvider time)
 {
+    [Limit("Namespaces per datastore")]
     public const int MaxNamespacesPerDatastore = 256;
 
     /// <summary>Each timeout takes minutes, so a datastore that hangs would use up the time of the whole refresh.</summary>
+    [Limit("Timeouts after which a datastore's other namespaces are unknown until the next refresh")]
     private const int MaxTimeoutsPerDatastore = 2;
     private static readonly TimeSpan MaxForecast = TimeSpan.FromDays(3650);
     private readonly List<PbsListFailure> _failures = [];

@@ -25,6 +25,7 @@ internal sealed record RestoreCandidate(BackupGroup Group, BackupFile Backup, St
 internal sealed class RestoreCandidateFinder(LiveClusters clusters, LookupService lookupService)
 {
     /// <summary>Each guest costs a call that opens its backup.</summary>
+    [Limit("Lost guests that one restore plan checks")]
     public const int MaxGuests = 200;
 
     private static readonly TimeSpan GuestConfigAge = TimeSpan.FromSeconds(10);

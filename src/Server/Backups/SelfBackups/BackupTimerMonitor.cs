@@ -16,9 +16,11 @@ internal sealed class BackupTimerMonitor(
 {
     public const string Kind = "jarvis-backup-overdue";
 
+    [Limit("Time without a successful daily backup of Jarvis that raises an alert")]
     private static readonly TimeSpan MaxAge = TimeSpan.FromDays(2);
 
     /// <summary>After a boot, systemd makes up for a missed backup with a delay of up to 15 minutes.</summary>
+    [Limit("Time after a start of Jarvis in which that alert is not raised")]
     private static readonly TimeSpan StartupDelay = TimeSpan.FromMinutes(30);
 
     private readonly long _startedAt = time.GetTimestamp();

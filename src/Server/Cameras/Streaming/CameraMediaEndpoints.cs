@@ -25,6 +25,8 @@ internal sealed class CameraMediaEndpoints(
 {
     private const string Root = "/api/cameras";
     private const int StillHeight = 480;
+
+    [Limit("Live camera views per user")]
     private const int MaxLiveViewsPerUser = 100;
     private static readonly TimeSpan MaxStillAge = TimeSpan.FromSeconds(2);
     private static readonly byte[] Boundary = Encoding.ASCII.GetBytes("\r\n--frame\r\n");

@@ -11,6 +11,7 @@ internal sealed record HlsSegment(long Number, double Seconds, byte[] Bytes);
 /// <summary>Buffers the latest segments of a camera's live video for HLS players.</summary>
 internal sealed class HlsStream(TimeProvider time) : IDisposable
 {
+    [Limit("Video between two keyframes, before iOS 17.1")]
     private const int MaxSegmentBytes = 8 * 1024 * 1024;
     private const int MaxTotalBytes = 3 * MaxSegmentBytes;
 
@@ -30,6 +31,8 @@ internal sealed class HlsStream(TimeProvider time) : IDisposable
     /// More frequent keyframes do not start a new segment. Two seconds, minus a margin for camera clock jitter.
     /// </summary>
     private const double MinSegmentSeconds = 1.9;
+
+    [Limit("Time between two keyframes, before iOS 17.1")]
     private const double MaxSegmentSeconds = 20;
 
     /// <summary>

@@ -28,6 +28,7 @@ internal abstract class SharedStream : IDisposable
 internal sealed class SharedStreamPool<T>
     where T : SharedStream
 {
+    [Limit("Live camera views per video format")]
     internal const int MaxViewers = 200;
     private readonly Lock _gate = new();
     private readonly Dictionary<string, T> _streams = new(StringComparer.Ordinal);

@@ -16,9 +16,11 @@ internal sealed class VisitorAlertDebouncer(TimeProvider time)
     private const int MaxTrackedVisits = 20_000;
 
     /// <summary>Frigate recognizes a face shortly after it detects the person.</summary>
+    [Limit("Time for face recognition before a visitor is reported as unknown")]
     internal static readonly TimeSpan FaceRecognitionTimeout = TimeSpan.FromSeconds(3);
 
     /// <summary>Detections older than this trigger no alert.</summary>
+    [Limit("Age up to which a visitor is still reported after a restart")]
     internal static readonly TimeSpan MaxDetectionAge = TimeSpan.FromMinutes(10);
     private readonly Lock _gate = new();
     private readonly Dictionary<string, Visit> _visits = new(StringComparer.Ordinal);

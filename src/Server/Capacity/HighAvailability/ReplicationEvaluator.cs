@@ -10,6 +10,7 @@ namespace Jarvis.Server.Capacity.HighAvailability;
 internal static class ReplicationEvaluator
 {
     /// <summary>A node runs one job at a time, so a short delay is normal.</summary>
+    [Limit("Delay after which a replication job is overdue")]
     private static readonly TimeSpan MaxDelay = TimeSpan.FromMinutes(15);
 
     /// <param name="job">The job's configuration.</param>

@@ -22,6 +22,7 @@ internal sealed record ClusterReport(
 /// <summary>Sends the requests of a <see cref="ReportPlan"/>, one at a time, and redacts the responses.</summary>
 internal static class ReportCollector
 {
+    [Limit("Time per cluster to collect a diagnostic report")]
     private static readonly TimeSpan MaxDuration = TimeSpan.FromMinutes(5);
 
     public static async Task<ClusterReport> CollectAsync(

@@ -7,6 +7,7 @@ namespace Jarvis.Server.Cli.Reports;
 /// <summary>Writes a report as JSON with one response per line, so that users can review and edit it.</summary>
 internal static class ReportFile
 {
+    [Limit("Size of a diagnostic report")]
     public const int MaxBytes = 20 * 1024 * 1024;
     public const string Separator = ",\n";
     private const int FormatVersion = 1;

@@ -8,13 +8,22 @@ namespace Jarvis.Server.Cli.Reports;
 /// <param name="getRows">Returns the rows of the last response: none if it is not a list, null if the request failed.</param>
 internal sealed class ReportPlan(Func<IReadOnlyList<JsonElement>?> getRows)
 {
+    [Limit("Nodes per cluster in a diagnostic report")]
     private const int MaxNodes = 32;
     public const string JobVolumesTemplate = "/cluster/backup/{job}/included_volumes";
 
     private const int MaxBackupJobs = 50;
+
+    [Limit("Storages per cluster in a diagnostic report")]
     private const int MaxStorages = 200;
+
+    [Limit("Guests per cluster in a diagnostic report")]
     private const int MaxGuests = 200;
+
+    [Limit("Logs of failed tasks per cluster in a diagnostic report")]
     private const int MaxTaskLogs = 10;
+
+    [Limit("SSDs, and ZFS pools, per node in a diagnostic report")]
     private const int MaxDevicesPerNode = 32;
 
     private static readonly string[] ClusterPaths =

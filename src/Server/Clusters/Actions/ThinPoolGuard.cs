@@ -12,6 +12,7 @@ namespace Jarvis.Server.Clusters.Actions;
 internal sealed class ThinPoolGuard(ProxmoxClient client, IReadOnlyList<StorageView> pools, TimeProvider time)
 {
     /// <summary>The share of a pool that stays free for the running guests.</summary>
+    [Limit("Free space of a thin pool below which Jarvis stops a copy to it")]
     private const double Reserve = 0.01;
 
     /// <summary>One interval passes until the next reading, and Proxmox needs time to stop the task.</summary>

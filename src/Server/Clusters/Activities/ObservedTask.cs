@@ -9,6 +9,7 @@ namespace Jarvis.Server.Clusters.Activities;
 internal sealed class ObservedTask(string cluster, Upid upid, IReadOnlyList<EventRow> rows, bool isRunning)
 {
     /// <summary>Proxmox refreshes its guest list every 10 seconds, and the poller reads that list as often.</summary>
+    [Limit("Time after a task's end in which a state change is attributed to it")]
     public static readonly TimeSpan MaxObservationDelay = TimeSpan.FromSeconds(30);
 
     /// <summary>A poll can show a task's effect before the task.</summary>

@@ -8,6 +8,7 @@ namespace Jarvis.Server.Clusters.Dependencies;
 /// <summary>What earlier maps of one cluster have read.</summary>
 internal sealed class DependencyCache(TimeProvider time)
 {
+    [Limit("Time for which pages reuse the disks in a map of dependencies")]
     private static readonly TimeSpan MaxDiskAge = TimeSpan.FromMinutes(10);
 
     private readonly ConcurrentDictionary<MapResource, (GuestConfig Config, Freshness Age)> _configs = [];

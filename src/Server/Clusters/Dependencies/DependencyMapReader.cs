@@ -14,6 +14,7 @@ internal sealed class DependencyMapReader(
 )
 {
     /// <summary>The limit of guests that are read in addition to the requested ones.</summary>
+    [Limit("Guests in a map of dependencies, besides its targets")]
     private const int MaxOtherGuests = 200;
 
     private readonly ConditionalWeakTable<LiveCluster, DependencyCache> _caches = [];

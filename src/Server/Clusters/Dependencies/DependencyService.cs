@@ -28,6 +28,8 @@ internal sealed class DependencyService(DependencyMapReader maps, LookupService 
 {
     private const int MaxItems = 200;
     private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(10);
+
+    [Limit("Time for which pages reuse the configurations in a map of dependencies")]
     private static readonly TimeSpan MaxConfigAge = TimeSpan.FromMinutes(2);
 
     public Task<ApiResult<DependencyReport>> GetForGuestAsync(

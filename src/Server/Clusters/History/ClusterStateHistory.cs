@@ -22,6 +22,8 @@ internal sealed partial class ClusterStateHistory(
 {
     private const int MaxEventPages = 20;
     private const int MaxEventsForName = 5;
+
+    [Limit("Time between two full snapshots in the cluster history")]
     private static readonly TimeSpan SnapshotInterval = TimeSpan.FromHours(1);
     private readonly Dictionary<string, (string Instance, long Taken)> _lastSnapshots = new(StringComparer.Ordinal);
     private readonly Lock _lock = new();

@@ -6,6 +6,7 @@ namespace Jarvis.Server.Clusters.Identity;
 internal static class SuccessionRules
 {
     /// <summary>The backups of older guests belong to no guest that Jarvis knows.</summary>
+    [Limit("Earlier guests that are remembered for each ID")]
     public const int MaxTenures = 20;
 
     /// <summary>How far a node's clock can be ahead for a creation to count as that of a guest that has just appeared.</summary>

@@ -7,6 +7,7 @@ namespace Jarvis.Server.Clusters.KnownErrors;
 /// <summary>Reads a catalog file. An error costs only the entry that has it.</summary>
 internal sealed partial class CatalogReader
 {
+    [Limit("Entries in your file of known errors")]
     public const int MaxCustomEntries = 500;
 
     private readonly string _file;

@@ -9,10 +9,13 @@ namespace Jarvis.Server.Clusters.KnownErrors;
 /// <summary>Reads the fields of one entry and keeps the first error.</summary>
 internal sealed partial class EntryParser(JsonNode? item, string file, bool isCustom, Func<string, int> getLine)
 {
+    [Limit("Characters in the pattern, the cause or the next step of a known error")]
     private const int MaxTextLength = 1_000;
     private const int MaxSampleLength = 4_000;
     private const int MaxTitleLength = 100;
     private const int MaxIdLength = 80;
+
+    [Limit("Checks of facts in a known error")]
     private const int MaxChecks = 10;
     private const int DefaultSpecificity = 50;
     private static readonly string[] Keys =

@@ -11,6 +11,7 @@ namespace Jarvis.Server.Clusters.KnownErrors;
 /// <summary>Applies the catalog to the tasks of a cluster, and completes the fixes of its entries.</summary>
 internal sealed partial class ErrorExplainer(ErrorCatalog catalog, Lazy<ToolCatalogue> tools)
 {
+    [Limit("Last lines of a task log that are searched for known errors")]
     public const int MaxLogLines = 20_000;
     private const string LastLinePrefix = "TASK ERROR: ";
 

@@ -7,8 +7,11 @@ namespace Jarvis.Server.Clusters.KnownErrors;
 /// <summary>Prepares untrusted log lines for matching and for display.</summary>
 internal static partial class LogText
 {
+    [Limit("Characters of a log line that are matched, from its start and its end")]
     private const int MaxMatchedLength = 2_000;
     private const int MaxShownLength = 400;
+
+    [Limit("Characters of a log line that a known error inserts into its text")]
     private const int MaxCaptureLength = 120;
 
     public static string Normalize(string line) =>

@@ -12,8 +12,13 @@ internal sealed class PatternMatcher
     public const string TooSlowMessage =
         "the pattern is too slow, so the entry is not used. Remove nested repetition such as (a+)+ or (.*)*, and save the file again.";
 
+    [Limit("Time for one pattern on one line, which is tried twice")]
     public static readonly TimeSpan MatchTimeout = TimeSpan.FromMilliseconds(200);
+
+    [Limit("Time for one of your patterns on a log, beyond which the entry is turned off")]
     private static readonly TimeSpan CustomEntryBudget = TimeSpan.FromSeconds(1);
+
+    [Limit("Time for all your patterns on a log, beyond which the slowest entry is turned off")]
     private static readonly TimeSpan CustomTotalBudget = TimeSpan.FromSeconds(3);
 
     private readonly Dictionary<CatalogEntry, TimeSpan> _customTimes = [];

@@ -13,6 +13,7 @@ internal sealed class UptimeTracker
     public static readonly TimeSpan StartJitter = TimeSpan.FromSeconds(30);
 
     /// <summary>Three missed updates of pvestatd plus half an interval.</summary>
+    [Limit("Time without new statistics after which a node is shown as unknown")]
     private static readonly TimeSpan StaleAfter = TimeSpan.FromSeconds(35);
 
     /// <summary>Proxmox serves no statistics for this long, so such a gap between two equal readings is a change of the clock.</summary>

@@ -7,6 +7,7 @@ namespace Jarvis.Server.Clusters.Registry;
 /// <summary>Parses a Proxmox API token from one line, an HTTP header, Proxmox's dialog or the output of <c>pveum</c>.</summary>
 internal static partial class ApiToken
 {
+    [Limit("Characters of pasted text in which an API token is found")]
     public const int MaxTextLength = 4096;
 
     /// <summary>On success, the token is <c>USER@REALM!TOKENID=SECRET</c>. The error never contains the text.</summary>

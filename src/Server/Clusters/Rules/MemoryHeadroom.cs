@@ -12,6 +12,7 @@ namespace Jarvis.Server.Clusters.Rules;
 /// <param name="IsEstimate">The node uses ZFS and does not report its ARC size, so <paramref name="Bytes"/> is an upper bound.</param>
 internal sealed record MemoryHeadroom(long? Bytes, bool IsEstimate)
 {
+    [Limit("Memory that a new or migrated guest must leave free on its node, or a sixteenth if that is less")]
     private const long MaxReserve = 1L << 30;
 
     /// <summary>The part of <see cref="Bytes"/> that the node should keep for itself: 1 GiB, or a sixteenth of a small node.</summary>

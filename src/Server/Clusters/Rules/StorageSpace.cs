@@ -11,6 +11,7 @@ internal static class StorageSpace
     private const long Gib = 1L << 30;
 
     /// <summary>The default threshold of the alert for a nearly full storage.</summary>
+    [Limit("Usage of a storage from which a plan warns of its free space")]
     private const double NearlyFull = 0.85;
 
     /// <summary>Returns the disks' sizes in bytes. A disk without a size counts as empty.</summary>

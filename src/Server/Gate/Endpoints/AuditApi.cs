@@ -9,6 +9,8 @@ namespace Jarvis.Server.Gate.Endpoints;
 internal static class AuditApi
 {
     private const int MaxPageSize = 1000;
+
+    [Limit("Rows in one export of the audit log")]
     private const int MaxExportRows = 100_000;
     private const int MaxFilterLength = 200;
     private static readonly byte[] LineEnd = "\n"u8.ToArray();

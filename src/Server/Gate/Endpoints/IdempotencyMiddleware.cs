@@ -12,6 +12,7 @@ namespace Jarvis.Server.Gate.Endpoints;
 /// </summary>
 internal sealed class IdempotencyMiddleware(RequestDelegate next, TimeProvider time)
 {
+    [Limit("Characters in an `Idempotency-Key`")]
     private const int MaxKeyLength = 100;
     private const int MaxEntries = 10_000;
     private const int MaxTotalBytes = 16 * 1024 * 1024;

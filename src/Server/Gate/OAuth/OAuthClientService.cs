@@ -10,6 +10,7 @@ namespace Jarvis.Server.Gate.OAuth;
 /// <summary>Registers and authenticates OAuth clients.</summary>
 internal sealed class OAuthClientService(OAuthClientStore store, EventLog events, TimeProvider time)
 {
+    [Limit("Characters in the name of an OAuth client")]
     public const int MaxNameLength = 100;
 
     /// <summary>Registers an anonymous client (RFC 7591), which must always use PKCE.</summary>

@@ -10,8 +10,13 @@ namespace Jarvis.Server.Gate.OAuth;
 /// </summary>
 internal sealed class OAuthClientStore(AppDb db)
 {
+    [Limit("OAuth clients that administrators can add")]
     public const int MaxManualClients = 50;
+
+    [Limit("Self-registered OAuth clients that no user has connected")]
     public const int MaxUnusedClients = 100;
+
+    [Limit("Registrations of OAuth clients per hour, for each IPv4 address or IPv6 /64 network")]
     public const int MaxRegistrationsPerAddress = 10;
 
     /// <summary>The period of the limit per address. A new client is also safe from eviction for this long.</summary>

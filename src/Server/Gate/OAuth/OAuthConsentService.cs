@@ -22,6 +22,8 @@ internal sealed partial class OAuthConsentService(
     private const int MaxStateLength = 2000;
     private const int MaxDays = 3650;
     private const int MaxSlugLength = 24;
+
+    [Limit("Lifetime of an OAuth authorization code")]
     private static readonly TimeSpan CodeLifetime = TimeSpan.FromMinutes(5);
 
     public async Task<ApiResult<OAuthConsentView>> DescribeAsync(

@@ -11,6 +11,7 @@ namespace Jarvis.Server.Gate.OAuth;
 /// </summary>
 internal sealed class OAuthGrantStore(AppDb db, TimeProvider time)
 {
+    [Limit("Connected apps per user")]
     public const int MaxGrantsPerUser = 20;
 
     /// <summary>Lists the grants whose code has been redeemed.</summary>

@@ -16,6 +16,7 @@ namespace Jarvis.Server.Gate.OAuth;
 /// </summary>
 internal static class OAuthProtocolApi
 {
+    [Limit("Size of an OAuth client's registration")]
     private const int MaxBodyBytes = 16 * 1024;
     private static readonly JsonSerializerOptions ProtocolJson = new()
     {

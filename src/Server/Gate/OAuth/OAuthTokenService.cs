@@ -12,7 +12,10 @@ internal sealed class OAuthTokenService(
     TimeProvider time
 )
 {
+    [Limit("Lifetime of an OAuth access token")]
     private static readonly TimeSpan AccessTokenLifetime = TimeSpan.FromHours(1);
+
+    [Limit("Lifetime of an OAuth refresh token")]
     private static readonly TimeSpan RefreshTokenLifetime = TimeSpan.FromDays(90);
     private static readonly TimeSpan LastUsedUpdateInterval = TimeSpan.FromMinutes(1);
     private static readonly OAuthError InvalidGrant = new(

@@ -5,7 +5,10 @@ namespace Jarvis.Server.Gate.OAuth;
 /// <summary>Validates and matches redirect URIs as text, without normalization.</summary>
 internal static partial class RedirectUriRules
 {
+    [Limit("Redirect URIs of an OAuth client")]
     public const int MaxCount = 10;
+
+    [Limit("Characters in a redirect URI")]
     public const int MaxLength = 500;
 
     /// <summary>Returns the problem with a client's redirect URIs, or null.</summary>

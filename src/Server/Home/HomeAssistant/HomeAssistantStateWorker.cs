@@ -49,6 +49,8 @@ internal sealed partial class HomeAssistantStateWorker(
 {
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromMinutes(1);
+
+    [Limit("Time before a token that Home Assistant rejected is tried again")]
     private static readonly TimeSpan AuthFailureDelay = TimeSpan.FromMinutes(5);
     private volatile HomeSnapshot _current = HomeSnapshot.Initial(null, false, time.GetUtcNow());
     private TaskCompletionSource _nextChange = new(TaskCreationOptions.RunContinuationsAsynchronously);

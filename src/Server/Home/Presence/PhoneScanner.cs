@@ -17,7 +17,11 @@ internal sealed class PhoneScanner(SshHostResolver hosts, SshCommandRunner comma
 {
     private const int MaxParallelPings = 4;
     private const int CommandNotFoundExitCode = 127;
+
+    [Limit("Time between two probes of a phone")]
     private static readonly TimeSpan ScanInterval = TimeSpan.FromMinutes(1);
+
+    [Limit("Time for which a phone that does not answer still counts as present")]
     private static readonly TimeSpan AbsenceTimeout = TimeSpan.FromMinutes(5);
     private readonly ConcurrentDictionary<string, DateTimeOffset> _lastSeen = new(StringComparer.Ordinal);
     private DateTimeOffset? _scanningSince;

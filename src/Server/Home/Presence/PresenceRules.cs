@@ -12,8 +12,10 @@ internal static class PresenceRules
     /// <summary>
     /// How long an arrival or departure counts as recent. A resident who returns within this period was never away.
     /// </summary>
+    [Limit("Time for which a resident has just left or just arrived")]
     public static readonly TimeSpan TransitionPeriod = TimeSpan.FromMinutes(10);
 
+    [Limit("Absence after which a resident is away for a while")]
     public static readonly TimeSpan ExtendedAwayAfter = TimeSpan.FromHours(24);
 
     /// <summary>Applies an observation. Returns the previous status if nothing changed.</summary>

@@ -16,7 +16,10 @@ internal sealed record HostConfigFile(string Path, ReadOnlyMemory<byte> Content)
 /// <summary>Converts between configuration files and a gzip-compressed tar archive.</summary>
 internal static class HostConfigArchive
 {
+    [Limit("Files in a host configuration backup")]
     private const int MaxEntries = 10_000;
+
+    [Limit("Uncompressed size of a host configuration backup")]
     private const int MaxContentMib = 32;
 
     /// <summary>Returns the files and symbolic links, ordered by path.</summary>

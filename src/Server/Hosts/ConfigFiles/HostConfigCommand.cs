@@ -10,6 +10,7 @@ namespace Jarvis.Server.Hosts.ConfigFiles;
 internal static class HostConfigCommand
 {
     /// <summary>The size limit of the compressed archive.</summary>
+    [Limit("Compressed size of a host configuration backup")]
     public const int MaxArchiveMib = 4;
 
     private static readonly string[] Paths =

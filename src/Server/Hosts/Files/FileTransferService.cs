@@ -38,6 +38,7 @@ internal sealed class FileTransferService(
     private const int MaxNameSuffix = 20;
 
     /// <summary>A larger file is hashed only once, before it is renamed into place.</summary>
+    [Limit("Size up to which a transferred file is hashed at its final path")]
     private const long MaxRehashBytes = 16L << 20;
 
     /// <summary>

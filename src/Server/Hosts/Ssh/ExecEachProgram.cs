@@ -7,7 +7,11 @@ namespace Jarvis.Server.Hosts.Ssh;
 internal static class ExecEachProgram
 {
     public const string Path = "/usr/local/sbin/jarvis-exec-each";
+
+    [Limit("Time for each container in one call of the SSH helper")]
     public const int TimeoutSeconds = 75;
+
+    [Limit("Output of each container in one call of the SSH helper")]
     public const int MaxOutputBytes = 256 * 1024;
 
     /// <summary>

@@ -6,11 +6,17 @@ namespace Jarvis.Server.Hosts.Temperatures;
 internal static class DeviceLimits
 {
     /// <summary>Some hard disks name 25 or 40 °C as their recommended maximum, and are rated for 60 °C.</summary>
+    [Limit("Lowest temperature limit of a device that is used, in °C")]
     private const double MinPlausible = 50;
+
+    [Limit("Highest temperature limit of a device that is used, in °C")]
     private const double MaxPlausible = 125;
 
     /// <summary>The distance between the two limits if a device reports only one.</summary>
+    [Limit("Distance between the warning and the critical temperature if a device reports only one, in °C")]
     private const double Margin = 5;
+
+    [Limit("Distance below its limit at which a temperature alert ends, in °C")]
     private const double Hysteresis = 3;
 
     /// <summary>A CPU's "max" is where its fans should run at full speed, so only its critical limit counts.</summary>

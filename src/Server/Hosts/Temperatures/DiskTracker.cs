@@ -11,11 +11,15 @@ internal sealed class DiskTracker(ListedDisk disk, DateTimeOffset listedAt)
     /// <summary>Clients of <c>get_node_temperature</c> find disks by this sensor name.</summary>
     private const string DriverName = "drivetemp";
 
+    [Limit("Time between two reads of the temperature of a SATA, SAS or USB disk")]
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan NoSensorInterval = TimeSpan.FromHours(6);
+
+    [Limit("Greatest age of a disk's temperature")]
     private static readonly TimeSpan MaxAge = TimeSpan.FromMinutes(15);
 
     /// <summary>How long ago the disk's last transfer may have been: two polls, with time to spare.</summary>
+    [Limit("Time without reads or writes after which a hard disk is not asked for its temperature")]
     private static readonly TimeSpan MaxTimeSinceIo = TimeSpan.FromSeconds(100);
 
     /// <summary>The time that it takes to see whether a newly listed disk is in use.</summary>

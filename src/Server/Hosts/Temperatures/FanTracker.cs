@@ -9,9 +9,11 @@ internal sealed class FanTracker
     public const double MinRpm = 100;
 
     /// <summary>After this long, a fan that stands still counts as removed.</summary>
+    [Limit("Time without turning after which a fan counts as not in use")]
     public static readonly TimeSpan Memory = TimeSpan.FromDays(30);
 
     /// <summary>How long a fan must turn or stand still, so that one wrong reading has no effect.</summary>
+    [Limit("Time for which a fan must stand still to raise an alert")]
     private static readonly TimeSpan MinDuration = TimeSpan.FromMinutes(1);
 
     private DateTimeOffset? _turningSince;

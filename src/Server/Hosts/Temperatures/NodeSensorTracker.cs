@@ -7,9 +7,12 @@ internal sealed class NodeSensorTracker
 {
     private const int MaxDisksPerQuery = 6;
     private const string RunSetup = "Run the setup command from Settings → SSH again.";
+
+    [Limit("Time between two reads of IPMI")]
     private static readonly TimeSpan IpmiInterval = TimeSpan.FromMinutes(2);
 
     /// <summary>After this long, a device that had a problem and is no longer listed counts as removed.</summary>
+    [Limit("Time after which the alert of a sensor that has disappeared ends")]
     private static readonly TimeSpan MaxTimeMissing = TimeSpan.FromMinutes(30);
 
     private readonly Lock _lock = new();

@@ -24,6 +24,7 @@ public sealed record SensorHistory(IReadOnlyList<DateTimeOffset> Times, IReadOnl
 /// <summary>The endpoints of a node's sensors. They run nothing on the node.</summary>
 internal static class SensorsApi
 {
+    [Limit("History of a sensor")]
     private const int MaxHours = 90 * 24;
     private const int MaxHistoryPoints = 360;
 

@@ -28,6 +28,7 @@ internal sealed class TerminalSessionRegistry(
     public const int MaxColumns = 1_000;
 
     /// <summary>How long a terminal waits for its client to reconnect.</summary>
+    [Limit("Time in which a closed page can reconnect to its terminal")]
     internal static readonly TimeSpan ReattachTimeout = TimeSpan.FromSeconds(60);
 
     private readonly ConcurrentDictionary<string, TerminalSession> _terminals = new(StringComparer.Ordinal);

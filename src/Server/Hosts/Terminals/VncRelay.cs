@@ -18,6 +18,8 @@ internal sealed class VncRelay(WebSocket browser, TimeProvider time, OutboundTra
     private const byte KeyEvent = 4;
     private const byte PointerEvent = 5;
     private const byte QemuKeyEvent = 255;
+
+    [Limit("Time for the handshake of a graphical console")]
     private static readonly TimeSpan HandshakeTimeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan CloseTimeout = TimeSpan.FromSeconds(5);
 

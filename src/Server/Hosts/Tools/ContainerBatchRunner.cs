@@ -9,8 +9,11 @@ namespace Jarvis.Server.Hosts.Tools;
 /// <summary>Runs one script in several containers of a node, with one privileged command.</summary>
 internal sealed class ContainerBatchRunner(SshHostResolver hosts, SshCommandRunner commands)
 {
+    [Limit("Containers in one call of the SSH helper")]
     public const int MaxContainers = 64;
     private const int MaxOutputBytes = 8 << 20;
+
+    [Limit("Time for one call of the SSH helper")]
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(5);
 
     /// <summary>sudo would log a refusal, and mail it to root.</summary>

@@ -24,6 +24,7 @@ internal sealed record GuestCommand(IReadOnlyList<string> Arguments, TimeSpan Ti
 internal sealed class GuestCommandRunner(NodeShellService shellService, TimeProvider time)
 {
     /// <summary>How long after the start of a VM its guest agent is still expected.</summary>
+    [Limit("Time after a VM's start in which a command waits for its guest agent")]
     public const int MaxBootSeconds = 180;
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(300);

@@ -6,6 +6,8 @@ namespace Jarvis.Server.Investigation.Agent;
 internal sealed class InvestigationBudget(InvestigationOptions options, ModelCard card, int outputTokens)
 {
     private const long MicrosPerCent = 10_000;
+
+    [Limit("Part of an investigation's time in which the model can read")]
     private const double ReadingTimeShare = 0.6;
     private const double ReadingContextShare = 0.6;
 

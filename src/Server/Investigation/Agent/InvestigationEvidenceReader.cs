@@ -15,6 +15,8 @@ internal sealed class InvestigationEvidenceReader(
 )
 {
     private const int MaxIncidentsSearched = 200;
+
+    [Limit("Earlier problems that an investigation reads")]
     private const int MaxEarlierIncidents = 5;
     private const int MaxSourceLength = 5_000;
 

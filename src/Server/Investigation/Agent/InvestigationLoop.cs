@@ -12,6 +12,7 @@ internal sealed class InvestigationLoop
     private const int ReportTokens = 1_500;
 
     /// <summary>A smaller context cannot hold the tool declarations and their results.</summary>
+    [Limit("Context that a model needs to read anything beyond the diagnosis, in tokens")]
     private const int MinContextForTools = 8_000;
 
     private readonly InvestigationRun _run;

@@ -7,6 +7,7 @@ namespace Jarvis.Server.Investigation.Agent;
 /// <summary>Stores the latest investigation of each incident, up to a fixed number.</summary>
 internal sealed class InvestigationStore(AppDb db)
 {
+    [Limit("Stored investigations")]
     private const int MaxInvestigations = 500;
 
     public Task<InvestigationResult?> FindAsync(string incidentId, CancellationToken cancellationToken) =>

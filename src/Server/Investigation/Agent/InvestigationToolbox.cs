@@ -15,6 +15,8 @@ namespace Jarvis.Server.Investigation.Agent;
 internal sealed class InvestigationToolbox(SafetyKernel kernel)
 {
     private const int MaxArgumentsLength = 200;
+
+    [Limit("Context that a model needs for all tools of an investigation, in tokens")]
     private const int MinContextForAllTools = 16_000;
 
     /// <summary>The autonomy level at which the gate lets a runbook run a YELLOW tool.</summary>

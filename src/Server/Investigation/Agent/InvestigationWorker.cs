@@ -24,8 +24,13 @@ internal sealed partial class InvestigationWorker(
     WorkerSupervisor supervisor
 ) : Worker(supervisor, "investigations"), IIncidentInvestigator
 {
+    [Limit("Waiting investigations")]
     public const int MaxQueued = 16;
+
+    [Limit("Running or waiting investigations per user")]
     public const int MaxPerUser = 8;
+
+    [Limit("Investigations that run at a time")]
     private const int MaxConcurrent = 4;
 
     private readonly Channel<InvestigationRun> _queue = Channel.CreateBounded<InvestigationRun>(MaxQueued);

@@ -17,7 +17,10 @@ internal sealed record ReportDraft(
     IReadOnlyList<DraftFix> Fixes
 )
 {
+    [Limit("Claims in the report of an investigation")]
     private const int MaxClaims = 8;
+
+    [Limit("Fixes that an investigation can suggest")]
     private const int MaxFixes = 3;
     private const int MaxTextLength = 500;
     private const int MaxQuoteLines = 4;

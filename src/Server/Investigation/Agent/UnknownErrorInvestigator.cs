@@ -29,7 +29,10 @@ internal sealed class UnknownErrorInvestigator(
     /// <summary>The latest run is also stored under this ID, so that the daily limit holds across restarts.</summary>
     private const string LatestId = "patrol";
 
+    [Limit("Minimum time between two investigations of unknown journal errors")]
     private static readonly TimeSpan MinInterval = TimeSpan.FromDays(1);
+
+    [Limit("Minimum time between two investigations of the same unknown error")]
     private static readonly TimeSpan SameErrorInterval = TimeSpan.FromDays(30);
 
     protected override TimeSpan Period => TimeSpan.FromMinutes(15);

@@ -19,7 +19,10 @@ internal sealed class ChangeTimeline(
     ClusterStateHistory stateHistory
 ) : IChangeTimeline
 {
+    [Limit("Period of the change timeline")]
     public const int MaxHours = 90 * 24;
+
+    [Limit("Entries of the change timeline in one response")]
     public const int MaxLimit = 500;
     private const int MaxNodesQueried = 32;
     private const int MaxFormerGuests = 50;

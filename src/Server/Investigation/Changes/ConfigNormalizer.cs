@@ -8,6 +8,7 @@ namespace Jarvis.Server.Investigation.Changes;
 /// <summary>Converts a Proxmox response to settings that are stable between reads and contain no secrets.</summary>
 internal static class ConfigNormalizer
 {
+    [Limit("Stored characters of a configuration value")]
     public const int MaxValueLength = 2_000;
 
     /// <summary>Runtime state, which changes without an edit.</summary>

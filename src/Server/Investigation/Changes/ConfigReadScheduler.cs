@@ -11,9 +11,11 @@ namespace Jarvis.Server.Investigation.Changes;
 /// </summary>
 internal sealed class ConfigReadScheduler
 {
+    [Limit("Time between two reads of a configuration that shows no sign of a change")]
     public static readonly TimeSpan ReadInterval = TimeSpan.FromMinutes(15);
 
     /// <summary>Proxmox loads the whole APT cache to list package versions.</summary>
+    [Limit("Time between two reads of a node's package versions")]
     public static readonly TimeSpan PackageReadInterval = TimeSpan.FromHours(1);
 
     private static readonly TimeSpan LogReadInterval = TimeSpan.FromMinutes(2);

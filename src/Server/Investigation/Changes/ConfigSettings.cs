@@ -9,6 +9,7 @@ namespace Jarvis.Server.Investigation.Changes;
 /// </summary>
 internal sealed class ConfigSettings(IEnumerable<KeyValuePair<string, string>> values)
 {
+    [Limit("Stored settings of a configuration")]
     public const int MaxCount = 4_000;
 
     public IReadOnlyDictionary<string, string> Values { get; } =

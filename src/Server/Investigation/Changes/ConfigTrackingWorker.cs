@@ -18,8 +18,10 @@ internal sealed class ConfigTrackingWorker(
 ) : PeriodicWorker(supervisor, "configuration history")
 {
     /// <summary>Leaves the budget to the health checks after a start.</summary>
+    [Limit("Time after a start of Jarvis before it reads configurations in the background")]
     public static readonly TimeSpan StartDelay = TimeSpan.FromMinutes(5);
 
+    [Limit("Configurations per cluster that are read in the background every 30 seconds")]
     private const int MaxReadsPerTick = 10;
 
     /// <summary>Calls that stay free for health checks and node details.</summary>

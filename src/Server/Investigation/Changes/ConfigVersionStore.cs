@@ -6,8 +6,11 @@ namespace Jarvis.Server.Investigation.Changes;
 /// <summary>Stores configuration versions in <c>jarvis.db</c>. It does not filter by scope.</summary>
 internal sealed class ConfigVersionStore(AppDb db) : IGuestData
 {
+    [Limit("Stored versions per configuration")]
     public const int MaxVersionsPerSubject = 100;
     public const int MaxRowsPerQuery = 1_000;
+
+    [Limit("Retention of a configuration's version after it was last current")]
     public static readonly TimeSpan Retention = TimeSpan.FromDays(90);
 
     public Task<ConfigVersionEntity?> GetLatestAsync(

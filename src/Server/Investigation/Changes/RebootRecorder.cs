@@ -15,6 +15,7 @@ internal sealed class RebootRecorder(RebootReader reader, ConfigVersionStore sto
     private const int MaxAttempts = 5;
 
     /// <summary>A boot that is older when Jarvis first sees it is classified only on request.</summary>
+    [Limit("Age of a node's boot beyond which its reason is determined only on request")]
     private static readonly TimeSpan MaxAge = TimeSpan.FromDays(1);
 
     private readonly ConcurrentDictionary<long, int> _attemptsByVersion = new();

@@ -11,8 +11,13 @@ namespace Jarvis.Server.Investigation.Diagnosis;
 /// <summary>A fault with the facts that are related to it. This is the input of the rules.</summary>
 internal sealed record Fault(FaultFacts Facts, ErrorCatalog Catalog, Symptom Symptom, DateTimeOffset At)
 {
+    [Limit("Period of the journal before a fault or a failed task that a diagnosis reads on other nodes")]
     private static readonly TimeSpan JournalBefore = TimeSpan.FromMinutes(30);
+
+    [Limit("Longest period of the journal that a diagnosis reads for a failed task")]
     private static readonly TimeSpan MaxJournalBefore = TimeSpan.FromHours(3);
+
+    [Limit("Period of the journal after a fault that a diagnosis reads")]
     private static readonly TimeSpan JournalAfter = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan DirectEffect = TimeSpan.FromMinutes(15);
 

@@ -6,6 +6,7 @@ namespace Jarvis.Server.Investigation.Diagnosis;
 /// <summary>Selects the log lines that a user should see when no rule has found a cause.</summary>
 internal static class UnusualLines
 {
+    [Limit("Unusual log lines that a diagnosis without a cause quotes")]
     private const int MaxLines = 3;
     private const int MaxScannedLines = 500;
 

@@ -20,6 +20,7 @@ internal sealed class OpenAiCompatibleProvider(
     private const int OllamaPort = 11434;
 
     /// <summary>Costs about as much as the default daily spending cap at the prices of a large model.</summary>
+    [Limit("Daily tokens of a hosted model that has an API key, but neither a price nor a cap")]
     private const int UnpricedDailyTokens = 500_000;
     private static readonly TimeSpan OllamaTimeout = TimeSpan.FromSeconds(2);
 

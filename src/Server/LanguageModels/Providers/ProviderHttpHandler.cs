@@ -14,6 +14,7 @@ namespace Jarvis.Server.LanguageModels.Providers;
 internal sealed class ProviderHttpHandler(string provider, Func<string> getKeyLocation, HttpMessageHandler inner)
     : DelegatingHandler(inner)
 {
+    [Limit("Size of a model server's response")]
     private const int MaxResponseBytes = 16 * 1024 * 1024;
     private const int MaxErrorBytes = 64 * 1024;
     private const int MaxErrorTextLength = 300;

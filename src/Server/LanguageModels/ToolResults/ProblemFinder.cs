@@ -11,6 +11,7 @@ internal static partial class ProblemFinder
     /// <summary>The used share above which a storage or file system is pointed out to a model.</summary>
     public const double FullShare = 0.9;
 
+    [Limit("Error lines that a model gets at the top of a long log")]
     private const int MaxLogLines = 10;
 
     private sealed record Finding(string Path, string Condition, string Label, bool IsProblem = true);

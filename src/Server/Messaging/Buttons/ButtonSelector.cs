@@ -26,6 +26,8 @@ internal sealed class ButtonSelector(
 {
     public const int SilenceHours = 8;
     private const int MaxFixLength = 50;
+
+    [Limit("Lifetime of a button in Telegram")]
     private static readonly TimeSpan Lifetime = TimeSpan.FromDays(1);
 
     /// <summary>Reads a button's data. Returns null if it is not valid.</summary>

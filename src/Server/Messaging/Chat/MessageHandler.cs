@@ -28,9 +28,11 @@ internal sealed class MessageHandler(
         /unlink unlinks this chat from your account.
         """;
 
+    [Limit("Problems that `/problems` sends")]
     private const int MaxProblems = 10;
 
     /// <summary>After this time, "yes" and "it" no longer refer to the last answer.</summary>
+    [Limit("Time without a message after which a new conversation begins in Telegram")]
     private static readonly TimeSpan ConversationTimeout = TimeSpan.FromHours(6);
 
     public async Task HandleAsync(MessengerBot bot, LinkedUser user, string text, CancellationToken cancellationToken)

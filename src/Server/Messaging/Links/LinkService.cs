@@ -23,6 +23,8 @@ internal sealed class LinkService(
     private const string Alphabet = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
     private const int CodeLength = 20;
     private const int MaxNameLength = 64;
+
+    [Limit("Lifetime of the code that links a Telegram account")]
     private static readonly TimeSpan CodeLifetime = TimeSpan.FromMinutes(10);
 
     /// <summary>The latest code of each user.</summary>

@@ -119,6 +119,7 @@ public sealed record MonitorSettings
     [JsonIgnore]
     internal const int MaxTargets = 500;
 
+    [Limit("Thresholds per node, guest or storage")]
     private const int MaxThresholdsPerTarget = 100;
     private const string FileSystemPrefix = "guest-disk:";
 

@@ -11,6 +11,7 @@ namespace Jarvis.Server.Monitoring.Checks;
 internal sealed class CertificateCheck(HealthDataReader healthData, TimeProvider time) : NodeAlertCheck(time)
 {
     /// <summary>Proxmox's renewal job runs once a day, at a random time.</summary>
+    [Limit("Delay of an automatic certificate renewal that raises an alert")]
     private const int RenewalGraceDays = 2;
 
     public override TimeSpan Interval => TimeSpan.FromHours(12);

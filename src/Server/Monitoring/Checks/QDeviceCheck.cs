@@ -11,6 +11,7 @@ internal sealed class QDeviceCheck(HealthDataReader healthData, TimeProvider tim
     public const string Kind = "qdevice-lost";
 
     /// <summary>Proxmox gives the same empty answer for a stopped daemon and for a cluster without a QDevice.</summary>
+    [Limit("Duration of the alert for a QDevice whose daemon runs on no node")]
     private static readonly TimeSpan DetectionLifetime = TimeSpan.FromDays(1);
 
     /// <summary>The last state of each online node.</summary>

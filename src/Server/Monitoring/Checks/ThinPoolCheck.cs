@@ -11,7 +11,10 @@ namespace Jarvis.Server.Monitoring.Checks;
 [AlertKind(AlertKinds.ThinMetadata, "has a thin pool whose metadata is nearly full")]
 internal sealed class ThinPoolCheck(BackgroundReader reader, TimeProvider time) : NodeAlertCheck(time)
 {
+    [Limit("Usage of a thin pool's metadata that raises a warning")]
     private const double WarningPercent = 85;
+
+    [Limit("Usage of a thin pool's metadata that is critical")]
     private const double CriticalPercent = 95;
 
     /// <summary>Metadata grows slowly, and each read runs lvs on the node.</summary>

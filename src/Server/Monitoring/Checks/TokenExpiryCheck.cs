@@ -16,7 +16,11 @@ namespace Jarvis.Server.Monitoring.Checks;
 internal sealed class TokenExpiryCheck(BackgroundReader reader, LookupService lookups, TimeProvider time) : IAlertCheck
 {
     public const string Kind = "token-expiring";
+
+    [Limit("Time before the API token's expiry that raises a warning")]
     private static readonly TimeSpan WarningTime = TimeSpan.FromDays(14);
+
+    [Limit("Time before the API token's expiry that is critical")]
     private static readonly TimeSpan CriticalTime = TimeSpan.FromDays(3);
 
     public TimeSpan Interval => TimeSpan.FromHours(1);

@@ -9,6 +9,7 @@ namespace Jarvis.Server.Monitoring.Checks;
 [AlertKind(AlertKinds.CheckFailed, "could not be checked completely")]
 internal sealed class UncheckedItemsCheck(UncheckedItems uncheckedItems) : IAlertCheck
 {
+    [Limit("Minimum time for which a check must fail to raise `check-failed`")]
     private static readonly TimeSpan MinFailureTime = TimeSpan.FromMinutes(9);
 
     public TimeSpan Interval => PeriodicChecks.RoutineInterval;

@@ -6,6 +6,7 @@ namespace Jarvis.Server.Monitoring.Detection;
 /// <summary>Names the guests of an outage in its evidence, because their own alerts get no notification.</summary>
 internal static class AffectedGuests
 {
+    [Limit("Guests that the notification of an outage names")]
     private const int MaxNames = 10;
 
     public static void AddToOutages(List<AlertCondition> conditions)

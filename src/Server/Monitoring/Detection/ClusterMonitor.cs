@@ -21,6 +21,8 @@ internal sealed class ClusterMonitor(
 ) : Worker(supervisor, "guest and node status")
 {
     private static readonly TimeSpan StatusInterval = TimeSpan.FromSeconds(12);
+
+    [Limit("Time after a start, or after a cluster is added, at which all checks run once")]
     private static readonly TimeSpan FirstChecksDelay = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan ThresholdInterval = TimeSpan.FromSeconds(32);
 

@@ -11,6 +11,8 @@ namespace Jarvis.Server.Monitoring.Detection;
 internal sealed class FileSystemEvaluator
 {
     private const string Root = "/";
+
+    [Limit("Full file systems that one alert names")]
     private const int MaxListed = 8;
 
     private readonly string _cluster;

@@ -6,10 +6,12 @@ namespace Jarvis.Server.Monitoring.Detection;
 /// <param name="Days">The number of days that the samples span.</param>
 public sealed record Forecast(double PerDay, double RSquared, double Days)
 {
+    [Limit("History that a forecast needs")]
     private const double MinDays = 3;
     private const int MinPoints = 12;
 
     /// <summary>A worse fit is no trend: a disk that is cleaned up regularly is not filling up.</summary>
+    [Limit("Part of the variation that the line of a forecast must explain")]
     private const double MinRSquared = 0.6;
 
     /// <summary>The share of the line's slope that day-to-day growth must reach.</summary>

@@ -16,9 +16,16 @@ namespace Jarvis.Server.Monitoring.Detection;
 /// </remarks>
 internal sealed class GuestCrashDetector
 {
+    [Limit("Crashes of a guest that count as a crash loop")]
     public const int CrashLoopCount = 3;
+
+    [Limit("Period in which the crashes of a crash loop are counted")]
     public static readonly TimeSpan CrashLoopWindow = TimeSpan.FromMinutes(10);
+
+    [Limit("Time in which a guest that a task stopped temporarily must be running again")]
     private static readonly TimeSpan GraceAfterTask = TimeSpan.FromSeconds(60);
+
+    [Limit("Time after its node's boot in which a guest that starts at boot must be running")]
     private static readonly TimeSpan GraceAfterBoot = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan GraceForHa = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(15);

@@ -48,7 +48,10 @@ internal sealed partial class GuestStopAnalyzer(
     SshCommandRunner? commands = null
 )
 {
+    [Limit("Journal lines that are read over SSH to explain a stopped guest")]
     private const int JournalLineCount = 300;
+
+    [Limit("Tasks that are read to explain a guest that stopped while Jarvis was down")]
     private const int RecentTaskCount = 200;
     private const int LinesBeforeStop = 30;
     private const int LinesAfterStop = 5;

@@ -19,9 +19,11 @@ internal sealed class RecentTaskTracker
     private static readonly TimeSpan NodeShutdownTime = TimeSpan.FromMinutes(10);
 
     /// <summary>A container's first mount after a rollback waits about 45 s for ext4's multi-mount protection.</summary>
+    [Limit("Time for which a starting container delays the alert for a node without statistics")]
     private static readonly TimeSpan MaxContainerStartTime = TimeSpan.FromMinutes(3);
 
     /// <summary>How long a task counts as the reason for failing services. A backup may not interrupt them at all.</summary>
+    [Limit("Time for which a task that interrupts a guest suppresses its service alerts")]
     private static readonly TimeSpan MaxInterruption = TimeSpan.FromMinutes(10);
 
     /// <summary>Proxmox ends these tasks, and starts the guest in a separate one.</summary>

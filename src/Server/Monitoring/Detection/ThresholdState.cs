@@ -14,9 +14,11 @@ internal readonly record struct ThresholdState(
     TimeSpan? SuppressedSince
 )
 {
+    [Limit("Checks in a row that must exceed a threshold to raise an alert")]
     private const int BreachesBeforeAlert = 2;
 
     /// <summary>The longest time for which a running task, such as a backup, can suppress an alert.</summary>
+    [Limit("Time for which a backup or migration delays a node's CPU, load and memory alerts")]
     private static readonly TimeSpan MaxSuppression = TimeSpan.FromHours(2);
 
     public static ThresholdState FromSeverity(AlertSeverity? severity) => new(severity, null, TimeSpan.Zero, 0, null);

@@ -8,6 +8,7 @@ namespace Jarvis.Server.Monitoring.Detection;
 internal sealed class UnmeasuredConditions(IEnumerable<Alert> active)
 {
     /// <summary>An overloaded node responds late, and there is no CPU average right after a start.</summary>
+    [Limit("Time without a value after which an open alert is marked as not checked")]
     private static readonly TimeSpan MaxPendingTime = TimeSpan.FromMinutes(10);
 
     private readonly HashSet<(string Kind, string Target)> _measured = [];

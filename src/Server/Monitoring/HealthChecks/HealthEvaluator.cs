@@ -38,6 +38,7 @@ internal sealed record HealthInputs(ClusterSnapshot Snapshot)
 /// <summary>Computes the health state of a cluster.</summary>
 internal static class HealthEvaluator
 {
+    [Limit("Problems, and pending fixes, that a cluster's health state lists")]
     public const int MaxListed = 50;
     private const double NearlyFull = 0.9;
 

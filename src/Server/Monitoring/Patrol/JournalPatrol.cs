@@ -25,6 +25,7 @@ internal sealed class JournalPatrol(
     private const int MaxOtherErrors = 3;
 
     /// <summary>An error is over when it has not recurred for this long.</summary>
+    [Limit("Time after its last line at which the alert for a journal error ends")]
     public static readonly TimeSpan QuietPeriod = TimeSpan.FromHours(2);
 
     private readonly Dictionary<string, NodeState> _nodes = new(StringComparer.Ordinal);

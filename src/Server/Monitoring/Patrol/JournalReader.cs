@@ -20,7 +20,11 @@ internal static class JournalReader
 {
     private const int FallbackLines = 2_000;
     private const int MaxRememberedLines = 50_000;
+
+    [Limit("Period of a node's journal that is searched after a start of Jarvis")]
     private static readonly TimeSpan FirstPeriod = TimeSpan.FromHours(1);
+
+    [Limit("Period of a node's journal that is searched after the node was unreachable")]
     private static readonly TimeSpan MaxPeriod = TimeSpan.FromHours(24);
 
     /// <summary>Reads overlap, so that no line is missed if the node's clock differs.</summary>

@@ -27,9 +27,11 @@ internal sealed class TaskPatrol(
     private const int MaxLogLines = 2_000;
 
     /// <summary>A user who sees the error in Proxmox gets time to try again.</summary>
+    [Limit("Time after which a task that failed with a known error raises an alert")]
     private static readonly TimeSpan RetryTime = TimeSpan.FromMinutes(3);
 
     /// <summary>Longer than the time between two runs of a daily task.</summary>
+    [Limit("Duration of the alert for a failed daily package or certificate task")]
     private static readonly TimeSpan DailyTaskPeriod = TimeSpan.FromHours(30);
 
     private static readonly string[] DailyTypes = ["aptupdate", "acmerenew"];

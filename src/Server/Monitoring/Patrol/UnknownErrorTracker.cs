@@ -30,6 +30,8 @@ internal sealed record RepeatedError(string Node, UnknownError Error, int Reads,
 internal sealed class UnknownErrorTracker(TimeProvider time)
 {
     private const int MaxErrors = 200;
+
+    [Limit("Occurrences of an unknown journal error in a day that start an investigation")]
     private const int MinCount = 10;
 
     /// <summary>A single burst, as during a boot, is not a repeated error.</summary>

@@ -12,6 +12,7 @@ namespace Jarvis.Server.Monitoring.Problems;
 /// </summary>
 internal sealed class ProblemActions(ProblemService problems, AlertStore alerts, IncidentStore incidents)
 {
+    [Limit("Characters in the reason for an acknowledgement or a silence")]
     public const int MaxReasonLength = 300;
 
     /// <summary>Each change is an event, and dependent alerts send no reminders anyway.</summary>

@@ -7,6 +7,7 @@ namespace Jarvis.Server.Monitoring.Problems;
 /// <summary>Describes a problem from its alerts and incidents.</summary>
 internal static class ProblemFactory
 {
+    [Limit("Affected resources that a problem lists")]
     private const int MaxAffected = 500;
     private const int MaxRelated = 10;
 

@@ -6,6 +6,7 @@ namespace Jarvis.Server.Monitoring.Problems;
 internal static class ProblemLinker
 {
     /// <summary>How soon a problem must return to count as the same one.</summary>
+    [Limit("Time in which a problem that returns counts as the same problem")]
     public static readonly TimeSpan RecurrenceWindow = TimeSpan.FromMinutes(15);
 
     /// <summary>

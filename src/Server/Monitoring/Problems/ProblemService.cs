@@ -16,7 +16,10 @@ internal sealed class ProblemService(
     TimeProvider time
 )
 {
+    [Limit("Cleared alerts whose problems are listed as resolved")]
     private const int MaxRecords = 200;
+
+    [Limit("Latest alerts and incidents in the history of a problem")]
     private const int MaxHistoryRecords = 40;
     private const int MaxEventsPerRecord = 100;
 

@@ -19,6 +19,7 @@ public sealed record AcknowledgeRequest([property: MaxLength(ProblemActions.MaxR
 /// <summary>Endpoints for problems.</summary>
 internal static class ProblemsApi
 {
+    [Limit("Open problems in one response")]
     private const int MaxListed = 500;
 
     public static void MapProblemsApi(this IEndpointRouteBuilder app)

@@ -34,8 +34,13 @@ internal static class Guardrails
         "The API token is monitor-only, so Jarvis cannot apply fixes. "
         + "To allow them, run the \"Monitor and manage\" commands in docs/reference/privileges.md on a node.";
 
+    [Limit("Attempts to fix a problem before Jarvis leaves it to you")]
     internal const int MaxAttempts = 3;
+
+    [Limit("Period in which the attempts to fix one problem are counted")]
     private static readonly TimeSpan RateLimitWindow = TimeSpan.FromHours(1);
+
+    [Limit("Period in which the attempts to fix one target are counted")]
     private static readonly TimeSpan FlappingWindow = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan StaleAttemptAge = TimeSpan.FromMinutes(10);
 

@@ -5,6 +5,7 @@ namespace Jarvis.Server.Monitoring.Remediation;
 /// <summary>Makes a maintenance window active for a duration from each occurrence of a schedule.</summary>
 public sealed record MaintenanceRepeat(string Schedule, string TimeZone, int DurationMinutes)
 {
+    [Limit("Duration of each period of a recurring maintenance window")]
     private const int MaxDurationMinutes = 7 * 24 * 60;
 
     /// <summary>Reads the schedule as a user typed it, and returns the recurrence in its stored form.</summary>

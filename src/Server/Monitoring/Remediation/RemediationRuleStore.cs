@@ -13,7 +13,10 @@ namespace Jarvis.Server.Monitoring.Remediation;
 /// <summary>Stores autonomy rules and maintenance windows. Each change is also posted as an event.</summary>
 internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvider time) : IClusterData, IAccountData
 {
+    [Limit("Maintenance windows that have not ended")]
     internal const int MaxWindows = 500;
+
+    [Limit("Maintenance windows per user that have not ended")]
     internal const int MaxWindowsPerUser = 250;
 
     /// <summary>Ended windows are kept for a while, so that users can look up why an alert was suppressed.</summary>

@@ -12,6 +12,7 @@ internal sealed class WindowExpiryWorker(
     WorkerSupervisor supervisor
 ) : PeriodicWorker(supervisor, "maintenance windows")
 {
+    [Limit("Time for which a target must run again to end a maintenance window without an end")]
     private static readonly TimeSpan MinRunTime = TimeSpan.FromHours(1);
 
     private readonly ClockJumpDetector _clock = new(time);

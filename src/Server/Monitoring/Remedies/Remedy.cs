@@ -34,6 +34,7 @@ internal sealed partial record Remedy(
     string? Action
 )
 {
+    [Limit("Buttons of one problem or recommendation")]
     private const int MaxPerProblem = 25;
     private const int MaxNameLength = 60;
 

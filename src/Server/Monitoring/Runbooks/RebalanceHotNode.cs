@@ -18,6 +18,7 @@ internal sealed class RebalanceHotNode : Runbook
     private const int MaxChecks = 8;
 
     /// <summary>A short spike does not justify a migration.</summary>
+    [Limit("Time for which a node must be low on memory before a migration is proposed")]
     private static readonly TimeSpan MinDuration = TimeSpan.FromMinutes(10);
 
     public override string Name => "rebalance-hot-node";

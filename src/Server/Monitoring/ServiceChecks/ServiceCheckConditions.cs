@@ -16,6 +16,7 @@ namespace Jarvis.Server.Monitoring.ServiceChecks;
 internal static class ServiceCheckConditions
 {
     /// <summary>Long enough for the monitor to detect an outage of the guest or its node first.</summary>
+    [Limit("Minimum time for which a service check must fail to raise an alert")]
     private static readonly TimeSpan MinFailureTime = TimeSpan.FromMinutes(1);
 
     private static readonly Rule[] Rules =

@@ -10,7 +10,10 @@ namespace Jarvis.Server.Monitoring.ServiceChecks;
 /// </summary>
 internal sealed class ServiceCheckRegistry(ServiceCheckStore store) : IDisposable, IClusterData
 {
+    [Limit("Service checks per guest")]
     internal const int MaxPerGuest = 20;
+
+    [Limit("Service checks per cluster")]
     internal const int MaxPerCluster = 2_000;
     private readonly SemaphoreSlim _lock = new(1, 1);
     private volatile ImmutableDictionary<string, TrackedCheck>? _checks;

@@ -15,6 +15,7 @@ internal sealed class ServiceCheckRunner(
     TimeProvider time
 ) : IGuestServiceChecks
 {
+    [Limit("Time after a guest's start in which failed service checks are not counted")]
     internal static readonly TimeSpan BootTime = TimeSpan.FromMinutes(3);
 
     public async Task<IReadOnlyList<ServiceCheckSummary>> ListAsync(

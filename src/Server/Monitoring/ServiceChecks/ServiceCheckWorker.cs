@@ -21,11 +21,14 @@ internal sealed class ServiceCheckWorker(
     private const int MaxConcurrentNetworkChecks = 256;
 
     /// <summary>Leaves one of a node's four SSH channels for tools.</summary>
+    [Limit("Service checks that run inside guests at a time")]
     private const int MaxConcurrentGuestChecks = 3;
 
     /// <summary>Spreads the first runs after a start, and with them all later runs.</summary>
     private const int MaxFirstRunsPerTick = 100;
     private static readonly TimeSpan TickInterval = TimeSpan.FromSeconds(5);
+
+    [Limit("Longest time between two runs of a service check that does not pass")]
     private static readonly TimeSpan MaxRetryInterval = TimeSpan.FromMinutes(1);
     private readonly SemaphoreSlim _networkSlots = new(MaxConcurrentNetworkChecks);
     private readonly SemaphoreSlim _guestSlots = new(MaxConcurrentGuestChecks);

@@ -14,6 +14,7 @@ namespace Jarvis.Server.Notifications.Channels;
 internal sealed partial class AppriseChannel(ChannelHttpClient http) : NotificationChannel
 {
     /// <summary>Apprise's limits for Teams and Pushover. By default, it passes a longer text on to the service.</summary>
+    [Limit("Characters in a message to Apprise")]
     private const int MaxBodyLength = 1_000;
     private const int MaxTitleLength = 250;
 

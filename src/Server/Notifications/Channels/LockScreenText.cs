@@ -5,7 +5,10 @@ namespace Jarvis.Server.Notifications.Channels;
 /// <summary>Reduces the text of a problem to what a phone's lock screen shows. The linked page has the rest.</summary>
 internal static class LockScreenText
 {
+    [Limit("Lines below the title of a push about a problem")]
     private const int MaxLines = 3;
+
+    [Limit("Characters in a line of a push")]
     private const int MaxLineLength = 120;
 
     public static string Create(OutboundMessage message)

@@ -22,15 +22,19 @@ internal sealed class NotificationAggregator(
     private static readonly TimeSpan NoReminderInterval = TimeSpan.FromDays(3650);
 
     /// <summary>How long a message that cannot be edited may wait for the result of a running fix.</summary>
+    [Limit("Time for which an e-mail waits for a running fix")]
     private static readonly TimeSpan MaxHold = TimeSpan.FromMinutes(5);
 
     /// <summary>How long the first push of a problem waits for its cause and fix.</summary>
+    [Limit("Time for which a push waits for the cause and the fix")]
     private const int PushHoldSeconds = 10;
 
     /// <summary>How long the push of a problem that has returned waits for its fix, unless an operator is needed.</summary>
+    [Limit("Time for which the push about a returning problem waits for the outcome")]
     private const int ReturnedPushHoldSeconds = 60;
 
     /// <summary>How long a problem that has returned must stay resolved before a push says so.</summary>
+    [Limit("Time without another return before a returning problem is pushed as resolved")]
     private static readonly TimeSpan ReturnedResolutionHold = TimeSpan.FromMinutes(10);
 
     /// <summary>How long after a message a proposed fix or a call for an operator updates it without alerting again.</summary>

@@ -68,6 +68,8 @@ internal sealed class NotificationOutbox(AppDb db, TimeProvider time) : IDisposa
 {
     private const int MaxPendingPerChannel = 1_000;
     private const int MaxHistory = 5_000;
+
+    [Limit("Time for which a failed delivery is retried")]
     private static readonly TimeSpan MaxRetryDuration = TimeSpan.FromDays(1);
     private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromHours(1);
     private static readonly TimeSpan ClockTolerance = TimeSpan.FromMinutes(1);

@@ -17,6 +17,7 @@ internal sealed partial class OutboxDispatcher(
     WorkerSupervisor supervisor
 ) : Worker(supervisor, "notification delivery")
 {
+    [Limit("Simultaneous messages that are combined into one")]
     private const int BatchThreshold = 6;
     private const int MaxConsecutiveFailures = 2;
     private const int MaxBatchSize = 12;

@@ -15,6 +15,8 @@ internal sealed class CephRebootGuard(TargetResolver resolver, CephNooutLog noou
     private const int MaxClearAttempts = 6;
     private const string ClearCommand = "Run this on a node: ceph osd unset noout";
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(5);
+
+    [Limit("Time for Ceph to recover after a node's reboot")]
     private static readonly TimeSpan RecoveryTimeout = TimeSpan.FromMinutes(30);
 
     /// <summary>The Ceph node that is being rebooted, by cluster. Ceph cannot warn of a node that is only about to go down.</summary>

@@ -12,6 +12,8 @@ internal sealed class QDeviceRebootGuard(TargetResolver resolver, TimeProvider t
 {
     private const string ConnectedBinding = "QDevice: connected";
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(5);
+
+    [Limit("Time for the QDevice to reconnect after a node's reboot")]
     private static readonly TimeSpan ReconnectTimeout = TimeSpan.FromMinutes(5);
 
     /// <summary>Adds the QDevice's state to a plan. The gate itself warns if quorum would be lost.</summary>

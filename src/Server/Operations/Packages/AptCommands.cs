@@ -7,11 +7,16 @@ namespace Jarvis.Server.Operations.Packages;
 internal sealed record AptLimits
 {
     /// <summary>The total wait for another package manager.</summary>
+    [Limit("Time for which an update waits for another package manager's lock")]
     public TimeSpan LockWait { get; init; } = TimeSpan.FromMinutes(10);
 
     /// <summary>apt's own wait for the dpkg lock in each attempt. apt does not wait for its other locks.</summary>
     public TimeSpan DpkgLockWait { get; init; } = TimeSpan.FromMinutes(1);
+
+    [Limit("Time to refresh the package lists")]
     public TimeSpan Refresh { get; init; } = TimeSpan.FromMinutes(10);
+
+    [Limit("Time to upgrade the packages")]
     public TimeSpan Install { get; init; } = TimeSpan.FromHours(2);
 }
 
@@ -25,6 +30,7 @@ internal static class AptCommands
     public const int RepeatedQuestion = 123;
 
     /// <summary>Older package lists do not show that a system is up to date.</summary>
+    [Limit("Age of its package lists from which a guest no longer counts as up to date")]
     public const int MaxListAgeDays = 3;
 
     /// <summary>Without Mark-Auto, apt would mark each named package as manually installed.</summary>

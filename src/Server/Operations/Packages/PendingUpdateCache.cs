@@ -25,6 +25,7 @@ public sealed record PendingGuestUpdateList(IReadOnlyList<PendingGuestUpdates> I
 /// <summary>Remembers the checks of containers and VMs, each of which runs commands in the guest.</summary>
 internal sealed class PendingUpdateCache(TimeProvider time)
 {
+    [Limit("Time for which the result of a guest's update check is shown")]
     private static readonly TimeSpan MaxAge = TimeSpan.FromDays(1);
 
     private readonly ConditionalWeakTable<LiveCluster, ConcurrentDictionary<int, PendingGuestUpdates>> _checks = [];

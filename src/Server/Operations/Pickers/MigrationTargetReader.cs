@@ -10,6 +10,7 @@ namespace Jarvis.Server.Operations.Pickers;
 internal static class MigrationTargetReader
 {
     /// <summary>Each check takes several API calls, so only the nodes with the most free memory are checked.</summary>
+    [Limit("Online nodes with the most free memory that are checked as migration targets")]
     private const int MaxCheckedNodes = 16;
     private const int MaxParallelChecks = 4;
 

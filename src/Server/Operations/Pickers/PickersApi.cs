@@ -12,6 +12,7 @@ namespace Jarvis.Server.Operations.Pickers;
 /// <summary>Read-only endpoints that supply the choices in the dashboard's action dialogs.</summary>
 internal static class PickersApi
 {
+    [Limit("Container templates that are listed for download")]
     private const int MaxTemplates = 1_000;
     private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(5);
 

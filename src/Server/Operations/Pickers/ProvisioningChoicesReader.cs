@@ -12,8 +12,11 @@ namespace Jarvis.Server.Operations.Pickers;
 /// <summary>Collects the choices for a guest on a node. A list that fails or hangs does not hold up the others.</summary>
 internal sealed class ProvisioningChoicesReader(LookupService lookupService, TimeProvider time)
 {
+    [Limit("Templates or images that a dialog lists per storage and type")]
     private const int MaxFilesPerListing = 1_000;
     private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(2);
+
+    [Limit("Time for a dialog to list a storage's templates or images")]
     private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(8);
     private static readonly string[] MediaTypes = ["vztmpl", "iso", "import"];
 

@@ -19,6 +19,7 @@ internal sealed class ManagedSnapshotService(
     public const string ReplaceDescription = "delete the guest's earlier safety snapshots after a verified update";
 
     /// <summary>How many snapshots of a guest a recurring schedule keeps, and an update that is not verified.</summary>
+    [Limit("Snapshots per guest that a schedule keeps by default, and safety snapshots of unverified updates")]
     public const int DefaultKeep = 7;
 
     private const int MaxListedNames = 5;

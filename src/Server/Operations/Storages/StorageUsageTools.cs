@@ -20,10 +20,14 @@ internal sealed class StorageUsageTools(
     SpaceBreakdownReader breakdowns
 )
 {
+    [Limit("Volumes in the list of what uses a storage")]
     private const int MaxVolumes = 30;
+
+    [Limit("Snapshots in the list of what uses a storage")]
     private const int MaxSnapshots = 20;
 
     /// <summary>Each guest takes two calls. As many again are read if they have snapshots that Jarvis created.</summary>
+    [Limit("Largest guests of a storage whose snapshots and unused disks are read")]
     private const int MaxOwners = 12;
 
     [

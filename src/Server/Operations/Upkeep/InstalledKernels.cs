@@ -22,6 +22,7 @@ internal sealed partial record InstalledKernels(
     string? UnreadableFile
 )
 {
+    [Limit("Newest kernels that are never removed")]
     private const int NewestToKeep = 2;
 
     public IEnumerable<KernelPackage> Old => Packages.Where(package => package.KeptBecause is null);

@@ -31,8 +31,11 @@ internal sealed class UpgradeReadinessTools(
     ErrorCatalog catalog
 )
 {
+    [Limit("Failures, and warnings, that the upgrade readiness check lists")]
     private const int MaxFindings = 50;
     private const int MaxMessageLength = 600;
+
+    [Limit("Time for the upgrade readiness check")]
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(4);
 
     [

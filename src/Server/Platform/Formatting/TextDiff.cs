@@ -17,6 +17,7 @@ public sealed record TextDiff(
 )
 {
     // The comparison takes quadratic time in the worst case.
+    [Limit("Lines of a file whose versions are compared")]
     internal const int MaxLines = 5_000;
     internal const int MaxLength = 1_000_000;
     private const int ContextLines = 3;

@@ -12,6 +12,7 @@ internal static class LocalHealthClient
     public const string LivePath = "/api/health/live";
     public const string ReadyPath = "/api/health/ready";
 
+    [Limit("Time in which the server must answer `jarvis health`")]
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
 
     /// <param name="listener">The address and port that the server listens on. The address may be a wildcard.</param>

@@ -14,6 +14,7 @@ internal sealed record YamlError(int Line, string Message);
 /// <remarks>It reads parser events, because the library's document model has no depth limit and expands aliases.</remarks>
 internal sealed class YamlText
 {
+    [Limit("Levels of nesting in a runbook or another YAML file")]
     public const int MaxDepth = 8;
 
     private readonly Dictionary<string, int> _lines = new(StringComparer.Ordinal);

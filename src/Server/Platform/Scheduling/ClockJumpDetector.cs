@@ -6,7 +6,10 @@ namespace Jarvis.Server.Platform.Scheduling;
 /// </summary>
 internal sealed class ClockJumpDetector(TimeProvider time)
 {
+    [Limit("Jump of the server's clock that delays standing requests and reminders")]
     private static readonly TimeSpan MinJump = TimeSpan.FromMinutes(10);
+
+    [Limit("Time for which they then wait for the clock to be corrected")]
     private static readonly TimeSpan SettleTime = TimeSpan.FromMinutes(5);
 
     private (DateTimeOffset Time, long Timestamp) _trusted = (time.GetUtcNow(), time.GetTimestamp());

@@ -12,6 +12,8 @@ namespace Jarvis.Server.Platform.Secrets;
 internal sealed record Keyring(IReadOnlyList<SecretKey> Keys, string? ExternalKeyId)
 {
     public const string FileName = "secrets.key";
+
+    [Limit("Current and retired keys in `secrets.key`")]
     public const int MaxKeys = 10_000;
     private const string ClearPrefix = "jarvis-keyring:1:";
     private const int ChecksumLength = 8;

@@ -20,6 +20,8 @@ internal sealed class LocalCertificateAuthority(string folder, SecretProtector p
     // automatic.
     private static readonly TimeSpan LeafLifetime = TimeSpan.FromDays(397);
     private static readonly TimeSpan AuthorityLifetime = TimeSpan.FromDays(3650);
+
+    [Limit("Time before its expiry at which the built-in CA renews the server's certificate")]
     private static readonly TimeSpan RenewBefore = TimeSpan.FromDays(30);
     private static readonly TimeSpan ClockSkew = TimeSpan.FromDays(1);
 

@@ -17,6 +17,7 @@ public sealed record AuthorityView(string Fingerprint, string Pem);
 /// </summary>
 internal sealed partial class ServerCertificate : PeriodicWorker
 {
+    [Limit("Time in which a changed certificate file is loaded")]
     private static readonly TimeSpan FileCheckInterval = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan RenewalCheckInterval = TimeSpan.FromMinutes(10);
     private readonly TlsOptions _tls;

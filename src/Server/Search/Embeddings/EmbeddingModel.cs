@@ -10,6 +10,7 @@ namespace Jarvis.Server.Search.Embeddings;
 internal sealed partial class EmbeddingModel(string configuredFolder, TimeProvider time, ILogger<EmbeddingModel> log)
     : IDisposable
 {
+    [Limit("Idle time after which the search's embedding model is unloaded")]
     public static readonly TimeSpan IdleTimeout = TimeSpan.FromMinutes(10);
 
     private readonly string _folder = Path.GetFullPath(

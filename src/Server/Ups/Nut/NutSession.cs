@@ -6,9 +6,11 @@ namespace Jarvis.Server.Ups.Nut;
 internal sealed class NutSession(Stream stream, NutAddress address)
 {
     /// <summary>A power distribution unit with 48 outlets has about 1,000 variables.</summary>
+    [Limit("Lines in a response of a NUT server")]
     internal const int MaxLines = 4_096;
 
     /// <summary>NUT limits a value to 256 bytes.</summary>
+    [Limit("Size of a line from a NUT server")]
     internal const int MaxLineBytes = 2_048;
 
     private readonly byte[] _buffer = new byte[MaxLineBytes];

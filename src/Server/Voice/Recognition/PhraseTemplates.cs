@@ -11,6 +11,7 @@ namespace Jarvis.Server.Voice.Recognition;
 internal static class PhraseTemplates
 {
     /// <summary>With more guests than this, running guests take priority.</summary>
+    [Limit("Guests beyond which the built-in recognizer knows only the running ones by name")]
     private const int MaxNames = 300;
 
     /// <summary>The wake phrase for an always-on microphone.</summary>

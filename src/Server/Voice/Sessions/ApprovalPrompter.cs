@@ -6,6 +6,7 @@ namespace Jarvis.Server.Voice.Sessions;
 internal sealed class ApprovalPrompter(VoiceService service, VoiceUser user, FollowUpWindow followUp)
 {
     /// <summary>A listener cannot review a longer job.</summary>
+    [Limit("Steps of a job that can be approved by voice")]
     private const int MaxSpokenSteps = 5;
 
     /// <summary>The instruction after a plan takes about this long, and a user may answer during it.</summary>

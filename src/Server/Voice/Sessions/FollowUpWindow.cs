@@ -5,6 +5,7 @@ namespace Jarvis.Server.Voice.Sessions;
 /// </summary>
 internal sealed class FollowUpWindow(TimeProvider time)
 {
+    [Limit("Time after a question from the assistant in which you can omit the wake word")]
     private static readonly TimeSpan Duration = TimeSpan.FromSeconds(10);
     private DateTimeOffset _start;
     private DateTimeOffset _end;

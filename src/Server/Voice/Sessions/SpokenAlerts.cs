@@ -11,6 +11,7 @@ namespace Jarvis.Server.Voice.Sessions;
 /// </summary>
 internal static class SpokenAlerts
 {
+    [Limit("Alerts that are read aloud at once")]
     private const int MaxSpokenAlerts = 3;
 
     public static IReadOnlyList<string> ToSentences(IReadOnlyList<Notification> alerts)

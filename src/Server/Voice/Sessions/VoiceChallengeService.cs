@@ -13,6 +13,7 @@ public sealed record Challenge(string ApprovalId, string Words, DateTimeOffset E
 /// </summary>
 internal sealed class VoiceChallengeService(SafetyKernel kernel, TimeProvider time) : IAccountData
 {
+    [Limit("Time to say the two words that approve an action")]
     private static readonly TimeSpan Lifetime = TimeSpan.FromSeconds(60);
 
     /// <summary>

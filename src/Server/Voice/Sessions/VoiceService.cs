@@ -27,7 +27,11 @@ internal sealed partial class VoiceService : IDisposable
 {
     public const string Channel = "voice";
     private const int MaxDevices = 1_000;
+
+    [Limit("Voice sessions")]
     private const int MaxSessions = 32;
+
+    [Limit("Voice sessions per user")]
     private const int MaxSessionsPerUser = 16;
     private readonly SpeechRecognizerPool _recognizers;
     private readonly PhraseCache _cache;

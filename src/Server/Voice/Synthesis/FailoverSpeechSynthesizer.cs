@@ -14,6 +14,7 @@ internal sealed class FailoverSpeechSynthesizer(
 )
 {
     /// <summary>How long an engine may take before the next one is started in parallel.</summary>
+    [Limit("Time for a speech server to answer before a local engine takes over")]
     public static readonly TimeSpan HedgeDelay = TimeSpan.FromMilliseconds(400);
     private static readonly TimeSpan EngineTimeout = TimeSpan.FromSeconds(20);
     private int _preferredEngine;

@@ -16,6 +16,8 @@ internal sealed class PhraseCache(DataFolder data, TimeProvider time) : IAsyncDi
 
     /// <summary>About 200 sentences.</summary>
     private const int MaxMemoryBytes = 16 * 1024 * 1024;
+
+    [Limit("Retention of synthesized speech")]
     private static readonly TimeSpan Retention = TimeSpan.FromDays(7);
     private readonly MemoryCache _memory = new(new MemoryCacheOptions { SizeLimit = MaxMemoryBytes });
     private readonly Lock _lock = new();

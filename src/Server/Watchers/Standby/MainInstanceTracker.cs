@@ -6,15 +6,19 @@ namespace Jarvis.Server.Watchers.Standby;
 /// </summary>
 internal sealed class MainInstanceTracker
 {
+    [Limit("Unanswered check-ins after which a watcher reports Jarvis as down")]
     internal const int MissesUntilDown = 3;
 
     /// <summary>After a power cut, the watcher usually boots before the main instance.</summary>
+    [Limit("Unanswered check-ins after which a watcher that has just started reports Jarvis as down")]
     internal const int MissesUntilDownAtStart = 24;
 
     /// <summary>Longer than a start, and than the default delay of messages that cannot be edited.</summary>
+    [Limit("Check-ins after which a watcher reports a Jarvis that cannot poll, store or notify")]
     internal const int FaultsUntilDown = 18;
 
     /// <summary>An instance that crashes soon after each start has one outage, not many.</summary>
+    [Limit("Healthy check-ins after which a watcher reports Jarvis as back")]
     internal const int AnswersUntilRecovered = 6;
 
     private bool _hasAnswered;

@@ -10,6 +10,7 @@ namespace Jarvis.Server.Assistant.Intents.Parsing;
 /// </summary>
 internal sealed partial class TokenizedText
 {
+    [Limit("Words in a request to the built-in assistant")]
     private const int MaxWords = 60;
 
     /// <summary>Replaces a name that was already recognized.</summary>

@@ -10,6 +10,7 @@ internal sealed class StateCheck(StandingRequestEntity request, IReadOnlyList<Li
     private static readonly TimeSpan StartTimeTolerance = TimeSpan.FromSeconds(15);
 
     /// <summary>A single node that is down leaves nothing to ask. A short network fault must not end the request.</summary>
+    [Limit("Time for which a cluster must be unreachable to meet the condition `down`")]
     private static readonly TimeSpan MaxUnreachableTime = TimeSpan.FromMinutes(5);
 
     private bool WaitsForUp => Request.Condition is StandingCondition.Up;

@@ -9,6 +9,7 @@ namespace Jarvis.Server.Assistant.StandingRequests.Conditions;
 internal sealed class UsageCheck(StandingRequestEntity request, IReadOnlyList<LiveCluster> clusters, DateTimeOffset now)
     : ConditionCheck(request, clusters, now)
 {
+    [Limit("Default usage threshold of a standing request")]
     internal const int DefaultPercent = 90;
     private const string Memory = "memory";
     private const string Cpu = "CPU";

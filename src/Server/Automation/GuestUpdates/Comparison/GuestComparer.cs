@@ -34,6 +34,8 @@ internal sealed class GuestComparer(
 )
 {
     private const int MaxListedProblems = 6;
+
+    [Limit("Minimum time between the two samples of what runs in a guest before its update")]
     private static readonly TimeSpan MinSampleDistance = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan StartTimeout = TimeSpan.FromMinutes(2);
 

@@ -13,6 +13,7 @@ internal sealed class ScriptUpdate(
     GuestInspector inspector
 ) : IUpdatePart
 {
+    [Limit("Time for the update of a community script")]
     private static readonly TimeSpan Limit = TimeSpan.FromHours(2);
 
     /// <summary>The scripts call <c>clear</c>, which needs a terminal type. The command has no shebang, so it needs a shell.</summary>

@@ -16,6 +16,7 @@ internal sealed class GuestUpdateBackups(
 )
 {
     /// <summary>No retention removes these backups, so a schedule would otherwise fill the storage.</summary>
+    [Limit("Protected backups from earlier updates that block a guest's next update")]
     public const int MaxKeptBackups = 3;
 
     /// <summary>Marks the backups in Proxmox, including those of earlier releases, so it must not be reworded.</summary>

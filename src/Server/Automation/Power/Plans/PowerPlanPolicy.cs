@@ -35,9 +35,11 @@ internal static class PowerPlanPolicy
     private const double FullChargePercent = 90;
 
     /// <summary>A worn battery may never reach the charge that the start waits for.</summary>
+    [Limit("Time for which a power plan waits for the battery to recharge")]
     private static readonly TimeSpan MaxRechargeWait = TimeSpan.FromHours(6);
 
     /// <summary>The NUT server can run in a guest that waits for the start.</summary>
+    [Limit("Time without contact to the UPS after a node's boot, after which a power plan starts the cluster")]
     private static readonly TimeSpan MaxContactWait = TimeSpan.FromMinutes(10);
 
     /// <summary>Applies the readings to the record of the outage. Returns null if there is none.</summary>

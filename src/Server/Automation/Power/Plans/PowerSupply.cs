@@ -11,6 +11,7 @@ internal sealed record PowerSupply(IReadOnlyList<UpsStatus> Upses, int Required)
     private const int MaxNames = 8;
 
     /// <summary>A UPS can miss a poll, and some report their outlets as off during a self-test.</summary>
+    [Limit("Time after which a silent or switched-off UPS no longer counts as a power supply")]
     private static readonly TimeSpan MinFailureDuration = TimeSpan.FromSeconds(30);
 
     public bool HasRemovedUps { get; init; }

@@ -10,18 +10,23 @@ namespace Jarvis.Server.Automation.Power.Plans;
 internal static class UpsCutPolicy
 {
     /// <summary>A shorter dip does nothing, unless the battery is low.</summary>
+    [Limit("Shortest power cut to which a power plan reacts, unless the battery is low")]
     public static readonly TimeSpan MinCutDuration = TimeSpan.FromSeconds(15);
 
     /// <summary>Mains power that lasts a shorter time does not end a cut.</summary>
+    [Limit("Time on mains power after which the times on battery no longer add up")]
     public static readonly TimeSpan MinMainsDuration = TimeSpan.FromMinutes(1);
 
     /// <summary>The default <c>DEADTIME</c> of <c>upsmon</c>.</summary>
+    [Limit("Time without contact to a UPS on battery that starts the shutdown, if its runtime is unknown")]
     public static readonly TimeSpan DeadTime = TimeSpan.FromSeconds(15);
 
     /// <summary>If Jarvis starts this long after the shutdown was due and the nodes still run, the power came back.</summary>
+    [Limit("Time past its due shutdown after which a restarted Jarvis discards a stored power cut")]
     private static readonly TimeSpan MaxOverdue = TimeSpan.FromMinutes(10);
 
     /// <summary>A shutdown that could not run, as with the kill switch on, must not follow days after the last reading.</summary>
+    [Limit("Time for which a shutdown that cannot run stays due without contact to the UPS")]
     private static readonly TimeSpan MaxSilentDueTime = TimeSpan.FromHours(1);
 
     /// <summary>Applies a reading to the record of a cut. Returns null if there is no cut.</summary>

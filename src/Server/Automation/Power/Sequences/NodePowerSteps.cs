@@ -12,6 +12,7 @@ internal sealed class NodePowerSteps(NodeWaker waker)
     /// <summary>A node that is still up this long after the request to power off has not received or obeyed it.</summary>
     public static readonly TimeSpan PowerOffTimeout = TimeSpan.FromMinutes(5);
 
+    [Limit("Time for which a cluster's start waits for a node")]
     private static readonly TimeSpan BootTimeout = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan QuorumTimeout = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan WakeInterval = TimeSpan.FromSeconds(30);

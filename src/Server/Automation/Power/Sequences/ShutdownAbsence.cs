@@ -6,6 +6,7 @@ namespace Jarvis.Server.Automation.Power.Sequences;
 internal sealed class ShutdownAbsence(PlannedAbsence absence)
 {
     /// <summary>Long enough for a power cut and the recharge of the battery.</summary>
+    [Limit("Time for which watchers stay silent after an announced shutdown")]
     private static readonly TimeSpan Duration = TimeSpan.FromHours(24);
 
     /// <summary>There is only one announcement, which a run in another cluster must not withdraw.</summary>

@@ -18,6 +18,7 @@ public sealed record ShutdownSettings(
 /// <summary>Orders the guests of a shutdown across all nodes, and estimates its duration.</summary>
 internal static class ShutdownOrder
 {
+    [Limit("Guests per node that shut down at a time")]
     public const int MaxParallelPerNode = 8;
 
     private const int TypicalVmSeconds = 30;

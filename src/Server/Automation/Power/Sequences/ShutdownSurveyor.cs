@@ -40,6 +40,7 @@ internal sealed class ShutdownSurveyor(
 )
 {
     /// <summary>The time that a node which shuts down gives a guest without a shutdown timeout.</summary>
+    [Limit("Minimum wait for a guest without its own timeout, in a shutdown that a user requests")]
     private const int ProxmoxTimeoutSeconds = 180;
 
     /// <param name="cluster">The cluster.</param>

@@ -12,6 +12,7 @@ namespace Jarvis.Server.Clusters.Queries.Guests;
 /// </summary>
 internal sealed class GuestAddressCache(GuestSystemReader reader, ClusterClients clients, TimeProvider clock)
 {
+    [Limit("Guests whose IP addresses one request reads from Proxmox")]
     private const int MaxBatchSize = 32;
     private const int MaxAddresses = 8;
 
@@ -20,6 +21,8 @@ internal sealed class GuestAddressCache(GuestSystemReader reader, ClusterClients
 
     private static readonly TimeSpan MinBatchInterval = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(1);
+
+    [Limit("Time for which a guest's IP addresses are reused")]
     private static readonly TimeSpan CacheDuration = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan BootTime = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan RetryWhileBooting = TimeSpan.FromSeconds(20);

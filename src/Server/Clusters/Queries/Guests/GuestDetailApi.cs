@@ -12,6 +12,7 @@ namespace Jarvis.Server.Clusters.Queries.Guests;
 /// <summary>REST endpoints for guests' addresses, file systems, notes and pending changes.</summary>
 internal static class GuestDetailApi
 {
+    [Limit("IDs in one request for IP addresses")]
     private const int MaxVmids = 200;
     private static readonly TimeSpan SystemCacheDuration = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan ConfigCacheDuration = TimeSpan.FromSeconds(2);

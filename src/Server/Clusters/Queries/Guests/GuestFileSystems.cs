@@ -30,13 +30,27 @@ internal sealed class GuestFileSystems(
 )
 {
     private const string CheckName = "file systems";
+
+    [Limit("Monitored file systems per guest")]
     private const int MaxMountsPerGuest = 64;
+
+    [Limit("Minimum VMs whose file systems are read in each pass")]
     private const int MinVmsPerPass = 6;
+
+    [Limit("VMs per node whose file systems are read in each pass")]
     private const int VmsPerPassAndNode = 2;
+
+    [Limit("VMs whose file systems are read in the first pass after a start")]
     private const int MinVmsInFirstPass = 64;
+
+    [Limit("Largest file systems per guest that get a history and a forecast")]
     private const int MaxRecordedPerVm = 4;
+
+    [Limit("File systems per cluster that get a history")]
     private const int MaxRecordedPerCluster = 4096;
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(4);
+
+    [Limit("Time before a guest agent that did not answer is asked for its file systems again")]
     private static readonly TimeSpan RetryAfterFailure = TimeSpan.FromMinutes(20);
     private static readonly TimeSpan BootTime = TimeSpan.FromMinutes(3);
 

@@ -33,6 +33,7 @@ internal sealed record GuestOptions(bool HasAgent, IReadOnlyList<GuestVolume> Mo
 /// </summary>
 internal sealed class GuestOptionCache(LookupService lookupService, TimeProvider clock)
 {
+    [Limit("Time after which the options of a VM without a guest agent are read again")]
     private static readonly TimeSpan MaxAge = TimeSpan.FromHours(6);
 
     private readonly ConditionalWeakTable<LiveCluster, ConcurrentDictionary<int, Entry>> _entries = [];

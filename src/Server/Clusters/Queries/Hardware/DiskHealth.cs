@@ -6,6 +6,7 @@ namespace Jarvis.Server.Clusters.Queries.Hardware;
 /// <summary>Evaluates a disk's SMART data.</summary>
 internal static class DiskHealth
 {
+    [Limit("Remaining life of an SSD below which it raises an alert")]
     private const double MinLifeLeftPercent = 10;
 
     /// <summary>smartmontools' names of ATA attributes whose normalized value is the remaining life in percent.</summary>

@@ -11,7 +11,10 @@ namespace Jarvis.Server.Clusters.Queries.Journal;
 /// <summary>The endpoint of a node's Logs tab. Unlike a tool, following the journal adds nothing to the audit log.</summary>
 internal static partial class JournalApi
 {
+    [Limit("Matches that one search of a node's journal returns")]
     private const int MaxLines = 500;
+
+    [Limit("Most lines of a node's journal that a search can cover")]
     private const int MaxDepth = 50_000;
     private const int MaxSearchLength = 200;
     private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(1);

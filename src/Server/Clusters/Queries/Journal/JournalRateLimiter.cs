@@ -3,6 +3,7 @@ namespace Jarvis.Server.Clusters.Queries.Journal;
 /// <summary>Limits each user's journal requests, because every one starts a process on the node.</summary>
 internal sealed class JournalRateLimiter(TimeProvider time)
 {
+    [Limit("Journal requests per user and minute")]
     public const int MaxRequestsPerMinute = 120;
 
     private readonly Dictionary<string, int> _requests = new(StringComparer.Ordinal);

@@ -8,6 +8,7 @@ namespace Jarvis.Server.Clusters.Queries.Journal;
 /// <summary>Classifies untrusted journal lines and prepares them for display.</summary>
 internal static partial class JournalText
 {
+    [Limit("Characters that are shown of a journal line")]
     public const int MaxLineLength = 1_000;
 
     /// <summary>Longer than a shown line, so that a secret is not cut before it is recognized.</summary>

@@ -7,10 +7,13 @@ namespace Jarvis.Server.Clusters.Queries.Journal;
 /// <summary>Searches a node's journal over the API, for the Logs tab and for <c>get_journal</c>.</summary>
 internal sealed class NodeJournalReader(ErrorCatalog catalog, TimeProvider time)
 {
+    [Limit("Lines of a node's journal that a search covers by default")]
     public const int DefaultDepth = 5_000;
 
     /// <summary>Not a real unit: selects the kernel's lines of the whole journal.</summary>
     private const string KernelUnit = "kernel.service";
+
+    [Limit("Period of the journal that is shown for one unit")]
     private const int UnitJournalDays = 7;
     private const int LinesPerBatch = 500;
     private static readonly Version FirstVersionWithFilters = new(9, 2, 4);

@@ -41,6 +41,8 @@ internal sealed class AppFactsReader(
 )
 {
     private const string Source = "apps in the guest";
+
+    [Limit("Broken apps whose logs a diagnosis reads")]
     private const int MaxApps = 3;
     private const int LogLines = 30;
 

@@ -8,6 +8,7 @@ namespace Jarvis.Server.Investigation.Diagnosis.Facts;
 /// <summary>Runs the reads of one diagnosis, each with a timeout, and records which sources could be read.</summary>
 internal sealed class FactReader(LiveCluster cluster, LookupService lookups, TimeProvider time)
 {
+    [Limit("Time for each request of a diagnosis to Proxmox")]
     private static readonly TimeSpan SourceTimeout = TimeSpan.FromSeconds(8);
     private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(5);
 

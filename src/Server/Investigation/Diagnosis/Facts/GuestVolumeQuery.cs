@@ -7,7 +7,10 @@ namespace Jarvis.Server.Investigation.Diagnosis.Facts;
 /// <summary>Tests the host paths of a guest, and looks for its local volumes on the other nodes.</summary>
 internal sealed class GuestVolumeQuery(FactReader reader, NodeStorageProbe probe)
 {
+    [Limit("Host paths of a guest that a diagnosis tests")]
     private const int MaxPaths = 8;
+
+    [Limit("Storages that a diagnosis searches for a missing volume")]
     private const int MaxStorages = 2;
 
     public async Task<GuestFacts> ReadAsync(GuestFacts guest, CancellationToken cancellationToken)

@@ -25,7 +25,10 @@ internal sealed record JournalRequest(string Node, DateTimeOffset At, DateTimeOf
 /// </summary>
 internal sealed class JournalQuery(FactReader reader, GuestStopAnalyzer stopAnalyzer)
 {
+    [Limit("Lines in a part of the journal, beyond which a diagnosis leaves out repetitions")]
     public const int MaxLinesPerPart = 5_000;
+
+    [Limit("Period of the journal before a fault that a diagnosis reads on the target's node")]
     public static readonly TimeSpan History = TimeSpan.FromHours(24);
 
     private static readonly TimeSpan[] PartAges = [TimeSpan.FromHours(4), History, TimeSpan.FromDays(7)];

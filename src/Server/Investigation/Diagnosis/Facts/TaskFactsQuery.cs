@@ -15,12 +15,21 @@ namespace Jarvis.Server.Investigation.Diagnosis.Facts;
 /// <param name="until">Later tasks are not of interest.</param>
 internal sealed class TaskFactsQuery(FactReader reader, Symptom symptom, string? node, int? vmid, DateTimeOffset until)
 {
+    [Limit("Nodes whose failed tasks a diagnosis searches")]
     public const int MaxNodes = 16;
+
+    [Limit("Period in which a diagnosis searches for failed tasks")]
     public static readonly TimeSpan History = TimeSpan.FromDays(7);
 
     private const int MaxTasks = 200;
+
+    [Limit("Logs of failed tasks that a diagnosis reads")]
     private const int MaxLogs = 5;
+
+    [Limit("Logs of successful tasks that a diagnosis reads")]
     private const int MaxLogsOfSuccesses = 4;
+
+    [Limit("Last lines of a task log that a diagnosis reads")]
     private const int MaxLogLines = 5_000;
     private const int MaxLineLength = 4_000;
 

@@ -12,6 +12,7 @@ internal static class HardwareRules
     private static readonly TimeSpan Delay = TimeSpan.FromMinutes(10);
 
     /// <summary>How long the last state of an unreachable UPS counts as evidence. Few batteries last longer.</summary>
+    [Limit("Time for which a diagnosis uses the last state of an unreachable UPS")]
     private static readonly TimeSpan MaxUpsSilence = TimeSpan.FromHours(2);
 
     /// <summary>Finds the reason for a journal that ends without a shutdown.</summary>

@@ -13,6 +13,7 @@ namespace Jarvis.Server.Monitoring.HealthChecks.JarvisUpdates;
 /// <param name="RefreshedAt">When apt last reached the repository. Null if it never has.</param>
 internal sealed record AptPackage(string Installed, string? Update, DateTimeOffset? RefreshedAt)
 {
+    [Limit("Age of apt's lists from which Jarvis reports that it cannot check for its own updates")]
     private static readonly TimeSpan MaxListAge = TimeSpan.FromDays(7);
 
     /// <summary>Returns why the lists cannot show whether there is an update, or null if they can.</summary>

@@ -20,7 +20,11 @@ internal sealed class WeeklyReportBuilder(
 )
 {
     public const int MaxFindingsPerKind = 20;
+
+    [Limit("Fullest storages in the weekly report")]
     private const int MaxStorages = 10;
+
+    [Limit("Fixes in the weekly report")]
     private const int MaxFixes = 20;
     private const int MaxRecommendations = 3;
     private static readonly TimeSpan Period = TimeSpan.FromDays(7);

@@ -23,6 +23,8 @@ internal sealed class CustomRunbook(
 {
     private const string DefaultCooldown = "10m";
     private const string DefaultVerificationTimeout = "5m";
+
+    [Limit("Time in which the next step of a custom runbook must start")]
     private static readonly TimeSpan MaxTimeBetweenSteps = TimeSpan.FromHours(24);
 
     private readonly IReadOnlyList<RunbookCall> _calls = definition.Calls;

@@ -20,6 +20,7 @@ internal sealed class CustomRunbookService(
     TimeProvider time
 ) : IDisposable
 {
+    [Limit("Custom runbooks")]
     public const int MaxRunbooks = 100;
 
     private readonly SemaphoreSlim _lock = new(1, 1);

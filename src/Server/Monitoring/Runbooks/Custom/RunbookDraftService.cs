@@ -18,6 +18,8 @@ internal sealed class RunbookDraftService(
     private const int MaxIncidents = 50;
     private const int MaxActions = 1000;
     private const int MaxDrafts = 5;
+
+    [Limit("Time for which the draft of a runbook is listed")]
     private static readonly TimeSpan MaxAge = TimeSpan.FromDays(7);
 
     /// <summary>Returns the draft for one incident or, without an ID, for the recently resolved ones.</summary>

@@ -22,6 +22,8 @@ internal sealed record ParsedRunbook(RunbookDefinition? Definition, IReadOnlyLis
 internal sealed class RunbookParser(ToolCatalogue catalog, IReadOnlyList<string> reservedNames, int writesPerIncident)
 {
     private const int MaxErrors = 20;
+
+    [Limit("Longest duration in a custom runbook")]
     private const int MaxDurationSeconds = 24 * 60 * 60;
 
     /// <param name="yaml">The runbook's text.</param>

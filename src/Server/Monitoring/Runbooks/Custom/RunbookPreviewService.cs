@@ -16,7 +16,10 @@ internal sealed class RunbookPreviewService(
     TimeProvider time
 )
 {
+    [Limit("Past incidents that the preview of a runbook searches")]
     private const int MaxIncidents = 500;
+
+    [Limit("Matches that the preview of a runbook shows")]
     private const int MaxMatches = 25;
 
     public async Task<RunbookPreview> PreviewAsync(string yaml, CancellationToken cancellationToken)

@@ -7,6 +7,7 @@ namespace Jarvis.Server.Monitoring.Runbooks.Custom;
 /// <summary>Builds the JSON schema of a custom runbook. The server validates runbooks against the same schema.</summary>
 internal static class RunbookSchema
 {
+    [Limit("Steps of a custom runbook, if the safety policy allows that many changes")]
     public const int MaxSteps = 10;
     public const string DurationHint = "Use a duration such as 90s, 5m or 1h30m.";
     private const int MaxConditions = 20;

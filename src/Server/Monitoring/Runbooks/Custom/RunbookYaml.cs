@@ -6,6 +6,7 @@ namespace Jarvis.Server.Monitoring.Runbooks.Custom;
 /// <summary>Reads the text of a runbook, which is often pasted from a web page or a chat.</summary>
 internal static partial class RunbookYaml
 {
+    [Limit("Size of a custom runbook")]
     public const int MaxBytes = 16 * 1024;
 
     public static YamlText Parse(string text) =>

@@ -14,7 +14,10 @@ namespace Jarvis.Server.Monitoring.ServiceChecks.Probes;
 /// </summary>
 internal sealed class HttpProbe(ServiceCheckSettings settings, TimeProvider time)
 {
+    [Limit("Part of a response that an HTTP check searches for its text")]
     internal const int MaxBodyBytes = 1024 * 1024;
+
+    [Limit("Redirects that an HTTP check follows")]
     internal const int MaxRedirects = 5;
     private const int BufferBytes = 8 * 1024;
     private DateTimeOffset? _certificateExpiresAt;

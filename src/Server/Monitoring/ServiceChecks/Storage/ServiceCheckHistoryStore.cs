@@ -10,10 +10,15 @@ namespace Jarvis.Server.Monitoring.ServiceChecks.Storage;
 /// </summary>
 internal sealed class ServiceCheckHistoryStore(AppDb db, TimeProvider time)
 {
+    [Limit("Status changes in the history of a service check")]
     internal const int MaxChangesPerCheck = 100;
     private const int SecondsPerHour = 3_600;
+
+    [Limit("Retention of the history of a service check")]
     private static readonly TimeSpan Retention = TimeSpan.FromDays(30);
     private static readonly TimeSpan RetentionInterval = TimeSpan.FromHours(6);
+
+    [Limit("Time between two saves of service check results, which a crash can lose")]
     private static readonly TimeSpan FlushInterval = TimeSpan.FromMinutes(2);
     private readonly Lock _lock = new();
     private readonly Dictionary<(string CheckId, long Hour), ServiceCheckHourEntity> _hours = [];

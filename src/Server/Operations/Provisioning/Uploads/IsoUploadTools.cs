@@ -13,7 +13,10 @@ namespace Jarvis.Server.Operations.Provisioning.Uploads;
 /// <summary>The tool that uploads an ISO image from a user's browser to a storage.</summary>
 internal sealed class IsoUploadTools(TargetResolver resolver, IsoUploader uploader)
 {
+    [Limit("Time for an upload")]
     private const int TwelveHours = 43_200;
+
+    [Limit("Size of an uploaded ISO image")]
     private const long MaxSize = 64L << 30;
     private const string Privilege = "Datastore.AllocateTemplate";
 

@@ -22,6 +22,8 @@ public sealed partial class UpgradeBackup(
     internal const string Marker = "upgrade-in-progress";
 
     private const string Prefix = "jarvis-pre-upgrade-";
+
+    [Limit("Time between two attempts at the backup before an upgrade")]
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMinutes(1);
     private readonly List<SchemaTarget> _targets = [.. allTargets];
     private bool _backedUp;
