@@ -10,9 +10,15 @@ using Microsoft.OpenApi;
 namespace Jarvis.Architecture;
 
 /// <summary>Builds the document of <c>/openapi/v1.json</c> without starting the server.</summary>
-public sealed class ApiDocumentFixture : IAsyncLifetime
+[CollectionDefinition]
+public sealed class ApiDocumentFixture : IAsyncLifetime, ICollectionFixture<ApiDocumentFixture>
 {
     private readonly DirectoryInfo _dataFolder = Directory.CreateTempSubdirectory("jarvis-openapi-");
+
+    private WebApplication? _app;
+
+    /// <summary>The services of the server, which is built but not started.</summary>
+    internal IServiceProvider Services => _app!.Services;
 
     internal string Json { get; private set; } = "";
 
@@ -23,24 +29,28 @@ public sealed class ApiDocumentFixture : IAsyncLifetime
     {
         var cancellationToken = TestContext.Current.CancellationToken;
         await using var errors = new StringWriter();
-        await using var app = await Product.BuildAsync(
+        _app = await Product.BuildAsync(
             HostingSetup.CreateIsolatedBuilder([new("Data:Folder", _dataFolder.FullName)]),
             errors,
             builder => builder.Services.PostConfigure<OpenApiOptions>(OpenApiSetup.DocumentName, RecordSchemaNames)
         ) ?? throw new InvalidOperationException(errors.ToString());
 
         // Registers the mapped endpoints, which otherwise happens when the server starts.
-        app.UseEndpoints(_ => { });
-        var document = await app
+        _app.UseEndpoints(_ => { });
+        var document = await _app
             .Services.GetRequiredKeyedService<IOpenApiDocumentProvider>(OpenApiSetup.DocumentName)
             .GetOpenApiDocumentAsync(cancellationToken);
         Json = await document.SerializeAsJsonAsync(OpenApiSpecVersion.OpenApi3_1, cancellationToken);
     }
 
-    public ValueTask DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
+        if (_app is not null)
+        {
+            await _app.DisposeAsync();
+        }
+
         _dataFolder.Delete(recursive: true);
-        return ValueTask.CompletedTask;
     }
 
     private void RecordSchemaNames(OpenApiOptions options)

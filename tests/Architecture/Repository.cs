@@ -40,6 +40,9 @@ internal static class Repository
 
     public static string[] Lines(string path) => File.ReadAllLines(FullPath(path));
 
+    /// <summary>Returns the cells of a tab-separated file, without its header.</summary>
+    public static IEnumerable<string[]> Table(string path) => Lines(path).Skip(1).Select(line => line.Split('\t'));
+
     public static string Text(string path) => File.ReadAllText(FullPath(path));
 
     private static string GetSourceFolder([CallerFilePath] string file = "") => Path.GetDirectoryName(file)!;

@@ -5,7 +5,8 @@ using System.Text.Json.Nodes;
 namespace Jarvis.Architecture;
 
 /// <summary>Checks the OpenAPI document and the TypeScript types that are generated from it.</summary>
-public sealed class RestContractTests(ApiDocumentFixture fixture) : IClassFixture<ApiDocumentFixture>
+[Collection<ApiDocumentFixture>]
+public sealed class RestContractTests(ApiDocumentFixture fixture)
 {
     private static readonly TimeSpan GeneratorTimeout = TimeSpan.FromMinutes(2);
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Text;
+using Jarvis.Architecture.Manual;
 using Jarvis.Safety;
 using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Tools;

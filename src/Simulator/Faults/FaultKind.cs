@@ -4,88 +4,10 @@ using Jarvis.Simulator.Engine.Guests;
 
 namespace Jarvis.Simulator.Faults;
 
-/// <summary>A kind of fault, with its target type and parameter names.</summary>
+/// <summary>A kind of fault, with its target type and parameter names. The rows are in <c>fault-kinds.tsv</c>.</summary>
 internal sealed record FaultKind(string Name, string TargetType, string[] Parameters)
 {
-    public static readonly IReadOnlyList<FaultKind> All =
-    [
-        new("guest-crash", "guest", []),
-        new("guest-poweroff", "guest", []),
-        new("guest-hang", "guest", []),
-        new("guest-halt", "guest", ["state"]),
-        new("guest-no-balloon", "guest", []),
-        new("guest-readonly-mount", "guest", []),
-        new("guest-service-down", "guest", []),
-        new("guest-bad-upgrade", "guest", []),
-        new("guest-upgrade-fails", "guest", []),
-        new("guest-apt-locked", "guest", []),
-        new("guest-dead-repository", "guest", []),
-        new("guest-unplug-fails", "guest", []),
-        new("guest-resize-fails", "guest", []),
-        new("guest-oom-loop", "guest", ["seconds"]),
-        new("guest-load", "guest", ["memory", "root", "data"]),
-        new("guest-swap-last", "guest", []),
-        new("app-unhealthy", "guest", ["app", "persistent"]),
-        new("app-restart-loop", "guest", ["app"]),
-        new("app-exit", "guest", ["app", "code", "persistent"]),
-        new("app-stopped", "guest", ["app"]),
-        new("app-discovery-hang", "guest", []),
-        new("app-engine-down", "guest", []),
-        new("app-engine-hang", "guest", []),
-        new("app-oversized", "guest", []),
-        new("app-hostile", "guest", []),
-        new("app-compose-changed", "guest", []),
-        new("app-compose-files-missing", "guest", []),
-        new("app-script-exit", "guest", ["code"]),
-        new("node-load", "node", ["cpu", "load", "memory", "root", "arc"]),
-        new("stock-repositories", "node", []),
-        new("node-off", "node", []),
-        new("node-reboot", "node", ["seconds"]),
-        new("node-hang", "node", []),
-        new("node-no-wake", "node", []),
-        new("pvestatd-stalled", "node", []),
-        new("quorum-lost", "cluster", []),
-        new("ceph", "cluster", ["seconds"]),
-        new("qdevice", "cluster", []),
-        new("qdevice-lost", "cluster", []),
-        new("qdevice-stopped", "node", []),
-        new("partition", "nodes", []),
-        new("disk-fill", "storage", ["gib-per-hour", "to-percent", "node", "reserved"]),
-        new("thin-metadata", "storage", ["to-percent", "node"]),
-        new("storage-offline", "storage", ["node"]),
-        new("service-fail", "node", ["service"]),
-        new("smart-fail", "node", ["disk", "mode"]),
-        new("zfs-degraded", "node", ["pool"]),
-        new("zfs-errors", "node", ["pool", "checksum", "data"]),
-        new("ceph-absent", "node", []),
-        new("ceph-warn", "cluster", ["health", "check"]),
-        new("backup-fail", "guest or *", ["error"]),
-        new("restore-fail", "guest or *", ["error"]),
-        new("restore-unbootable", "guest or *", []),
-        new("task-warnings", "node or *", []),
-        new("writes-ignored", "node or *", []),
-        new("backups-stored", "storage", ["vmid", "type", "ages", "verification", "bytes", "key"]),
-        new("replication-fail", "guest or *", ["error"]),
-        new("replication-disabled", "guest", []),
-        new("cert-expiring", "node", ["days", "certificate"]),
-        new("stale-lock", "guest", ["lock"]),
-        new("journal-line", "node", ["text", "program"]),
-        new("clock-jump", "node", ["seconds"]),
-        new("slow", "node or *", ["seconds", "path", "probability", "nth"]),
-        new("errors", "node or *", ["status", "path", "probability", "nth"]),
-        new("truncate", "node or *", ["path", "probability", "nth"]),
-        new("garble", "node or *", ["path", "probability", "nth"]),
-        new("reset", "node or *", ["path", "probability", "nth"]),
-        new("token-revoked", "token or *", []),
-        new("old-consoles", "node or *", []),
-        new("old-container-status", "cluster", []),
-        new("power-cut", "cluster", ["runtime", "charge", "seconds", "recharge"]),
-        new("ups-no-contact", "cluster", ["reason"]),
-        new("ups-replace-battery", "cluster", []),
-        new("ups-status", "cluster", ["text"]),
-        new("overheat", "node", ["celsius", "disk"]),
-        new("fan-fail", "node", []),
-    ];
+    public static readonly IReadOnlyList<FaultKind> All = [.. ReadAll()];
 
     public static double GetNumber(Fault fault, string name, double defaultValue) =>
         fault.Parameters.TryGetValue(name, out var text)
@@ -120,6 +42,17 @@ internal sealed record FaultKind(string Name, string TargetType, string[] Parame
         }
 
         ValidateTarget(cluster, faultKind, target);
+    }
+
+    private static IEnumerable<FaultKind> ReadAll()
+    {
+        using var reader = new StreamReader(typeof(FaultKind).Assembly.GetManifestResourceStream("fault-kinds.tsv")!);
+        return reader
+            .ReadToEnd()
+            .Split('\n', StringSplitOptions.RemoveEmptyEntries)
+            .Skip(1)
+            .Select(line => line.Split('\t'))
+            .Select(row => new FaultKind(row[0], row[1], row[2].Split(' ', StringSplitOptions.RemoveEmptyEntries)));
     }
 
     private static void ValidateTarget(VirtualCluster cluster, FaultKind kind, string target)

@@ -315,22 +315,4 @@ public sealed class FaultTests
         );
         Assert.Empty(lab.Cluster.Faults.List());
     }
-
-    [Fact]
-    public void Every_fault_kind_is_documented()
-    {
-        var manual = File.ReadAllText(Path.Combine(FindRepositoryRoot(), "docs", "development", "simulator.md"));
-        Assert.All(FaultKind.All, k => Assert.Contains($"| `{k.Name}` |", manual, StringComparison.Ordinal));
-    }
-
-    private static string FindRepositoryRoot()
-    {
-        var folder = new DirectoryInfo(AppContext.BaseDirectory);
-        while (folder is not null && !File.Exists(Path.Combine(folder.FullName, "Jarvis.slnx")))
-        {
-            folder = folder.Parent;
-        }
-
-        return folder?.FullName ?? throw new InvalidOperationException("no Jarvis.slnx above the tests");
-    }
 }

@@ -1,17 +1,14 @@
-using System.Globalization;
-using System.Text;
 using System.Text.Json;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Architecture;
+namespace Jarvis.Architecture.Manual;
 
 /// <summary>Generates the tool reference from the catalog.</summary>
 internal static class ToolsPage
 {
     private const string Introduction = """
         # Tools
-
-        Generated from the catalog by `make gen`. Do not edit.
 
         These are the tools that models, MCP clients, scripts and the dashboard can call. The tier determines how a call is approved:
 
@@ -20,30 +17,50 @@ internal static class ToolsPage
         - ORANGE calls wait until a user enters the approval passphrase.
         - BLACK tools never run.
 
-        The tier of a tool marked *can escalate* may be raised by its arguments. A tool that returns *untrusted text* returns content
+        The tier of a tool marked *can escalate* may be raised by its arguments. A tool marked *untrusted text* returns content
         from guests, logs or third parties. That text is treated as data, never as instructions, and it taints the turn that read it.
 
         Arguments marked `*` are required. With several clusters, `cluster` selects one. `GET /api/tools` returns the schemas.
 
-        | Tool | Tier | Arguments | Untrusted text | Description |
-        |---|---|---|---|---|
+        *Needs* lists the Proxmox privileges without which a tool always fails; some arguments need more. *Verified by* says what Jarvis
+        reads after a change, to confirm that it happened.
+
+        Generated from the catalog by `make gen`. Do not edit.
 
         """;
 
-    public static string Render(ToolCatalogue catalog)
-    {
-        var page = new StringBuilder(Introduction);
-        foreach (var tool in catalog.Tools)
-        {
-            var tier = tool.Tier.ToString().ToUpperInvariant() + (tool.CanBeRaised ? ", can escalate" : "");
-            page.Append(
-                CultureInfo.InvariantCulture,
-                $"| `{tool.Name}` | {tier} | {Arguments(tool.Schema)} | {(tool.Outside ? "yes" : "no")} | {EscapeCell(tool.Description)} |\n"
-            );
-        }
+    public static string Render(ToolCatalogue catalog) =>
+        Introduction
+        + Markdown.Sections(
+            "Tool | Tier | Arguments | Description | Needs | Verified by",
+            catalog.Tools.Select(tool => (Features.GetHeading(tool.Toolset), Describe(tool)))
+        );
 
-        return page.ToString();
-    }
+    private static string[] Describe(Tool tool) =>
+        [
+            $"`{tool.Name}`",
+            tool.Tier.ToString().ToUpperInvariant()
+                + (tool.CanBeRaised ? ", can escalate" : "")
+                + (tool.Outside ? ", untrusted text" : ""),
+            Arguments(tool.Schema),
+            tool.Description,
+            string.Join("; ", ToolFacts.Get(tool.Name).Privileges.Select(DescribePrivileges)),
+            tool.ReadBack switch
+            {
+                { Kind: ReadBackKind.ReadBack } readBack => readBack.Description,
+                { Kind: ReadBackKind.NoReadBack } readBack => $"nothing: {readBack.Description}",
+                _ => "",
+            },
+        ];
+
+    private static string DescribePrivileges(NeedsPrivilegesAttribute need) =>
+        string.Concat(
+            need.AnyOf ? "one of " : "",
+            $"{Markdown.CodeList(need.Privileges)} on `{need.Path}`",
+            need.Or is null ? "" : $", or `{need.Or}` on `{need.OrPath ?? need.Path}`",
+            need.MinVersion > 0 ? $", from Proxmox VE {need.MinVersion}" : "",
+            need.MaxVersion < int.MaxValue ? $", up to Proxmox VE {need.MaxVersion}" : ""
+        );
 
     private static string Arguments(JsonElement schema)
     {
@@ -57,7 +74,7 @@ internal static class ToolsPage
             .EnumerateObject()
             .Select(p => $"`{p.Name}`{(required.Contains(p.Name) ? "*" : "")}{DescribeAllowedValues(p.Value)}")
             .ToList();
-        return arguments.Count == 0 ? "–" : string.Join(", ", arguments);
+        return string.Join(", ", arguments);
     }
 
     /// <summary>Formats an argument's allowed values and default.</summary>
@@ -77,6 +94,4 @@ internal static class ToolsPage
                 : "";
         return allowed.Length + defaultText.Length == 0 ? "" : $" ({(allowed + defaultText).TrimStart(';', ' ')})";
     }
-
-    private static string EscapeCell(string text) => text.Replace("|", "\\|", StringComparison.Ordinal);
 }
