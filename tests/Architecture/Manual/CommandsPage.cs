@@ -33,7 +33,7 @@ internal static class CommandsPage
         );
 
     private static string RenderCommand(CommandDefinition command) =>
-        $"\n## jarvis {command.Name}\n\n{command.Description} Usage: `jarvis {command.Name}{command.Usage}`\n"
+        $"\n## {command.Name}\n\n{command.Description} Usage: `jarvis {command.Name}{command.Usage}`\n"
         + Markdown.Table(
             "Option | Meaning",
             command.Flags.Select(flag =>

@@ -50,9 +50,6 @@ internal static class MetricsPage
         ),
     ];
 
-    /// <summary>The services that create the meters.</summary>
-    private static readonly Type[] MeterOwners = [typeof(ClusterMeters), typeof(EventLog), typeof(HubMetrics)];
-
     public static string Render(IServiceProvider services)
     {
         var gauges = services
@@ -79,7 +76,10 @@ internal static class MetricsPage
 
     private static List<Instrument> ListInstruments(IServiceProvider services)
     {
-        Array.ForEach(MeterOwners, type => services.GetRequiredService(type));
+        // A running server creates these instruments when it starts.
+        services.GetRequiredService<ClusterMeters>();
+        services.GetRequiredService<HubMetrics>();
+        services.GetRequiredService<EventMeters>().Observe(services.GetRequiredService<EventLog>());
         var factory = services.GetRequiredService<IMeterFactory>();
         var instruments = new List<Instrument>();
         using var listener = new MeterListener();

@@ -49,8 +49,8 @@ internal static class MonitoringPages
 
         A runbook is the procedure that fixes one kind of [alert](alerts.md). Jarvis has the runbooks below, and you can
         [write your own](../guide/automation.md#write-your-own-runbook). An *automatic* runbook runs without approval if you
-        [allow automatic fixes](../guide/problems.md#set-up-automatic-fixes); the others are only proposed. The cooldown is the minimum time
-        between two attempts on one target, and doubles with each attempt.
+        [allow automatic fixes](../guide/problems.md#set-up-automatic-fixes), except where its action says that it needs approval. The
+        cooldown is the minimum time between two attempts on one target, and doubles with each attempt.
 
         Generated from the runbooks by `make gen`. Do not edit.
 

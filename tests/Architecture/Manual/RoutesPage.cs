@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Routing;
@@ -20,7 +21,8 @@ internal sealed class RoutesPage(ApiDocumentFixture api)
         **Settings → API reference** has the full schemas, and also the routes that only the dashboard uses, which can change.
 
         *Role* is the lowest role that can call a route. *Takes* lists the query parameters and the fields of the JSON body, and *Returns*
-        the main fields of the response or its items.
+        the main fields of the response or its items. [OAuth clients](../guide/integrations.md#oauth-protocol) also use
+        `POST /api/oauth/register`, `POST /api/oauth/token` and `POST /api/oauth/revoke`.
 
         Generated from the OpenAPI document by `make gen`. Do not edit.
 
@@ -81,7 +83,7 @@ internal sealed class RoutesPage(ApiDocumentFixture api)
         var parameters =
             from parameter in operation["parameters"]?.AsArray() ?? []
             where (string?)parameter!["in"] is "query"
-            select (string)parameter!["name"]!;
+            select JsonNamingPolicy.CamelCase.ConvertName((string)parameter!["name"]!);
         var body = ListFields(operation["requestBody"]?["content"]?["application/json"]?["schema"], depth: 0);
         var tag = (string)operation["tags"]![0]!;
         return (
@@ -89,7 +91,7 @@ internal sealed class RoutesPage(ApiDocumentFixture api)
             [
                 $"`{row[0]}`",
                 GetRole(method, path),
-                ((string?)operation["summary"] ?? row[2]).ReplaceLineEndings(" "),
+                $"{operation["summary"]} {row.ElementAtOrDefault(2)}".Trim().ReplaceLineEndings(" "),
                 Markdown.CodeList(parameters.Concat(body)),
                 Markdown.CodeList(returned),
             ]
@@ -131,7 +133,7 @@ internal sealed class RoutesPage(ApiDocumentFixture api)
         }
 
         var policies = metadata.GetOrderedMetadata<IAuthorizeData>().Select(data => data.Policy);
-        return RolesHighestFirst.Intersect(policies).FirstOrDefault() ?? "any";
+        return RolesHighestFirst.Intersect(policies).FirstOrDefault() ?? "signed in";
     }
 
     /// <summary>Leaves out the constraints of parameters, as OpenAPI does.</summary>
