@@ -10,7 +10,7 @@ services:
     environment:
       # Jarvis refuses requests for other names, and uses this one in its certificate and setup link.
       Jarvis__Server__AllowedHosts__0: ${JARVIS_HOST:?set it to the host name or IP address that you open in the browser}
-      # docs/reference/secrets.md shows how to keep the key of the stored secrets outside the volume.
+      # docs/guide/data.md shows how to keep the key of the stored secrets outside the volume.
     volumes:
       - data:/var/lib/jarvis
     read_only: true

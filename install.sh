@@ -572,7 +572,7 @@ upgrade() {
   local place=$1 option
   if run dpkg --compare-versions "$version" lt "$installed_version"; then
     fail "Jarvis $installed_version is installed $place. The older $version may not be able to open its data," \
-      "so install.sh does not downgrade. To go back, see docs/guide/recovery.md."
+      "so install.sh does not downgrade. To go back, see docs/guide/upgrading.md."
   fi
   plan_repository
   if [[ $version == "$installed_version" && $installed_status == installed ]] &&

@@ -16,7 +16,7 @@ Runs the scenarios that have a bound in bench/bounds.tsv, and fails if a figure 
   --quick         observe each configuration for 40 s instead of 2 min, with three repetitions instead of five
   --soak          run the soak test instead: one simulated day with faults, in ten minutes
   --lighthouse    measure the web UI instead: Lighthouse on every page, and main-thread load with 5,000 guests;
-                  writes docs/development/web-performance.md
+                  writes artifacts/web-performance.md
   --phone         with --lighthouse: measure only the first load on a slow phone; writes no file
   --minutes N     duration of the soak test (default 10)
   --no-build      measure the last published build

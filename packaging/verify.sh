@@ -13,7 +13,7 @@ Without a check, runs all of them. Needs root or sudo, and an amd64 machine.
   files      checksums, the architecture of each archive and package, and lintian
   deb        install, set up the demo, run an action, upgrade, remove, reinstall, purge
   repository sign with a throwaway key; install and upgrade with install.sh and apt; refuse changed files
-  examples   run the examples of docs/guide/jarvis-backup.md and docs/guide/integrations.md on the package
+  examples   run the examples of docs/guide/data.md and docs/guide/integrations.md on the package
   adoption   install over installations that were made by hand
   tar        run the demo from the archive
   image      run the demo from the image's root file system

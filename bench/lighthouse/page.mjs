@@ -1,4 +1,4 @@
-// Writes the Lighthouse and browser benchmark results to docs/development/web-performance.md.
+// Writes the Lighthouse and browser benchmark results to artifacts/web-performance.md.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { availableParallelism, totalmem } from 'node:os'
 import { join } from 'node:path'
@@ -49,5 +49,5 @@ Read from Chromium's trace by \`web/bench/fleet.spec.ts\`, which bounds only the
 
 ${table(['Measurement', 'Result', 'Bound'], fleet)}
 `
-  writeFileSync(join(root, 'docs/development/web-performance.md'), text)
+  writeFileSync(join(root, 'artifacts/web-performance.md'), text)
 }

@@ -1,4 +1,4 @@
-// Audits every page with Lighthouse, prints the results and writes docs/development/web-performance.md.
+// Audits every page with Lighthouse, prints the results and writes artifacts/web-performance.md.
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { loadavg } from 'node:os'

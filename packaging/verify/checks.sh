@@ -68,7 +68,6 @@ check_deb() {
   expect "the package installs" install_package
   expect "the service is enabled" test -L "$root/etc/systemd/system/multi-user.target.wants/jarvis.service"
   expect "only the service user can read the data" prints '^jarvis 700$' in_root "$root" stat -c '%U %a' /var/lib/jarvis/data
-  expect "a former page of the manual names its successor" grep -qF guide/recovery.md "$root/usr/share/doc/jarvis/docs/recovery.md"
   expect "the backup timer is not enabled" test ! -L "$root/etc/systemd/system/timers.target.wants/jarvis-backup.timer"
   start_service
   use_demo
@@ -163,9 +162,9 @@ check_examples() {
   expect "the setup link also has the IP address" grep -qF "https://$example_address:5443/setup#" "$scratch/server.log"
   check_prometheus_example
 
-  expect "the backup example works" run_example guide/jarvis-backup.md "Back up"
+  expect "the backup example works" run_example guide/data.md "Back up"
   echo 'a passphrase for the example' >"$root/etc/jarvis/backup-passphrase"
-  expect "the encryption example works" run_example guide/jarvis-backup.md "Encrypt a backup" <"$root/etc/jarvis/backup-passphrase"
+  expect "the encryption example works" run_example guide/data.md "Encrypt a backup" <"$root/etc/jarvis/backup-passphrase"
   mkdir "$root/root/backups"
   expect "a backup to root's home fails" not as_jarvis jarvis backup /root/backups
   cp "$scratch/output" "$scratch/error"
@@ -176,7 +175,7 @@ check_examples() {
   expect "it deletes backups beyond the retention" prints Deleted run_backup_unit BACKUP_KEEP=1
   expect "it keeps the newest" test "$(find "$backups/daily" -type f | wc -l)" = 1
   stop_service
-  expect "the restore example works" prints Restored run_example guide/jarvis-backup.md Restore
+  expect "the restore example works" prints Restored run_example guide/data.md Restore
 
   # A file that names neither the data folder nor anything else of the package's.
   example guide/network.md "Use a reverse proxy" json | jq 'del(.Data)' >"$root$config"

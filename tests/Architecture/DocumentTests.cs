@@ -9,6 +9,9 @@ namespace Jarvis.Architecture;
 /// <summary>Checks that the links, paths, commands, settings and labels in the docs exist.</summary>
 public sealed partial class DocumentTests
 {
+    /// <summary>For the root files and the manual together, as <c>wc -w</c> counts them.</summary>
+    private const int MaxWords = 68_000;
+
     private static readonly string[] Scripts = ["run.sh", "test.sh", "bench/run.sh"];
 
     /// <summary>The files that declare the second step of a menu path, by its first step.</summary>
@@ -42,7 +45,9 @@ public sealed partial class DocumentTests
             // The first line of the inventory is a stored format, and keeps the former path of its page.
             .. Repository.CSharp("src").Where(file => !file.EndsWith("/DataInventory.cs", StringComparison.Ordinal)),
             .. WebSources,
-            .. Repository.Files("packaging", ".sh"),
+            .. Repository.Files("src", ".tsv", ".yaml", ".sh", ".md"),
+            .. Repository.Files("packaging", ""),
+            .. Repository.Files("bench", ".cs", ".mjs"),
             .. Scripts,
             "web/index.html",
             "install.sh",
@@ -72,9 +77,9 @@ public sealed partial class DocumentTests
         );
 
     [Fact]
-    public void Every_link_from_the_dashboard_into_the_manual_has_a_target() =>
+    public void Every_help_link_in_the_product_has_a_target() =>
         Expect.None(
-            from file in WebSources
+            from file in ProductSources
             from Match url in ManualUrl.Matches(Repository.Text(file))
             let page = url.Groups["id"].Value.Replace("--", "/", StringComparison.Ordinal)
             where !LinkExists("README.md", $"docs/{page}.md{url.Groups["anchor"].Value}")
@@ -94,14 +99,22 @@ public sealed partial class DocumentTests
     }
 
     [Fact]
-    public void The_guide_has_at_most_27000_words()
+    public void The_hand_written_manual_stays_within_its_word_budget()
     {
-        var words = Repository
-            .Files("docs/guide", ".md")
-            .Sum(page => Whitespace.Split(Repository.Text(page).Trim()).Length);
+        var words = Documents
+            .Where(document => document != "CHANGELOG.md" && !IsGenerated(document))
+            .Sum(document => Whitespace.Split(Repository.Text(document).Trim()).Length);
 
-        Assert.InRange(words, 1, 27_000);
+        Assert.InRange(words, 1, MaxWords);
     }
+
+    [Fact]
+    public void The_reference_has_only_generated_pages() =>
+        Expect.None(
+            from page in Repository.Files("docs/reference", ".md")
+            where !Repository.Text(page).Contains("by `make gen`. Do not edit.", StringComparison.Ordinal)
+            select page
+        );
 
     [Fact]
     public void Every_path_in_backticks_exists() =>
@@ -128,7 +141,7 @@ public sealed partial class DocumentTests
     public void Every_run_script_flag_is_in_the_command_reference()
     {
         var guide = Repository.Text("docs/reference/commands.md");
-        Assert.All(GetFlags("run.sh"), flag => Assert.Contains($"`{flag}", guide, StringComparison.Ordinal));
+        Assert.All(GetFlags("run.sh"), flag => Assert.Contains($" {flag} ", guide, StringComparison.Ordinal));
     }
 
     [Fact]
@@ -163,21 +176,11 @@ public sealed partial class DocumentTests
         );
 
     [Fact]
-    public void Every_command_is_in_the_command_reference()
-    {
-        var guide = Repository.Text("docs/reference/commands.md");
-        Assert.All(CliCommands.All.Where(v => v.Name != "serve"), commandDefinition =>
-            Assert.Contains($"./jarvis {commandDefinition.Name}", guide, StringComparison.Ordinal)
-        );
-        Assert.Contains("jarvis serve --listen", guide, StringComparison.Ordinal);
-    }
-
-    [Fact]
     public void Every_decision_is_listed_in_the_architecture()
     {
         var page = Repository.Text("ARCHITECTURE.md");
         Assert.All(Repository.Files("docs/development/decisions", ".md"), decision =>
-            Assert.Contains($"({decision})", page, StringComparison.Ordinal)
+            Assert.Contains($"]({decision}", page, StringComparison.Ordinal)
         );
     }
 
@@ -235,6 +238,10 @@ public sealed partial class DocumentTests
             where !declarations.Contains($"title: '{path.Labels[1]}'", StringComparison.Ordinal)
             select $"{path.Document}: {string.Join(" → ", path.Labels)}"
         );
+
+    private static bool IsGenerated(string document) =>
+        document.StartsWith("docs/reference/", StringComparison.Ordinal)
+        || document is "docs/development/performance.md" or "docs/development/simulator-faults.md";
 
     /// <summary>Returns the bold text for users, split at its arrows. Text that ends in punctuation is emphasis.</summary>
     private static IEnumerable<(string Document, string[] Labels)> FindMenuPaths() =>
@@ -327,7 +334,7 @@ public sealed partial class DocumentTests
     [GeneratedRegex(@"(?<![\w/])docs/[\w/-]+\.md(#[\w-]+)?")]
     private static partial Regex PagePath { get; }
 
-    [GeneratedRegex(@"(?<![\w.])/manual/(?<id>[\w-]+)(?<anchor>#[\w-]+)?")]
+    [GeneratedRegex(@"((?<![\w.])/manual/|DashboardLinks\.Manual\("")(?<id>[\w-]+)(""\)\})?(?<anchor>#[\w-]+)?")]
     private static partial Regex ManualUrl { get; }
 
     [GeneratedRegex(@"(`(?<key>[A-Z][a-z]\w*(:\w+)+)[`=])|(\bJarvis__(?<key>\w+))")]

@@ -47,10 +47,7 @@ public sealed partial class DocumentedApiTests
             + ReadSources("Mcp")
             + ReadSources("Assistant")
             + ReadSources("LanguageModels");
-        // These pages name metrics, and the functions of other programs.
-        var pages = Pages.Where(page =>
-            page.Id is not ("reference--metrics" or "reference--proxmox-api" or "reference--tested")
-        );
+        var pages = Pages.Where(page => page.Id is not "reference--metrics");
 
         AssertAllExist(pages, SnakeCaseName, 200, match =>
             !verbs.Contains(match.Groups["verb"].Value)
@@ -77,10 +74,10 @@ public sealed partial class DocumentedApiTests
         };
         listener.Start();
 
-        var documented = Pages
-            .Single(page => page.Id is "reference--metrics")
-            .Markdown.Split('\n')
-            .SelectMany(ReadMetrics);
+        var documented = MetricName
+            .Matches(Pages.Single(page => page.Id is "reference--metrics").Markdown)
+            .Select(match => match.Value)
+            .ToList();
 
         Assert.Contains("jarvis_guest_cpu_usage_ratio", documented);
         Assert.Contains("jarvis_cluster_quorate", documented);
@@ -144,22 +141,6 @@ public sealed partial class DocumentedApiTests
                 );
     }
 
-    /// <summary>A row has a prefix and its series, or a full name and other endings for it.</summary>
-    private static IEnumerable<string> ReadMetrics(string line)
-    {
-        if (!line.StartsWith("| `jarvis_", StringComparison.Ordinal))
-        {
-            return [];
-        }
-
-        var cells = line.Split('|').Select(cell => Code.Matches(cell).Select(m => m.Groups[1].Value).ToList()).ToList();
-        var first = cells[1][0];
-        var prefix = string.Join('_', first.Split('_').Take(2));
-        return first.EndsWith('_')
-            ? cells[3].Select(series => first + series)
-            : cells[1].Select(name => name.StartsWith('_') ? prefix + name : name);
-    }
-
     private static string ReadSources(string folder) =>
         string.Concat(
             Directory
@@ -199,7 +180,4 @@ public sealed partial class DocumentedApiTests
 
     [GeneratedRegex(@"jarvis_\w+")]
     private static partial Regex MetricName { get; }
-
-    [GeneratedRegex("`([^`]+)`")]
-    private static partial Regex Code { get; }
 }

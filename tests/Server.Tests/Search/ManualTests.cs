@@ -84,7 +84,7 @@ public sealed partial class ManualTests
     [Fact]
     public void The_examples_of_known_errors_are_valid()
     {
-        var examples = YamlBlock.Matches(ManualReader.Find("reference--known-errors")?.Markdown ?? "");
+        var examples = YamlBlock.Matches(ManualReader.Find("guide--diagnosis")?.Markdown ?? "");
 
         Assert.NotEmpty(examples);
         Assert.All(examples, example =>

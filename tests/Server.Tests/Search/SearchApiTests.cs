@@ -56,7 +56,7 @@ public sealed class SearchApiTests(SharedServers shared) : IClassFixture<SharedS
     [InlineData("/api/manual", HttpStatusCode.OK)]
     [InlineData("/api/manual/README", HttpStatusCode.OK)]
     [InlineData("/api/manual/guide--notifications", HttpStatusCode.OK)]
-    [InlineData("/api/manual/development--decisions--memory", HttpStatusCode.OK)]
+    [InlineData("/api/manual/development--decisions--assistant", HttpStatusCode.OK)]
     [InlineData("/api/manual/..--README", HttpStatusCode.NotFound)]
     public async Task The_routes_need_a_session_and_validate_their_input(string path, HttpStatusCode expected)
     {

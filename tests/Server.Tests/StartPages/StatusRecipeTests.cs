@@ -86,7 +86,7 @@ public sealed partial class StatusRecipeTests
     }
 
     private static string ReadSection(string heading) =>
-        File.ReadAllText(Path.Combine(TestEncoderModel.FindRepositoryRoot(), "docs/reference/status.md"))
+        File.ReadAllText(Path.Combine(TestEncoderModel.FindRepositoryRoot(), "docs/guide/integrations.md"))
             .Split("\n## ")
             .Single(section => section.StartsWith($"{heading}\n", StringComparison.Ordinal));
 

@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { root, Simulator } from './stack.ts'
 
-/** Returns the commands of a block of docs/reference/privileges.md, such as "manage 9" or "JarvisHa". */
+/** Returns the commands of a block of docs/guide/privileges.md, such as "manage 9" or "JarvisHa". */
 export function documented(label: string): string {
-  const manual = readFileSync(join(root, 'docs/reference/privileges.md'), 'utf8')
+  const manual = readFileSync(join(root, 'docs/guide/privileges.md'), 'utf8')
   const commands = manual.split(`<!-- commands: ${label} -->\n\`\`\`sh\n`)[1]?.split('\n```')[0]
   if (commands === undefined) {
-    throw new Error(`docs/reference/privileges.md has no commands for "${label}"`)
+    throw new Error(`docs/guide/privileges.md has no commands for "${label}"`)
   }
   return commands
 }

@@ -85,7 +85,7 @@ internal sealed class GuestInspector(GuestAppShell shell, ContainerBatchRunner b
             ProxmoxException { Kind: ProxmoxFailure.Forbidden } denied => PermissionDenial
                 .FromRequest(denied, resolver.GetTokenId(handle.Cluster))
                 ?.Message
-                ?? "The API token may not run commands in this VM. See docs/reference/privileges.md.",
+                ?? "The API token may not run commands in this VM. See docs/guide/privileges.md.",
             ProxmoxException failure when Mentions(failure, "guest agent configured") => NoAgent,
             ProxmoxException failure when Mentions(failure, "agent is not running") =>
                 "The QEMU guest agent is not running. Install and start qemu-guest-agent in the VM.",

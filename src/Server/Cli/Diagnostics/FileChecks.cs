@@ -243,7 +243,7 @@ internal static class FileChecks
             return new(
                 CheckStatus.Fail,
                 $"Database {name}: {damage}",
-                "stop the server and restore a backup: jarvis restore FILE --replace; without one, see docs/guide/recovery.md"
+                "stop the server and restore a backup: jarvis restore FILE --replace; without one, see docs/guide/data.md"
             );
         }
 

@@ -15,7 +15,7 @@ internal static class KnownErrorsCheck
             yield return new(
                 CheckStatus.Warn,
                 $"Known errors: {error}",
-                "correct the file as docs/reference/known-errors.md describes; no restart is needed"
+                "correct the file as docs/guide/diagnosis.md describes; no restart is needed"
             );
         }
 

@@ -19,7 +19,7 @@ internal static class SecretChecks
                 ? new(
                     CheckStatus.Warn,
                     "Secrets: not checked, because this command does not have the server's external key",
-                    "run doctor with the key; see docs/reference/secrets.md"
+                    "run doctor with the key; see docs/guide/data.md"
                 )
                 : new(CheckStatus.Fail, $"Secrets: {problem}", "the server does not start without the right key");
             yield break;
@@ -29,7 +29,7 @@ internal static class SecretChecks
         var errors = encrypted.Select(file => FindError(protector, file)).OfType<string>().ToList();
         foreach (var error in errors)
         {
-            yield return new(CheckStatus.Fail, $"Secrets: {error}", "see docs/reference/secrets.md");
+            yield return new(CheckStatus.Fail, $"Secrets: {error}", "see docs/guide/data.md");
         }
 
         if (
@@ -61,7 +61,7 @@ internal static class SecretChecks
         {
             var location = keyring.ExternalKeyId is { } id
                 ? $"with the external key {id}"
-                : "with a key in the data folder (docs/reference/secrets.md shows how to move it out)";
+                : "with a key in the data folder (docs/guide/data.md shows how to move it out)";
             yield return new(CheckStatus.Ok, $"Secrets: {encrypted.Count} files encrypted {location}");
         }
 

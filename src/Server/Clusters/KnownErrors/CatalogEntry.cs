@@ -11,7 +11,7 @@ internal enum EntryKind
     Noise,
 }
 
-/// <summary>A validated entry of the catalog. docs/reference/known-errors.md describes the fields.</summary>
+/// <summary>A validated entry of the catalog. docs/guide/diagnosis.md describes the fields.</summary>
 internal sealed class CatalogEntry
 {
     public required string Id { get; init; }

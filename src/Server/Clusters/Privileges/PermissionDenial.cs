@@ -39,7 +39,7 @@ internal sealed partial record PermissionDenial(string Message, IReadOnlyList<st
             ("GET", ["", "nodes", _, "disks", ..]) => ForPrivileges(tokenId, "/", ["Sys.Audit"]),
             _ => new(
                 $"Proxmox refused {failure.Method} {failure.Path} for the API token {tokenId} without naming "
-                    + $"a privilege ({reason}). See docs/reference/proxmox-api.md for the privileges that it needs.",
+                    + $"a privilege ({reason}). See docs/guide/privileges.md for the privileges that Jarvis needs.",
                 []
             ),
         };

@@ -17,7 +17,7 @@ internal sealed record OptionalRole(string Name, string Title, IReadOnlyList<str
 
 /// <summary>
 /// The Proxmox roles and privileges that Jarvis uses. The wizard, <c>doctor</c> and error messages read them from here, and a
-/// test keeps docs/reference/privileges.md equal to them.
+/// test keeps docs/guide/privileges.md equal to them.
 /// </summary>
 internal static class PrivilegeCatalog
 {

@@ -118,7 +118,7 @@ internal static class ClusterDiagnostics
                     + $"fingerprint on the clusters page",
             ProxmoxFailure.Unauthorized => $"Proxmox does not accept the token; check it with: "
                 + $"{PveumCommands.ListTokens(options.TokenId)}; write the full token to {options.TokenFile}, or "
-                + $"create {PrivilegeCatalog.TokenId} as docs/reference/privileges.md describes",
+                + $"create {PrivilegeCatalog.TokenId} as docs/guide/privileges.md describes",
             ProxmoxFailure.Forbidden => PveumCommands.Grant(PveumCommands.AuditorRole, options.TokenId),
             _ => "check the address, the port (8006) and any firewall, and that pveproxy is running",
         };

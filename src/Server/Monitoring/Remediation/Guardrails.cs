@@ -32,7 +32,7 @@ internal static class Guardrails
 
     private const string MonitorOnlyReason =
         "The API token is monitor-only, so Jarvis cannot apply fixes. "
-        + "To allow them, run the \"Monitor and manage\" commands in docs/reference/privileges.md on a node.";
+        + "To allow them, run the \"Monitor and manage\" commands in docs/guide/privileges.md on a node.";
 
     [Limit("Attempts to fix a problem before Jarvis leaves it to you")]
     internal const int MaxAttempts = 3;

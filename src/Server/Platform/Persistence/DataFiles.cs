@@ -133,7 +133,7 @@ internal sealed record LostFile(string Name, string Database, string Condition)
 
     public string Remedy =>
         $"restore a backup (jarvis restore FILE --replace), or run 'jarvis accept-loss {Name}' to "
-        + $"continue without it; see docs/guide/recovery.md";
+        + $"continue without it; see docs/guide/data.md";
 
     public string Message => $"{Problem}. Stop the server and {Remedy}";
 }

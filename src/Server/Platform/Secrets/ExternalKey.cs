@@ -47,7 +47,7 @@ internal sealed record ExternalKey(string File, string Source)
         catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
         {
             throw new SecretUnavailableException(
-                $"The key file of {Source} does not exist. Correct the path or restore the file; see docs/reference/secrets.md."
+                $"The key file of {Source} does not exist. Correct the path or restore the file; see docs/guide/data.md."
             );
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)

@@ -10,7 +10,7 @@ namespace Jarvis.Server.Platform.Secrets;
 public sealed class SecretProtector
 {
     private const string LossAdvice =
-        "If the key is lost, restore a backup or run 'jarvis accept-loss secrets.key'; see docs/reference/secrets.md.";
+        "If the key is lost, restore a backup or run 'jarvis accept-loss secrets.key'; see docs/guide/data.md.";
 
     private readonly Lock _lock = new();
     private readonly ExternalKey? _previousKey;

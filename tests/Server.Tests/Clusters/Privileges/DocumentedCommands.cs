@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Jarvis.Server.Tests.Clusters.Privileges;
 
-/// <summary>The command blocks of docs/reference/privileges.md. Each follows a comment such as <c>commands: manage 8 9</c>.</summary>
+/// <summary>The command blocks of docs/guide/privileges.md. Each follows a comment such as <c>commands: manage 8 9</c>.</summary>
 internal static partial class DocumentedCommands
 {
     public static string ReadPage()
@@ -13,7 +13,7 @@ internal static partial class DocumentedCommands
             folder = folder.Parent!;
         }
 
-        return File.ReadAllText(Path.Combine(folder.FullName, "docs", "reference", "privileges.md"));
+        return File.ReadAllText(Path.Combine(folder.FullName, "docs", "guide", "privileges.md"));
     }
 
     /// <summary>Returns the one block that has all of these labels.</summary>

@@ -8,7 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Clusters.Privileges;
 
-/// <summary>Runs the command blocks of docs/reference/privileges.md on each simulated version, and uses the token that they create.</summary>
+/// <summary>Runs the command blocks of docs/guide/privileges.md on each simulated version, and uses the token that they create.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]
 public sealed class DocumentedPrivilegesTests
 {

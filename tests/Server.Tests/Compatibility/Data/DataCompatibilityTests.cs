@@ -12,7 +12,7 @@ namespace Jarvis.Server.Tests.Compatibility.Data;
 
 /// <summary>
 /// Opens data that an earlier release wrote, and uses it through the API. The clock stands at the moment the data was
-/// written, so nothing in it ever expires. See docs/development/compatibility.md.
+/// written, so nothing in it ever expires. See docs/development/releasing.md.
 /// </summary>
 public sealed class DataCompatibilityTests : IDisposable
 {

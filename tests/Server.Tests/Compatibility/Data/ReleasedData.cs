@@ -10,7 +10,7 @@ internal sealed class ReleasedData(string release)
 {
     public static ReleasedData Baseline { get; } = new("bfa64d9");
 
-    /// <summary>The data format; see docs/development/compatibility.md.</summary>
+    /// <summary>The data format; see docs/development/releasing.md.</summary>
     public int Format => ReadExpected()["format"]?.GetValue<int>() ?? 1;
 
     /// <summary>A second installation, whose server was killed during several runs. A fixture has it from format 3.</summary>

@@ -185,7 +185,7 @@ public sealed class GuardrailTests
     {
         var reason = Guardrails.Check(Unblocked with { MayAct = false })?.Reason;
 
-        Assert.Matches("monitor-only.*\"Monitor and manage\" commands in docs/reference/privileges.md", reason);
+        Assert.Matches("monitor-only.*\"Monitor and manage\" commands in docs/guide/privileges.md", reason);
         Assert.DoesNotContain("PowerMgmt", reason, StringComparison.Ordinal);
     }
 

@@ -29,7 +29,7 @@ internal static class RecommendationFormatter
     public static string DescribeJarvisUpdate(JsonElement result)
     {
         var version = $"This is Jarvis {result.ReadString("version")}";
-        var manual = $"[Upgrading]({DashboardLinks.Manual("guide--install")}#upgrading) has the steps.";
+        var manual = $"[Upgrading]({DashboardLinks.Manual("guide--upgrading")}) has the steps.";
         return (result.ReadString("update"), result.ReadString("unknownBecause")) switch
         {
             ({ } update, _) => $"{version}, and {update} is available. {manual}",

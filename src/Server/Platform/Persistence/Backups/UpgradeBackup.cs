@@ -90,7 +90,7 @@ public sealed partial class UpgradeBackup(
         throw new IOException(
             $"{consequence} because the pre-upgrade backup failed: {_failure.TrimEnd('.')}. "
                 + $"Fix the cause, choose another Data:BackupFolder, or set Data:BackupBeforeMigration to false; "
-                + $"see docs/guide/recovery.md"
+                + $"see docs/guide/upgrading.md"
         );
     }
 

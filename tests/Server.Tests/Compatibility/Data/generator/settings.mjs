@@ -1,4 +1,4 @@
-/** The data format; see docs/development/compatibility.md. */
+/** The data format; see docs/development/releasing.md. */
 export const FORMAT = 4
 
 // The addresses and credentials of a fixture. The tests listen on the same addresses, because the data stores them.
