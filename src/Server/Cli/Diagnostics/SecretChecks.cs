@@ -12,80 +12,96 @@ internal static class SecretChecks
     public static IEnumerable<CheckResult> Run(IConfiguration configuration, DataFolder data, bool running)
     {
         var protector = SecretsSetup.CreateProtector(configuration);
-        if (protector.FindKeyProblem() is { } problem)
+        if (CheckKey(protector, running) is { } keyProblem)
         {
-            // Only the service can see its systemd credential.
-            yield return running && protector.ExternalKey is null && protector.GetStoredExternalKeyId() is not null
-                ? new(
-                    CheckStatus.Warn,
-                    "Secrets: not checked, because this command does not have the server's external key",
-                    "run doctor with the key; see docs/reference/secrets.md"
-                )
-                : new(CheckStatus.Fail, $"Secrets: {problem}", "the server does not start without the right key");
-            yield break;
+            return [keyProblem];
         }
 
         var encrypted = SecretFileScanner.Scan(data.Path).FindAll(file => file.IsEncrypted);
-        var errors = encrypted.Select(file => FindError(protector, file)).OfType<string>().ToList();
-        foreach (var error in errors)
+        var unreadable = encrypted.Select(file => CheckReadable(protector, file)).OfType<CheckResult>().ToList();
+        List<CheckResult?> results = [.. unreadable, CheckPlainText(configuration, data)];
+        if (protector.LoadKeyring() is { } keyring)
         {
-            yield return new(CheckStatus.Fail, $"Secrets: {error}", "see docs/reference/secrets.md");
+            var success = unreadable.Count == 0 ? DescribeEncryption(encrypted.Count, keyring.ExternalKeyId) : null;
+            results.Add(CheckKeyInUse(protector) ?? success);
+            results.Add(CheckKeyFileMode(protector));
+            results.Add(keyring.ExternalKeyId is null ? null : CheckUpgradeBackups(data));
         }
 
-        if (
-            SecretMigration.FindPlainText(data, SecretsSetup.GetConfiguredFiles(configuration)) is
-            { Count: > 0 } plainText
-        )
+        return results.OfType<CheckResult>();
+    }
+
+    private static CheckResult? CheckKey(SecretProtector protector, bool running)
+    {
+        if (protector.FindKeyProblem() is not { } problem)
         {
-            yield return new(
+            return null;
+        }
+
+        // Only the service can see its systemd credential.
+        return running && protector.ExternalKey is null && protector.GetStoredExternalKeyId() is not null
+            ? new(
+                CheckStatus.Warn,
+                "Secrets: not checked, because this command does not have the server's external key",
+                "run doctor with the key; see docs/reference/secrets.md"
+            )
+            : new(CheckStatus.Fail, $"Secrets: {problem}", "the server does not start without the right key");
+    }
+
+    private static CheckResult? CheckPlainText(IConfiguration configuration, DataFolder data)
+    {
+        var plainText = SecretMigration.FindPlainText(data, SecretsSetup.GetConfiguredFiles(configuration));
+        return plainText.Count == 0
+            ? null
+            : new(
                 CheckStatus.Warn,
                 $"Secrets: not encrypted: {string.Join(", ", plainText.Select(file => file.Name))}",
                 "restart the server; if this remains, its log gives the cause"
             );
-        }
+    }
 
-        if (protector.LoadKeyring() is not { } keyring)
-        {
-            yield break;
-        }
-
-        if (protector.HasNewExternalKey())
-        {
-            yield return new(
+    private static CheckResult? CheckKeyInUse(SecretProtector protector) =>
+        protector.HasNewExternalKey()
+            ? new(
                 CheckStatus.Warn,
                 $"Secrets: the key from {protector.ExternalKey!.Source} is not in use yet",
                 "restart the server"
-            );
-        }
-        else if (errors.Count == 0)
+            )
+            : null;
+
+    private static CheckResult DescribeEncryption(int fileCount, string? externalKeyId)
+    {
+        var location = externalKeyId is null
+            ? "with a key in the data folder (docs/reference/secrets.md shows how to move it out)"
+            : $"with the external key {externalKeyId}";
+        return new(CheckStatus.Ok, $"Secrets: {fileCount} files encrypted {location}");
+    }
+
+    private static CheckResult? CheckKeyFileMode(SecretProtector protector)
+    {
+        if (protector.ExternalKey is not { } key || OperatingSystem.IsWindows())
         {
-            var location = keyring.ExternalKeyId is { } id
-                ? $"with the external key {id}"
-                : "with a key in the data folder (docs/reference/secrets.md shows how to move it out)";
-            yield return new(CheckStatus.Ok, $"Secrets: {encrypted.Count} files encrypted {location}");
+            return null;
         }
 
-        if (
-            protector.ExternalKey is { } key
-            && !OperatingSystem.IsWindows()
-            && (File.GetUnixFileMode(key.File) & OtherAccess) != 0
-        )
-        {
-            yield return new(CheckStatus.Warn, $"Secrets: other users can access {key.File}", $"chmod o= {key.File}");
-        }
+        return (File.GetUnixFileMode(key.File) & OtherAccess) == 0
+            ? null
+            : new(CheckStatus.Warn, $"Secrets: other users can access {key.File}", $"chmod o= {key.File}");
+    }
 
+    private static CheckResult? CheckUpgradeBackups(DataFolder data)
+    {
         var backups = data.File(UpgradeBackup.FallbackFolder);
-        if (keyring.ExternalKeyId is not null && Directory.Exists(backups) && Directory.GetFiles(backups).Length > 0)
-        {
-            yield return new(
+        return Directory.Exists(backups) && Directory.GetFiles(backups).Length > 0
+            ? new(
                 CheckStatus.Warn,
                 $"Secrets: the pre-upgrade backups in {backups} may be readable without the external key",
                 "move them out of the data folder, or delete them once you no longer need a rollback"
-            );
-        }
+            )
+            : null;
     }
 
-    private static string? FindError(SecretProtector protector, SecretFile file)
+    private static CheckResult? CheckReadable(SecretProtector protector, SecretFile file)
     {
         try
         {
@@ -94,7 +110,7 @@ internal static class SecretChecks
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            return e.Message;
+            return new(CheckStatus.Fail, $"Secrets: {e.Message}", "see docs/reference/secrets.md");
         }
     }
 }

@@ -41,33 +41,29 @@ internal sealed class WakeWordClient(Uri address)
         };
         await SendAsync("detect", new() { ["names"] = new JsonArray(Model) });
         await SendAsync("audio-start", format);
-        for (
-            var remaining = speech[
-                ..Math.Min(speech.Length, (int)(MaxAudioLength.TotalSeconds * PcmAudio.MicrophoneRate))
-            ];
-            remaining.Length > 0;
-            remaining = remaining[Math.Min(ChunkSamples, remaining.Length)..]
-        )
+        var maxSamples = (int)(MaxAudioLength.TotalSeconds * PcmAudio.MicrophoneRate);
+        var samples = speech[..Math.Min(speech.Length, maxSamples)].ToArray();
+        foreach (var chunk in samples.Chunk(ChunkSamples))
         {
-            await SendAsync(
-                "audio-chunk",
-                format,
-                MemoryMarshal.AsBytes(remaining.Span[..Math.Min(ChunkSamples, remaining.Length)]).ToArray()
-            );
+            await SendAsync("audio-chunk", format, MemoryMarshal.AsBytes(chunk.AsSpan()).ToArray());
         }
 
         await SendAsync("audio-stop", null);
         await stream.FlushAsync(cancellationToken);
-        // The server also reports other wake words if it was started with more models.
-        while (await ReadAsync(stream, cancellationToken) is var (type, name) && type != "not-detected")
+        while (true)
         {
+            var (type, name) = await ReadAsync(stream, cancellationToken);
+            if (type == "not-detected")
+            {
+                return false;
+            }
+
+            // The server also reports other wake words if it was started with more models.
             if (type == "detection" && name?.StartsWith(Model, StringComparison.Ordinal) is true)
             {
                 return true;
             }
         }
-
-        return false;
 
         async Task SendAsync(string type, JsonObject? data, byte[]? payload = null)
         {
@@ -96,7 +92,8 @@ internal sealed class WakeWordClient(Uri address)
     private static async Task<(string Type, string? Name)> ReadAsync(Stream stream, CancellationToken cancellationToken)
     {
         var line = new List<byte>();
-        for (var nextByte = new byte[1]; nextByte[0] != '\n'; line.Add(nextByte[0]))
+        var nextByte = new byte[1];
+        while (nextByte[0] != '\n')
         {
             if (line.Count > MaxMessageBytes)
             {
@@ -104,6 +101,7 @@ internal sealed class WakeWordClient(Uri address)
             }
 
             await stream.ReadExactlyAsync(nextByte, cancellationToken);
+            line.Add(nextByte[0]);
         }
 
         try
@@ -116,13 +114,18 @@ internal sealed class WakeWordClient(Uri address)
 
             var data = await ReadSectionAsync("data_length");
             _ = await ReadSectionAsync("payload_length");
-            return (type, (data.Length > 0 ? JsonNode.Parse(data) : message["data"])?["name"]?.GetValue<string>());
+            var fields = data.Length > 0 ? JsonNode.Parse(data) : message["data"];
+            return (type, fields?["name"]?.GetValue<string>());
 
             async Task<byte[]> ReadSectionAsync(string lengthField)
             {
-                var section = message[lengthField]?.GetValue<int>() is var bytes and not (< 0 or > MaxMessageBytes)
-                    ? new byte[bytes ?? 0]
-                    : throw new InvalidDataException("The wake word server sent an oversized message.");
+                var length = message[lengthField]?.GetValue<int>() ?? 0;
+                if (length is < 0 or > MaxMessageBytes)
+                {
+                    throw new InvalidDataException("The wake word server sent an oversized message.");
+                }
+
+                var section = new byte[length];
                 await stream.ReadExactlyAsync(section, cancellationToken);
                 return section;
             }

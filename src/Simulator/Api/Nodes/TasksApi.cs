@@ -22,9 +22,16 @@ internal static class TasksApi
                 continue;
             }
 
-            var count = task.Running ? 0 : finished[task.Upid.Node] = finished.GetValueOrDefault(task.Upid.Node) + 1;
-            if (count <= RecentPerNode)
+            if (task.Running)
             {
+                tasks.Add(task);
+                continue;
+            }
+
+            var count = finished.GetValueOrDefault(task.Upid.Node);
+            if (count < RecentPerNode)
+            {
+                finished[task.Upid.Node] = count + 1;
                 tasks.Add(task);
             }
         }

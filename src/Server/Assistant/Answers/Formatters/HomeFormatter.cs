@@ -1,110 +1,118 @@
 using System.Globalization;
 using System.Text.Json;
 using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.LanguageModels.ToolResults;
+using Jarvis.Server.Home;
+using Jarvis.Server.Home.Presence;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Assistant.Answers.Formatters;
 
 /// <summary>Describes presence and smart home devices.</summary>
 internal sealed class HomeFormatter(DateTimeOffset now)
 {
+    private const int MaxPresenceChanges = 6;
+
     public string DescribePresence(JsonElement result)
     {
-        var people = result.ReadRows();
-        var home = people.Where(p => p.ReadString("state") is "home" or "justArrived").ToList();
-        var away = people.Where(p => p.ReadString("state") is "justLeft" or "away" or "extendedAway").ToList();
-        var verb = home.Count == 1 ? "is" : "are";
-        var text =
-            home.Count == 0 ? "Nobody is at home." : $"{DisplayFormat.List(home.Select(FormatAtHome))} {verb} at home.";
+        var people = ReadRows<PersonView>(result);
+        var unknown = people.Where(p => p.State is null).ToList();
+        var home = people.Where(p => p.State is PresenceState.Home or PresenceState.JustArrived).ToList();
+        var away = people.Except(unknown).Except(home).ToList();
+        List<string> sentences = [];
+        if (home.Count > 0)
+        {
+            sentences.Add(
+                $"{DisplayFormat.List(home.Select(FormatAtHome))} {(home.Count == 1 ? "is" : "are")} at home."
+            );
+        }
+        else if (away.Count > 0)
+        {
+            sentences.Add("Nobody is at home.");
+        }
+
         if (away.Count > 0)
         {
-            text += $" Away: {DisplayFormat.List(away.Select(FormatAway))}.";
+            sentences.Add($"Away: {DisplayFormat.List(away.Select(FormatAway))}.");
         }
 
-        var unknown = people.Where(p => p.ReadString("state") is null).ToList();
-        if (unknown.Count == people.Count)
+        if (unknown.Count > 0)
         {
-            text = "";
+            var reasons = unknown.Select(p => $"{p.Name} ({p.Reason?.TrimEnd('.')})");
+            sentences.Add($"Presence unknown: {string.Join(' ', reasons)}.");
         }
 
-        return unknown.Count == 0
-            ? text
-            : $"{text} Presence unknown: {string.Join(' ', unknown.Select(p => $"{p.ReadString("name")} ({p.ReadString("why")?.TrimEnd('.')})"))}.".Trim();
+        return string.Join(' ', sentences);
     }
 
-    public string DescribePresenceHistory(JsonElement result) =>
-        result.ReadRows() is not { Count: > 0 } rows
+    public string DescribePresenceHistory(JsonElement result)
+    {
+        var changes = ReadRows<PresenceRow>(result).Take(MaxPresenceChanges).ToList();
+        return changes.Count == 0
             ? "No arrivals or departures were recorded in that period."
-            : string.Join(
-                ' ',
-                rows.Take(6)
-                    .Select(r =>
-                        $"{r.ReadString("person")} {(r.ReadBoolean("home") is true ? "came home" : "left")} {Timestamps.FormatAgo(r.ReadTimestamp("at"), now)}."
-                    )
-            );
+            : string.Join(' ', changes.Select(FormatChange));
+    }
 
     public static string DescribeThermostats(JsonElement result)
     {
-        var unit = result.ReadString("unit");
-        return result.ReadRows() is { Count: > 0 } rows
-            ? string.Join(' ', rows.Select(FormatThermostat))
-            : "No thermostats are exposed to Jarvis.";
-
-        string FormatThermostat(JsonElement row)
-        {
-            var setting = row.ReadString("mode") is "off"
-                ? "switched off"
-                : $"set to {FormatTemperature(row.ReadNumber("target"))}";
-            var heating = row.ReadString("action") is "heating" ? ", heating" : "";
-            return $"{row.ReadString("name")}: {FormatTemperature(row.ReadNumber("current"))}, {setting}{heating}.";
-        }
-
-        string FormatTemperature(double? value) =>
-            value is { } temperature
-                ? string.Create(CultureInfo.InvariantCulture, $"{temperature:0.#} {unit}")
-                : "unknown";
+        var (unit, thermostats) = result.Deserialize<Thermostats>(JsonSerializerOptions.Web)!;
+        return thermostats.Count == 0
+            ? "No thermostats are exposed to Jarvis."
+            : string.Join(' ', thermostats.Select(thermostat => FormatThermostat(thermostat, unit)));
     }
 
     public string DescribeLocks(JsonElement result)
     {
-        return result.ReadRows() is { Count: > 0 } rows
-            ? string.Join(' ', rows.Select(FormatLock))
-            : "No locks are exposed to Jarvis.";
-
-        string FormatLock(JsonElement row)
-        {
-            var state = row.ReadString("state") is "unknown" ? "in an unknown state" : row.ReadString("state");
-            var changed =
-                row.ReadTimestamp("since") is { } since && since > DateTimeOffset.UnixEpoch
-                    ? $" (last changed {Timestamps.FormatAgo(since, now)})"
-                    : "";
-            return $"{row.ReadString("name")} is {state}{changed}.";
-        }
+        var locks = ReadRows<LockView>(result);
+        return locks.Count == 0 ? "No locks are exposed to Jarvis." : string.Join(' ', locks.Select(FormatLock));
     }
 
-    public static string DescribeEntities(List<ToolAnswer> answers)
+    public static string DescribeEntities(List<ToolAnswer> answers) =>
+        string.Join(' ', answers.SelectMany(a => ReadRows<EntityDetail>(a.Result!.Value)).Select(FormatEntity));
+
+    private static IReadOnlyList<T> ReadRows<T>(JsonElement result) =>
+        result.Deserialize<Rows<T>>(JsonSerializerOptions.Web)!.Items;
+
+    private static string FormatAtHome(PersonView person) =>
+        person.State is PresenceState.JustArrived ? $"{person.Name} (just arrived)" : person.Name;
+
+    private string FormatAway(PersonView person) =>
+        person.State is PresenceState.JustLeft
+            ? $"{person.Name}, just left"
+            : $"{person.Name}, for {Durations.Format(now - (person.Since ?? now))}";
+
+    private string FormatChange(PresenceRow change) =>
+        $"{change.Person} {(change.Home ? "came home" : "left")} {Timestamps.FormatAgo(change.At, now)}.";
+
+    private static string FormatThermostat(ThermostatView thermostat, string unit)
     {
-        return string.Join(' ', answers.SelectMany(a => a.Result!.Value.ReadRows()).Select(FormatEntity));
-
-        static string FormatEntity(JsonElement row)
-        {
-            var name = row.ReadString("name");
-            var state = row.ReadString("state");
-            if (row.ReadElement("attributes")?.ReadString("unit_of_measurement") is { } unit)
-            {
-                return $"{name}: {state} {unit}.";
-            }
-
-            return state is "unavailable" or "unknown" ? $"{name} is in an unknown state." : $"{name} is {state}.";
-        }
+        var setting = thermostat.Mode is "off"
+            ? "switched off"
+            : $"set to {FormatTemperature(thermostat.Target, unit)}";
+        var heating = thermostat.Action is "heating" ? ", heating" : "";
+        return $"{thermostat.Name}: {FormatTemperature(thermostat.Current, unit)}, {setting}{heating}.";
     }
 
-    private static string FormatAtHome(JsonElement person) =>
-        person.ReadString("name") + (person.ReadString("state") is "justArrived" ? " (just arrived)" : "");
+    private static string FormatTemperature(double? value, string unit) =>
+        value is null ? "unknown" : string.Create(CultureInfo.InvariantCulture, $"{value:0.#} {unit}");
 
-    private string FormatAway(JsonElement person) =>
-        person.ReadString("state") is "justLeft"
-            ? $"{person.ReadString("name")}, just left"
-            : $"{person.ReadString("name")}, for {Durations.Format(now - (person.ReadTimestamp("since") ?? now))}";
+    private string FormatLock(LockView door)
+    {
+        var state = door.State is LockState.Unknown ? "in an unknown state" : door.State.ToString().ToLowerInvariant();
+        var changed =
+            door.Since > DateTimeOffset.UnixEpoch ? $" (last changed {Timestamps.FormatAgo(door.Since, now)})" : "";
+        return $"{door.Name} is {state}{changed}.";
+    }
+
+    private static string FormatEntity(EntityDetail entity)
+    {
+        if (entity.Attributes.GetValueOrDefault("unit_of_measurement") is { } unit)
+        {
+            return $"{entity.Name}: {entity.State} {unit}.";
+        }
+
+        return entity.State is "unavailable" or "unknown"
+            ? $"{entity.Name} is in an unknown state."
+            : $"{entity.Name} is {entity.State}.";
+    }
 }

@@ -1,5 +1,5 @@
 import { useHasWholeClusters } from '../../../auth/store.ts'
-import { useFormModel } from '../../form/FormModel.ts'
+import { type FormModel, useFormModel } from '../../form/FormModel.ts'
 import { CheckboxInput, SelectInput } from '../../form/inputs.tsx'
 import { getStorages, readStorage, StorageSelect } from '../pickers.tsx'
 import { useProvisioningOptions } from '../queries.ts'
@@ -10,6 +10,20 @@ const FIRMWARE_TYPES = [
   ['bios', 'BIOS (SeaBIOS)'],
   ['uefi', 'UEFI (OVMF)'],
 ] as const
+
+type FirmwareChanges = {
+  readonly firmware: string | undefined
+  readonly tpm: boolean | undefined
+  readonly secure_boot: boolean | undefined
+}
+
+/** Reads only the edited fields. A VM without an EFI disk gets one even if it is set to UEFI already. */
+function readChanges(form: FormModel, addsEfiDisk: boolean): FirmwareChanges {
+  const firmware = form.isChanged('firmware') || addsEfiDisk ? form.raw('firmware') : undefined
+  const tpm = form.isChanged('tpm') ? form.flag('tpm') : undefined
+  form.required(firmware ?? tpm, NO_CHANGE_PROMPT)
+  return { firmware, tpm, secure_boot: addsEfiDisk ? form.flag('secure_boot') : undefined }
+}
 
 export function FirmwareForm(section: SectionProps) {
   const { cluster, guest, settings, draft } = section
@@ -27,13 +41,8 @@ export function FirmwareForm(section: SectionProps) {
   const canChooseStorage = useHasWholeClusters() && addsDisk
   const options = useProvisioningOptions(cluster, canChooseStorage ? guest.node : undefined)
   const storages = getStorages(options.data, 'images')
-  const args = {
-    firmware: form.isChanged('firmware') || addsEfiDisk ? form.raw('firmware') : undefined,
-    tpm: form.isChanged('tpm') ? form.flag('tpm') : undefined,
-    secure_boot: addsEfiDisk ? form.flag('secure_boot') : undefined,
-    storage: canChooseStorage ? readStorage(form, storages, true) : undefined,
-  }
-  form.required(args.firmware ?? args.tpm, NO_CHANGE_PROMPT)
+  const storage = canChooseStorage ? readStorage(form, storages, true) : undefined
+  const args = { ...readChanges(form, addsEfiDisk), storage }
   return (
     <SectionForm section={section} form={form} title="Change the firmware of" tool="set_firmware" args={args}>
       <SelectInput name="firmware" label="Firmware type" options={FIRMWARE_TYPES} />
