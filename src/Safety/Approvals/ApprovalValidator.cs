@@ -140,7 +140,7 @@ internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer au
     }
 
     /// <summary>Prepares the call again, or returns the reason why it no longer matches the approved call.</summary>
-    public async Task<(PreparedToolCall? Call, Verdict? Refusal)> RevalidateAsync(
+    public async Task<Result<PreparedToolCall, Verdict>> RevalidateAsync(
         Approval approval,
         Caller caller,
         CancellationToken cancellationToken
@@ -148,12 +148,12 @@ internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer au
     {
         if (CheckUsable(approval) is { } refusal)
         {
-            return (null, refusal);
+            return refusal;
         }
 
         if (approval.Policy != context.Rules.Version || context.Catalogue.Find(approval.Tool) is not { } tool)
         {
-            return (null, Outdated("the safety rules have changed"));
+            return Outdated("the safety rules have changed");
         }
 
         try
@@ -161,7 +161,7 @@ internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer au
             context.InjectFault(FaultPoint.Redeem);
             if (await DeletedAccounts.CheckAsync(caller, context.Host, cancellationToken) is { } deleted)
             {
-                return (null, deleted);
+                return deleted;
             }
 
             var call = await context.Preparer.PrepareAsync(
@@ -171,41 +171,41 @@ internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer au
             );
             if (call.Digest != approval.Digest || call.Fingerprint != approval.Fingerprint)
             {
-                return (null, Outdated("the targets have changed since the plan was shown"));
+                return Outdated("the targets have changed since the plan was shown");
             }
 
             if (await GetRoleAsync(approval.DecidedBy, cancellationToken) < Role.Operator)
             {
-                return (null, new(VerdictCode.DenyRole, "The approver no longer has permission to approve calls."));
+                return new Verdict(VerdictCode.DenyRole, "The approver no longer has permission to approve calls.");
             }
 
             if (caller.Person is not null && await GetRoleAsync(caller.Person, cancellationToken) < Role.Operator)
             {
-                return (
-                    null,
-                    new(VerdictCode.DenyRole, "The requesting user no longer has permission to make changes.")
+                return new Verdict(
+                    VerdictCode.DenyRole,
+                    "The requesting user no longer has permission to make changes."
                 );
             }
 
             if (await CheckScopesAsync(approval, caller, cancellationToken) is { } narrowed)
             {
-                return (null, narrowed);
+                return narrowed;
             }
 
             if (await InclusionRules.CheckApprovalAsync(call, approval, context.Host, cancellationToken) is { } refused)
             {
-                return (null, refused);
+                return refused;
             }
 
-            return (call, null);
+            return call;
         }
         catch (InvalidArgumentsException e)
         {
-            return (null, Outdated(e.Message.TrimEnd('.')));
+            return Outdated(e.Message.TrimEnd('.'));
         }
         catch (Exception e) when (e is not OperationCanceledException || !cancellationToken.IsCancellationRequested)
         {
-            return (null, ToolCallPreparer.TargetsUnreadable(e, context.Rules.Output));
+            return ToolCallPreparer.TargetsUnreadable(e, context.Rules.Output);
         }
     }
 

@@ -299,7 +299,7 @@ public sealed class ToolInvoker
     public string? More(string handle, Caller caller, int offset, int length) =>
         _context.OutputCache.Read(handle, caller.Actor, offset, length);
 
-    private async Task<(PreparedToolCall? Call, Verdict? Refusal)> PrepareAsync(
+    private async Task<Result<PreparedToolCall, Verdict>> PrepareAsync(
         Tool tool,
         ReadOnlyMemory<byte> json,
         Caller caller,
@@ -310,7 +310,7 @@ public sealed class ToolInvoker
         // The gate checks this too. Refusing here keeps the plan, and hints about the arguments, from such callers.
         if (UserOnlyRules.CheckRequester(tool, caller, turn.Channel, _context.Clock.Now) is { } refusal)
         {
-            return (null, refusal);
+            return refusal;
         }
 
         try
@@ -322,21 +322,21 @@ public sealed class ToolInvoker
                 && await DeletedAccounts.CheckAsync(caller, _context.Host, cancellationToken) is { } deleted
             )
             {
-                return (null, deleted);
+                return deleted;
             }
 
             var call = await _context.Preparer.PrepareAsync(tool, json, cancellationToken);
             if (UserOnlyRules.CheckSteps(call, caller, turn.Channel, _context.Clock.Now) is { } stepRefusal)
             {
-                return (null, stepRefusal);
+                return stepRefusal;
             }
 
             var scheduled = PowerPlanRules.AsSchedule(caller, call);
-            return (await ScheduleRules.VerifyAsync(call, scheduled, _context.Host, cancellationToken), null);
+            return await ScheduleRules.VerifyAsync(call, scheduled, _context.Host, cancellationToken);
         }
         catch (InvalidArgumentsException e)
         {
-            return (null, new Verdict(e.Code, e.Message) { Argument = e.Argument, Cause = e.Cause });
+            return new Verdict(e.Code, e.Message) { Argument = e.Argument, Cause = e.Cause };
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
@@ -344,7 +344,7 @@ public sealed class ToolInvoker
         }
         catch (Exception e)
         {
-            return (null, ToolCallPreparer.TargetsUnreadable(e, _context.Rules.Output));
+            return ToolCallPreparer.TargetsUnreadable(e, _context.Rules.Output);
         }
     }
 

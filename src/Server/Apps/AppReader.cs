@@ -1,4 +1,5 @@
 using Jarvis.Server.Apps.Catalog;
+using Jarvis.Server.Apps.Images;
 using Jarvis.Server.Apps.Storage;
 using Jarvis.Server.Clusters.State;
 
@@ -25,7 +26,7 @@ internal sealed record CurrentGuestApps(
 internal sealed class AppReader(
     AppInventory inventory,
     AppDiscoveryStore settings,
-    IAppUpdateSource updates,
+    ImageUpdateSource updates,
     TimeProvider time
 )
 {

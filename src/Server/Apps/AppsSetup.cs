@@ -28,7 +28,7 @@ internal static class AppsSetup
             .AddSingleton<RefreshLimiter>()
             .AddSingleton<RegistryClient>()
             .AddSingleton<ImageChecker>()
-            .AddSingleton<IAppUpdateSource, ImageUpdateSource>()
+            .AddSingleton<ImageUpdateSource>()
             .AddWorker<ImageCheckWorker>()
             .AddSingleton<AppReader>()
             .AddSingleton<OnDemandAppReader>()

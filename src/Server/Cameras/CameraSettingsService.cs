@@ -81,7 +81,7 @@ internal sealed class CameraSettingsService(
     }
 
     /// <summary>Connects to Frigate and its broker with the saved settings.</summary>
-    public async Task<ApiResult<IntegrationTestResult>> TestAsync(CancellationToken cancellationToken)
+    public async Task<Result<IntegrationTestResult, ApiError>> TestAsync(CancellationToken cancellationToken)
     {
         using var editing = await _lock.AcquireAsync(cancellationToken);
         if (await store.GetConnectionAsync(cancellationToken) is not { } settings)

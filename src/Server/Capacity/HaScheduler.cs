@@ -1,4 +1,5 @@
 using Jarvis.Proxmox.Wire;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Migration;
 using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
@@ -58,14 +59,13 @@ internal sealed class HaScheduler
     public void Deactivate(HaResource resource) => _activeGuestNodes.Remove(resource.Sid);
 
     /// <summary>Returns the best node, or the reason why there is none.</summary>
-    public (string? Node, string? Reason) SelectNode(HaResource resource, IReadOnlyCollection<string> failedNodes)
+    public Result<string, string> SelectNode(HaResource resource, IReadOnlyCollection<string> failedNodes)
     {
         var preferred = GetPreferredNodes(resource);
         if (preferred.Count == 0)
         {
-            return (
-                null,
-                _nodes.Count == 0
+            return new(
+                error: _nodes.Count == 0
                     ? "no other node is available"
                     : $"{FindPlacement(resource)?.Source} allows no other available node"
             );
@@ -80,7 +80,7 @@ internal sealed class HaScheduler
         var candidates = preferred.Except(failedNodes).Except(GetNodes(apart)).ToList();
         if (candidates.Count == 0)
         {
-            return (null, $"a negative affinity rule excludes {string.Join(", ", preferred)}");
+            return new(error: $"a negative affinity rule excludes {string.Join(", ", preferred)}");
         }
 
         var partners = GetNodes(together.Where(sid => sid != resource.Sid)).ToList();
@@ -89,7 +89,7 @@ internal sealed class HaScheduler
             .ThenBy(node => partners.Contains(node) ? 0 : _activeGuestNodes.Values.Count(n => n == node))
             .ThenBy(node => node, StringComparer.Ordinal)
             .First();
-        return (best, null);
+        return new(value: best);
     }
 
     /// <summary>The available nodes with the highest priority in the resource's group or rule.</summary>

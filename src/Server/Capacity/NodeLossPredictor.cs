@@ -51,7 +51,7 @@ internal sealed class NodeLossPredictor
         {
             var resource = _scheduler.FindResource(guest);
             var (node, reason) = FindObstacle(resource) is { } obstacle
-                ? (null, obstacle)
+                ? new(error: obstacle)
                 : _scheduler.SelectNode(resource!, []);
             var shouldRun = resource is null ? guest.MayBeRunning() : HaScheduler.IsStarted(resource);
             _results[guest.Vmid] = shouldRun
@@ -109,7 +109,7 @@ internal sealed class NodeLossPredictor
             }
 
             List<string> tried = [.. failedNodes, node];
-            if (_scheduler.SelectNode(resource, tried).Node is { } next)
+            if (_scheduler.SelectNode(resource, tried).Value is { } next)
             {
                 _scheduler.Assign(resource, next);
                 queue.Enqueue(new(guest, resource, next, tried));

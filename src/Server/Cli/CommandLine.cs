@@ -1,6 +1,7 @@
 using System.Collections.Frozen;
 using System.CommandLine;
 using System.CommandLine.Parsing;
+using Jarvis.Safety;
 
 namespace Jarvis.Server.Cli;
 
@@ -21,7 +22,7 @@ internal static class CommandLine
     }.ToFrozenDictionary(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Returns the parsed arguments, or an error message.</summary>
-    public static (ParsedArguments? Arguments, string? Error) Parse(
+    public static Result<ParsedArguments, string> Parse(
         CommandDefinition definition,
         IReadOnlyList<string> args,
         CommandConsole commandConsole
@@ -31,7 +32,7 @@ internal static class CommandLine
         List<string> tokens = [.. definition.Name.Split(' ')];
         if (Normalize(command, args, tokens) is { } invalid)
         {
-            return (null, invalid);
+            return invalid;
         }
 
         var result = root.Parse(
@@ -41,7 +42,7 @@ internal static class CommandLine
         List<string> positionals = [.. command.Arguments.SelectMany(argument => Values(result.GetResult(argument)))];
         if (FindError(definition, command, result, positionals) is { } error)
         {
-            return (null, error);
+            return error;
         }
 
         // The parser gives every Boolean option an implicit result, even when it is absent.
@@ -56,7 +57,7 @@ internal static class CommandLine
                     ? $"--{key}={pair.Second.Value}"
                     : $"--{pair.Second.Value}"
             );
-        return (new ParsedArguments(positionals, flags, [.. settings], commandConsole), null);
+        return new ParsedArguments(positionals, flags, [.. settings], commandConsole);
     }
 
     private static (Command Root, Command Leaf) CreateCommands(CommandDefinition definition)

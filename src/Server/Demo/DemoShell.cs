@@ -4,6 +4,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text.RegularExpressions;
+using Jarvis.Safety;
 using Jarvis.Server.Platform.Outbound;
 using Microsoft.Extensions.Options;
 
@@ -45,28 +46,28 @@ internal sealed partial class DemoShell(
     private RunningSshd? _sshd;
 
     /// <summary>Returns the host of a simulated node, or the reason why it has none.</summary>
-    public (DemoHost? Host, string? Reason) Find(string node)
+    public Result<DemoHost, string> Find(string node)
     {
         if (_sshd is not { } sshd)
         {
-            return (null, _unavailableReason);
+            return _unavailableReason;
         }
 
         if (!HostNamePattern().IsMatch(node))
         {
-            return (null, $"{node} is not a valid host name.");
+            return $"{node} is not a valid host name.";
         }
 
         try
         {
             lock (_hosts)
             {
-                return (_hosts.TryGetValue(node, out var host) ? host : _hosts[node] = AuthorizeNode(sshd, node), null);
+                return _hosts.TryGetValue(node, out var host) ? host : _hosts[node] = AuthorizeNode(sshd, node);
             }
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            return (null, $"This node is simulated, and its SSH key could not be created: {e.Message}");
+            return $"This node is simulated, and its SSH key could not be created: {e.Message}";
         }
     }
 

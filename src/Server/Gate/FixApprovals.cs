@@ -77,7 +77,7 @@ internal sealed class FixApprovals(
         };
 
     /// <summary>Creates the real request, and binds an approval to the plan that the user has read.</summary>
-    public async Task<ApiResult<BoundDecision>> BindDecisionAsync(
+    public async Task<Result<BoundDecision, ApiError>> BindDecisionAsync(
         ProposedFix fix,
         Decision decision,
         string user,
@@ -123,7 +123,7 @@ internal sealed class FixApprovals(
         return new BoundDecision(approval.Id, decision);
     }
 
-    private async Task<ApiResult<BoundDecision>> RejectWithoutRequestAsync(
+    private async Task<Result<BoundDecision, ApiError>> RejectWithoutRequestAsync(
         ProposedFix fix,
         Decision.Deny deny,
         string user,

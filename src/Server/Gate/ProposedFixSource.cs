@@ -38,7 +38,7 @@ internal sealed class ProposedFixSource(
         ];
 
     /// <summary>Plans the fix on the current state and requests approval, or returns the request that is already open.</summary>
-    public async Task<ApiResult<Approval>> RequestApprovalAsync(
+    public async Task<Result<Approval, ApiError>> RequestApprovalAsync(
         string incidentId,
         string user,
         CancellationToken cancellationToken

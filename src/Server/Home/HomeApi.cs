@@ -5,6 +5,7 @@ using System.Text.Json.Serialization;
 using Jarvis.Server.Home.HomeAssistant;
 using Jarvis.Server.Home.Presence;
 using Jarvis.Server.Platform.Editing;
+using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.References;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;

@@ -33,7 +33,7 @@ internal sealed class HomeSettingsService(
     /// <summary>
     /// Tests and saves the Home Assistant connection. A different instance starts with no exposed entities.
     /// </summary>
-    public async Task<ApiResult<HomeSetupView>> ConnectAsync(
+    public async Task<Result<HomeSetupView, ApiError>> ConnectAsync(
         ConnectHomeRequest request,
         string actor,
         CancellationToken cancellationToken
@@ -94,7 +94,7 @@ internal sealed class HomeSettingsService(
     }
 
     /// <summary>Sends a request with the saved address and token.</summary>
-    public async Task<ApiResult<IntegrationTestResult>> TestAsync(CancellationToken cancellationToken)
+    public async Task<Result<IntegrationTestResult, ApiError>> TestAsync(CancellationToken cancellationToken)
     {
         using var editing = await _lock.AcquireAsync(cancellationToken);
         await store.LoadAsync(cancellationToken);
@@ -118,7 +118,10 @@ internal sealed class HomeSettingsService(
         }
     }
 
-    public async Task<ApiResult<HomeSetupView>> DisconnectAsync(string actor, CancellationToken cancellationToken)
+    public async Task<Result<HomeSetupView, ApiError>> DisconnectAsync(
+        string actor,
+        CancellationToken cancellationToken
+    )
     {
         using var editing = await _lock.AcquireAsync(cancellationToken);
         await store.LoadAsync(cancellationToken);
@@ -128,7 +131,7 @@ internal sealed class HomeSettingsService(
         return CreateView();
     }
 
-    public async Task<ApiResult<HomeSetupView>> UpdateAsync(
+    public async Task<Result<HomeSetupView, ApiError>> UpdateAsync(
         HomeSettings settings,
         string actor,
         CancellationToken cancellationToken

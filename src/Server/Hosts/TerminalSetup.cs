@@ -15,7 +15,8 @@ internal static class TerminalSetup
             .ValidateOnStart();
         builder.Services.AddSingleton<GuestConsoleConnector>().AddSingleton<TerminalConnector>();
         builder.Services.AddSingleton<GraphicalConsoleService>();
-        builder.Services.AddWorker<TerminalSessionRegistry>();
+        builder.Services.AddSingleton<TerminalSessionRegistry>().AddSingleton<TerminalPasswordCheck>();
+        builder.Services.AddSingleton<TerminalService>().AddWorker<TerminalTimeoutWorker>();
         return builder;
     }
 }

@@ -47,7 +47,7 @@ internal sealed class NotificationConfigService(
             pushKeys.Read().PublicKey
         );
 
-    public async Task<ApiResult<NotificationsView>> AddAsync(
+    public async Task<Result<NotificationsView, ApiError>> AddAsync(
         ChannelRequest request,
         string actor,
         Uri serverAddress,
@@ -82,7 +82,7 @@ internal sealed class NotificationConfigService(
         return await SaveChannelAsync(kind, null, request, channels, actor);
     }
 
-    public async Task<ApiResult<NotificationsView>> ChangeAsync(
+    public async Task<Result<NotificationsView, ApiError>> ChangeAsync(
         long id,
         ChannelRequest request,
         string actor,
@@ -107,7 +107,7 @@ internal sealed class NotificationConfigService(
         return await SaveChannelAsync(sender.GetImplementation(existing), existing, request, channels, actor);
     }
 
-    public async Task<ApiResult<NotificationsView>> RemoveAsync(
+    public async Task<Result<NotificationsView, ApiError>> RemoveAsync(
         long id,
         string actor,
         CancellationToken cancellationToken
@@ -141,7 +141,7 @@ internal sealed class NotificationConfigService(
     /// <summary>
     /// Sends a test message immediately, bypassing the outbox and quiet hours, and returns the service's response.
     /// </summary>
-    public async Task<ApiResult<ChannelTestResult>> TestAsync(
+    public async Task<Result<ChannelTestResult, ApiError>> TestAsync(
         long id,
         string actor,
         CancellationToken cancellationToken
@@ -184,7 +184,7 @@ internal sealed class NotificationConfigService(
         }
     }
 
-    public async Task<ApiResult<NotificationsView>> SaveSettingsAsync(
+    public async Task<Result<NotificationsView, ApiError>> SaveSettingsAsync(
         NotificationSettings settings,
         string actor,
         CancellationToken cancellationToken
@@ -209,7 +209,7 @@ internal sealed class NotificationConfigService(
         await store.SaveAsync(settings with { Routes = change(settings.Routes) }, CancellationToken.None);
     }
 
-    public async Task<ApiResult<NotificationsView>> SetHeartbeatAsync(
+    public async Task<Result<NotificationsView, ApiError>> SetHeartbeatAsync(
         HeartbeatRequest request,
         string actor,
         CancellationToken cancellationToken
@@ -233,7 +233,7 @@ internal sealed class NotificationConfigService(
         return await GetViewAsync(CancellationToken.None);
     }
 
-    private async Task<ApiResult<NotificationsView>> SaveChannelAsync(
+    private async Task<Result<NotificationsView, ApiError>> SaveChannelAsync(
         NotificationChannel kind,
         StoredChannel? existing,
         ChannelRequest request,

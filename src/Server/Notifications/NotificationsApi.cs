@@ -2,6 +2,7 @@ using System.ComponentModel.DataAnnotations;
 using System.Security.Claims;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Jarvis.Safety;
 using Jarvis.Server.Events;
 using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Notifications.Outbox;
@@ -169,7 +170,7 @@ internal static class NotificationsApi
         CancellationToken cancellationToken
     ) => ToResult(await configService.SetHeartbeatAsync(request, GetUserName(user), cancellationToken));
 
-    private static Results<Ok<T>, ProblemHttpResult> ToResult<T>(ApiResult<T> apiResult)
+    private static Results<Ok<T>, ProblemHttpResult> ToResult<T>(Result<T, ApiError> apiResult)
         where T : class => apiResult.Value is { } value ? TypedResults.Ok(value) : apiResult.Error!.ToProblem();
 
     private static string GetUserName(ClaimsPrincipal user) => user.FindFirst("sub")?.Value ?? "unknown";

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Editing;
@@ -32,7 +33,7 @@ internal sealed class UpsConnectionService(
     }
 
     /// <summary>Changes the connection with this key, or adds a connection if the key is null.</summary>
-    public async Task<ApiResult<UpsStatus>> SaveAsync(
+    public async Task<Result<UpsStatus, ApiError>> SaveAsync(
         string? key,
         UpsRequest request,
         string actor,
@@ -101,7 +102,7 @@ internal sealed class UpsConnectionService(
             ? ApiError.Conflict("UPS_SIMULATED", "The simulated UPS is part of the demo cluster.")
             : Unknown(key);
 
-    private async Task<ApiResult<UpsConnection>> CreateConnectionAsync(
+    private async Task<Result<UpsConnection, ApiError>> CreateConnectionAsync(
         UpsRequest request,
         UpsConnection? current,
         CancellationToken cancellationToken

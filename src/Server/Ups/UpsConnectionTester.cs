@@ -1,3 +1,4 @@
+using Jarvis.Safety;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Inputs;
@@ -20,7 +21,10 @@ internal sealed class UpsConnectionTester(NutClient client, TimeProvider time)
 
     public static string FormatNames(IReadOnlyList<string> names) => NameList.Format(names, MaxListedNames);
 
-    public async Task<ApiResult<UpsTestResult>> TestAsync(UpsTestRequest request, CancellationToken cancellationToken)
+    public async Task<Result<UpsTestResult, ApiError>> TestAsync(
+        UpsTestRequest request,
+        CancellationToken cancellationToken
+    )
     {
         var normalized = Normalize(request);
         if (Validate(normalized) is { } error)

@@ -48,7 +48,7 @@ internal sealed class WatcherPairingService(
         );
 
     /// <summary>Tests the tokens and creates a code. It replaces an earlier code for the same name.</summary>
-    public async Task<ApiResult<NewWatcherPairing>> CreateCodeAsync(
+    public async Task<Result<NewWatcherPairing, ApiError>> CreateCodeAsync(
         WatcherPairingRequest request,
         string actor,
         CancellationToken cancellationToken

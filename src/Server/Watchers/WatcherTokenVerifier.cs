@@ -1,4 +1,5 @@
 using Jarvis.Proxmox;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
@@ -14,7 +15,7 @@ internal sealed class WatcherTokenVerifier(ClusterClients clients, TimeProvider 
     private const int MaxListedPrivileges = 5;
 
     /// <returns>The token as <c>USER@REALM!TOKENID=SECRET</c>, or the reason why a watcher must not use it.</returns>
-    public async Task<ApiResult<string>> VerifyAsync(
+    public async Task<Result<string, ApiError>> VerifyAsync(
         LiveCluster cluster,
         string text,
         CancellationToken cancellationToken

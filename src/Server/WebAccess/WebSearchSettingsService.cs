@@ -46,12 +46,12 @@ internal sealed class WebSearchSettingsService(
         return new(view, null);
     }
 
-    public async Task<ApiResult<IntegrationTestResult>> TestAsync(CancellationToken cancellationToken) =>
+    public async Task<Result<IntegrationTestResult, ApiError>> TestAsync(CancellationToken cancellationToken) =>
         store.Engine is { } engine
             ? await RunTestAsync(engine, cancellationToken)
             : ApiError.Conflict("WEB_SEARCH_NONE", "No search engine is set up.");
 
-    public async Task<ApiResult<WebSearchView>> SaveAsync(
+    public async Task<Result<WebSearchView, ApiError>> SaveAsync(
         WebSearchRequest request,
         string actor,
         CancellationToken cancellationToken
@@ -80,7 +80,7 @@ internal sealed class WebSearchSettingsService(
         return Get();
     }
 
-    public async Task<ApiResult<WebSearchView>> DeleteAsync(string actor, CancellationToken cancellationToken)
+    public async Task<Result<WebSearchView, ApiError>> DeleteAsync(string actor, CancellationToken cancellationToken)
     {
         using var editing = await _lock.AcquireAsync(cancellationToken);
         if (store.IsFromConfiguration)
@@ -114,7 +114,7 @@ internal sealed class WebSearchSettingsService(
         }
     }
 
-    private ApiResult<WebSearchSettings> ToSettings(WebSearchRequest request)
+    private Result<WebSearchSettings, ApiError> ToSettings(WebSearchRequest request)
     {
         var isBrave = request.Engine is SearchEngineKind.Brave;
         var text = PastedText.Clean(request.Address ?? (isBrave ? options.Value.Brave : ""));
@@ -136,7 +136,7 @@ internal sealed class WebSearchSettingsService(
             : new WebSearchSettings(SearchEngineKind.Brave, address, key);
     }
 
-    private async Task<ApiResult<IntegrationTestResult>> RunTestAsync(
+    private async Task<Result<IntegrationTestResult, ApiError>> RunTestAsync(
         SearchEngine engine,
         CancellationToken cancellationToken
     )

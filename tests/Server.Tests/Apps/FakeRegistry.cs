@@ -56,7 +56,7 @@ internal sealed class FakeRegistry : IAsyncDisposable
             .FromContainer(
                 CreateContainer($"{Web.Host}/{name}:1", [.. digests.Select(d => $"{Web.Host}/{name}@{Digest(d)}")])
             )
-            .Image!;
+            .Value!;
 
     /// <summary>Points <c>NAME:1</c> at the digest. Earlier digests stay available.</summary>
     public void Push(string name, char digest)

@@ -165,7 +165,7 @@ public sealed class ImageCheckTests
         await using var registry = await StartAsync();
         registry.Push("shop", 'a');
         var name = registry.Web.Host.Replace("files", "unlisted", StringComparison.Ordinal) + "/shop";
-        var unlisted = PulledImage.FromContainer(CreateContainer($"{name}:1", $"{name}@{Digest('a')}")).Image!;
+        var unlisted = PulledImage.FromContainer(CreateContainer($"{name}:1", $"{name}@{Digest('a')}")).Value!;
         var simulated = registry.Pull("shop", 'a') with
         {
             Digests = [Simulator.SimulatorHost.GetImageDigest("shop:1")],

@@ -47,7 +47,7 @@ internal sealed class ImageCheckWorker(
             from entry in (inventory.Find(cluster.Key, guest)?.Apps ?? []).Index()
             where entry.Item.Container is not null
             orderby entry.Index
-            select PulledImage.FromContainer(entry.Item.Container!).Image;
+            select PulledImage.FromContainer(entry.Item.Container!).Value;
         return checker.CheckDueAsync(images.OfType<PulledImage>(), cancellationToken);
     }
 }

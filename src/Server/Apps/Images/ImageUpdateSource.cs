@@ -10,7 +10,7 @@ internal sealed class ImageUpdateSource(
     AppDiscoveryStore settings,
     SimulatedHosts simulated,
     DemoSimulator demo
-) : IAppUpdateSource
+)
 {
     public AppUpdate GetUpdate(string cluster, GuestApp app)
     {
@@ -40,6 +40,7 @@ internal sealed class ImageUpdateSource(
         return image.HasRegistryDigests ? checker.GetUpdate(image) : new(AppUpdateStatus.Unknown, ImageNotes.Local);
     }
 
+    /// <summary>Returns when the app's registry last answered, or null if it was not asked.</summary>
     public DateTimeOffset? GetCheckTime(GuestApp app) =>
         app.Container is { } container && PulledImage.FromContainer(container) is ({ } image, _)
             ? checker.GetCheckTime(image)

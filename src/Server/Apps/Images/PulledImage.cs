@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Jarvis.Safety;
 using Jarvis.Server.Apps.Discovery;
 
 namespace Jarvis.Server.Apps.Images;
@@ -18,23 +19,23 @@ internal sealed partial record PulledImage(ImageTag Tag, IReadOnlyList<string> D
     private static partial Regex TagPattern { get; }
 
     /// <summary>Returns the image, or the reason why it cannot be compared with a registry.</summary>
-    public static (PulledImage? Image, string? Reason) FromContainer(GuestContainer container)
+    public static Result<PulledImage, string> FromContainer(GuestContainer container)
     {
         var reference = ImageReference.Parse(container.Image);
         if (reference.Digest is not null)
         {
-            return (null, ImageNotes.Pinned);
+            return ImageNotes.Pinned;
         }
 
         var repository = ImageRepository.Parse(reference.Repository);
         if (repository is null || reference.Tag is not { } tag || !TagPattern.IsMatch(tag))
         {
-            return (null, ImageNotes.InvalidName);
+            return ImageNotes.InvalidName;
         }
 
         if (repository.IsInGuest)
         {
-            return (null, ImageNotes.Local);
+            return ImageNotes.Local;
         }
 
         // Podman lists the digests of both the index and the platform's manifest.
@@ -46,6 +47,6 @@ internal sealed partial record PulledImage(ImageTag Tag, IReadOnlyList<string> D
             .Distinct()
             .Order(StringComparer.Ordinal)
             .ToList();
-        return digests.Count == 0 ? (null, ImageNotes.NoDigest) : (new(new(repository, tag), digests), null);
+        return digests.Count == 0 ? ImageNotes.NoDigest : new PulledImage(new(repository, tag), digests);
     }
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Jarvis.Safety;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Clusters.State;
@@ -18,7 +19,7 @@ public sealed record ChatContext(string Cluster, int? Vmid = null, string? Node 
 /// </summary>
 internal sealed record PageContext(string Cluster, Mention? Subject)
 {
-    public static (PageContext? Page, ApiError? Error) Resolve(ChatContext context, IEnumerable<ClusterView> clusters)
+    public static Result<PageContext, ApiError> Resolve(ChatContext context, IEnumerable<ClusterView> clusters)
     {
         if (context is { Vmid: not null, Node: not null })
         {
@@ -38,7 +39,7 @@ internal sealed record PageContext(string Cluster, Mention? Subject)
         if (context.Vmid is { } vmid)
         {
             return view.Guests.FirstOrDefault(g => g.Vmid == vmid && !g.Missing) is { } guest
-                ? (new(view.Key, new(0, 0, true, view.Key, Guest: guest)), null)
+                ? new PageContext(view.Key, new(0, 0, true, view.Key, Guest: guest))
                 : Reject($"The guest in the context was not found in {view.Key}. Remove the context and try again.");
         }
 
@@ -49,17 +50,17 @@ internal sealed record PageContext(string Cluster, Mention? Subject)
             );
             return storage is null
                 ? Reject($"The storage in the context was not found in {view.Key}. Remove the context and try again.")
-                : (new(view.Key, new(0, 0, true, view.Key, Storage: storage)), null);
+                : new PageContext(view.Key, new(0, 0, true, view.Key, Storage: storage));
         }
 
         if (context.Node is { } name)
         {
             return view.Nodes.FirstOrDefault(n => n.Name == name) is { } node
-                ? (new(view.Key, new(0, 0, true, view.Key, Node: node)), null)
+                ? new PageContext(view.Key, new(0, 0, true, view.Key, Node: node))
                 : Reject($"The node in the context was not found in {view.Key}. Remove the context and try again.");
         }
 
-        return (new(view.Key, null), null);
+        return new PageContext(view.Key, null);
     }
 
     /// <summary>
@@ -123,6 +124,5 @@ internal sealed record PageContext(string Cluster, Mention? Subject)
         && first.Node?.Name == second.Node?.Name
         && (first.Guest is not null || first.Storage?.Id == second.Storage?.Id);
 
-    private static (PageContext? Page, ApiError? Error) Reject(string reason) =>
-        (null, new(400, "CHAT_CONTEXT", reason));
+    private static Result<PageContext, ApiError> Reject(string reason) => new ApiError(400, "CHAT_CONTEXT", reason);
 }

@@ -66,7 +66,7 @@ internal sealed class ModelConfigService(
         );
     }
 
-    public async Task<ApiResult<ModelsView>> AddAsync(
+    public async Task<Result<ModelsView, ApiError>> AddAsync(
         ModelRequest request,
         string actor,
         CancellationToken cancellationToken
@@ -109,7 +109,7 @@ internal sealed class ModelConfigService(
         return await SaveAsync(name, request, null, actor, cancellationToken);
     }
 
-    public async Task<ApiResult<ModelsView>> UpdateAsync(
+    public async Task<Result<ModelsView, ApiError>> UpdateAsync(
         string name,
         ModelRequest request,
         string actor,
@@ -135,7 +135,11 @@ internal sealed class ModelConfigService(
         return await SaveAsync(before.Name, request, before, actor, cancellationToken);
     }
 
-    public async Task<ApiResult<ModelsView>> RemoveAsync(string name, string actor, CancellationToken cancellationToken)
+    public async Task<Result<ModelsView, ApiError>> RemoveAsync(
+        string name,
+        string actor,
+        CancellationToken cancellationToken
+    )
     {
         using var editing = await _lock.AcquireAsync(cancellationToken);
         var stored = await store.ReadAsync(cancellationToken);
@@ -156,7 +160,7 @@ internal sealed class ModelConfigService(
         return await GetViewAsync(CancellationToken.None);
     }
 
-    public async Task<ApiResult<ModelTestResult>> TestAsync(string name, CancellationToken cancellationToken)
+    public async Task<Result<ModelTestResult, ApiError>> TestAsync(string name, CancellationToken cancellationToken)
     {
         if (
             (await providerList.GetAllAsync(cancellationToken)).FirstOrDefault(p =>
@@ -181,7 +185,7 @@ internal sealed class ModelConfigService(
         }
     }
 
-    public async Task<ApiResult<AvailableModels>> ListAvailableAsync(
+    public async Task<Result<AvailableModels, ApiError>> ListAvailableAsync(
         AvailableModelsRequest request,
         CancellationToken cancellationToken
     )
@@ -222,7 +226,7 @@ internal sealed class ModelConfigService(
         }
     }
 
-    public async Task<ApiResult<ModelsView>> SetCapsAsync(
+    public async Task<Result<ModelsView, ApiError>> SetCapsAsync(
         CapsRequest request,
         string actor,
         CancellationToken cancellationToken
@@ -255,7 +259,7 @@ internal sealed class ModelConfigService(
         return await GetViewAsync(CancellationToken.None);
     }
 
-    private async Task<ApiResult<ModelsView>> SaveAsync(
+    private async Task<Result<ModelsView, ApiError>> SaveAsync(
         string name,
         ModelRequest request,
         StoredModel? before,
@@ -462,7 +466,7 @@ internal sealed class ModelConfigService(
             provider.HasBackgroundConsent
         );
 
-    private ApiResult<StoredModel> Find(IReadOnlyList<StoredModel> stored, string name)
+    private Result<StoredModel, ApiError> Find(IReadOnlyList<StoredModel> stored, string name)
     {
         if (providerList.IsConfigured(name))
         {

@@ -1,4 +1,5 @@
 using System.Security.Claims;
+using Jarvis.Safety;
 using Jarvis.Server.Platform.Editing;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -102,7 +103,7 @@ internal static class ModelsApi
         CancellationToken cancellationToken
     ) => ToResult(await service.SetCapsAsync(request, GetUserName(user), cancellationToken));
 
-    private static Results<Ok<T>, ProblemHttpResult> ToResult<T>(ApiResult<T> apiResult)
+    private static Results<Ok<T>, ProblemHttpResult> ToResult<T>(Result<T, ApiError> apiResult)
         where T : class => apiResult.Value is { } value ? TypedResults.Ok(value) : apiResult.Error!.ToProblem();
 
     private static string GetUserName(ClaimsPrincipal user) => user.FindFirst("sub")?.Value ?? "unknown";

@@ -1,3 +1,4 @@
+using Jarvis.Safety;
 using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Http;
@@ -56,7 +57,7 @@ internal sealed class EnrollmentService(
         );
     }
 
-    public async Task<ApiResult<RecoveryCodesResponse>> AddTotpAsync(
+    public async Task<Result<RecoveryCodesResponse, ApiError>> AddTotpAsync(
         CurrentUser user,
         AddTotpRequest request,
         CancellationToken cancellationToken
@@ -97,7 +98,7 @@ internal sealed class EnrollmentService(
         return await CompleteAsync(user, result, codes, "an authenticator app");
     }
 
-    public async Task<ApiResult<PasskeyChallenge>> BeginPasskeyAsync(
+    public async Task<Result<PasskeyChallenge, ApiError>> BeginPasskeyAsync(
         CurrentUser user,
         RelyingParty party,
         CancellationToken cancellationToken
@@ -122,7 +123,7 @@ internal sealed class EnrollmentService(
         return new PasskeyChallenge(challenges.Add(ChallengeBinding.ForPasskeyEnrollment(user), state), optionsJson);
     }
 
-    public async Task<ApiResult<RecoveryCodesResponse>> AddPasskeyAsync(
+    public async Task<Result<RecoveryCodesResponse, ApiError>> AddPasskeyAsync(
         CurrentUser user,
         AddPasskeyRequest request,
         RelyingParty party,
@@ -185,7 +186,7 @@ internal sealed class EnrollmentService(
         return null;
     }
 
-    public async Task<ApiResult<RecoveryCodesResponse>> ReplaceRecoveryCodesAsync(
+    public async Task<Result<RecoveryCodesResponse, ApiError>> ReplaceRecoveryCodesAsync(
         CurrentUser user,
         CancellationToken cancellationToken
     )

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using Jarvis.Safety;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Http;
 
@@ -19,7 +20,7 @@ internal sealed class PasskeyApprovalService(SecondFactorStore store, PasskeyAut
     private static ApiError NoPasskey =>
         ApiError.Conflict("NO_PASSKEY", "Your account has no passkey for this host name. Add one in Settings.");
 
-    public async Task<ApiResult<PasskeyChallenge>> CreateChallengeAsync(
+    public async Task<Result<PasskeyChallenge, ApiError>> CreateChallengeAsync(
         CurrentUser user,
         string approvalId,
         string planDigest,

@@ -1,3 +1,4 @@
+using Jarvis.Safety;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
@@ -70,7 +71,7 @@ internal sealed class PasskeyCeremony : IDisposable
     }
 
     /// <summary>Returns the new passkey, or the reason why it was refused.</summary>
-    public async Task<(PasskeyEntity? Passkey, string? Error)> VerifyRegistrationAsync(
+    public async Task<Result<PasskeyEntity, string>> VerifyRegistrationAsync(
         string state,
         string credential,
         string name,
@@ -87,12 +88,12 @@ internal sealed class PasskeyCeremony : IDisposable
         );
         if (!result.Succeeded)
         {
-            return (null, result.Failure.Message);
+            return result.Failure.Message;
         }
 
         if (result.UserEntity.Id != _account.Row.UserHandle)
         {
-            return (null, "The account's second factors changed in the meantime. Try again.");
+            return "The account's second factors changed in the meantime. Try again.";
         }
 
         var passkey = new PasskeyEntity
@@ -111,11 +112,11 @@ internal sealed class PasskeyCeremony : IDisposable
             IsBackupEligible = result.Passkey.IsBackupEligible,
             CreatedAt = now,
         };
-        return (passkey, null);
+        return passkey;
     }
 
     /// <summary>Returns the passkey that signed, with its new signature counter, or the reason for the refusal.</summary>
-    public async Task<(PasskeyEntity? Passkey, string? Error)> VerifyAssertionAsync(string state, string credential)
+    public async Task<Result<PasskeyEntity, string>> VerifyAssertionAsync(string state, string credential)
     {
         var result = await _handler.PerformAssertionAsync(
             new()
@@ -127,12 +128,12 @@ internal sealed class PasskeyCeremony : IDisposable
         );
         if (!result.Succeeded)
         {
-            return (null, result.Failure.Message);
+            return result.Failure.Message;
         }
 
         var passkey = _store.Find(result.Passkey.CredentialId)!;
         passkey.SignCount = result.Passkey.SignCount;
-        return (passkey, null);
+        return passkey;
     }
 
     public void Dispose()

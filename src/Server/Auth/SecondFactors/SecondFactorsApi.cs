@@ -1,3 +1,4 @@
+using Jarvis.Safety;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
@@ -144,7 +145,7 @@ internal static class SecondFactorsApi
             ? refusal
             : ToResult(await enrollment.ReplaceRecoveryCodesAsync(user, cancellationToken));
 
-    internal static Results<Ok<T>, ProblemHttpResult> ToResult<T>(ApiResult<T> result)
+    internal static Results<Ok<T>, ProblemHttpResult> ToResult<T>(Result<T, ApiError> result)
         where T : class => result.Value is { } value ? TypedResults.Ok(value) : result.Error!.ToProblem();
 
     internal static Results<NoContent, ProblemHttpResult> ToResult(ApiError? error) =>

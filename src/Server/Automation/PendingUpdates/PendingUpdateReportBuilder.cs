@@ -1,4 +1,5 @@
 using Jarvis.Server.Apps;
+using Jarvis.Server.Apps.Images;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Clusters.Tools;
@@ -65,7 +66,7 @@ internal sealed class PendingUpdateReportBuilder
         AddGap($"{view.Key}: packages", byRunning[false], "Only a running guest can be checked.");
     }
 
-    public void AddApps(ClusterView view, IReadOnlyList<CurrentGuestApps> guests, IAppUpdateSource updates)
+    public void AddApps(ClusterView view, IReadOnlyList<CurrentGuestApps> guests, ImageUpdateSource updates)
     {
         var images = guests.SelectMany(guest => guest.Apps).Where(app => app.App.Container is not null).ToList();
         _appsUpToDate += images.Count(app => app.Item.Update is AppUpdateStatus.UpToDate);

@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using Jarvis.Safety;
 using Jarvis.Server.Apps;
+using Jarvis.Server.Apps.Images;
 using Jarvis.Server.Automation.GuestUpdates;
 using Jarvis.Server.Automation.GuestUpdates.Parts;
 using Jarvis.Server.Automation.GuestUpdates.Planning;
@@ -19,7 +20,7 @@ internal sealed class PendingUpdateTools(
     PendingUpdateCache cache,
     GuestAptRunner apt,
     AppReader apps,
-    IAppUpdateSource appUpdates
+    ImageUpdateSource appUpdates
 )
 {
     private const int MaxListedPackages = 50;

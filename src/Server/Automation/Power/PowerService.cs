@@ -1,3 +1,4 @@
+using Jarvis.Safety;
 using Jarvis.Server.Automation.Power.Plans;
 using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Clusters.Actions;
@@ -67,7 +68,7 @@ internal sealed class PowerService(
         return new(view, list, powerOffId);
     }
 
-    public async Task<ApiResult<PowerReadiness>> GetReadinessAsync(
+    public async Task<Result<PowerReadiness, ApiError>> GetReadinessAsync(
         LiveCluster cluster,
         CancellationToken cancellationToken
     )

@@ -110,7 +110,7 @@ internal sealed class RollingUpdateChecks(
             .OfType<GuestView>()
             .Where(g => g.Node != node.Name && !g.Missing)
             .ToList();
-        var results = new (PreparedMigration? Migration, UnmovableGuest? Refusal)[guests.Count];
+        var results = new Result<PreparedMigration, UnmovableGuest>[guests.Count];
         await Parallel.ForAsync(
             0,
             guests.Count,
@@ -118,15 +118,15 @@ internal sealed class RollingUpdateChecks(
             async (i, token) => results[i] = await TryPrepareAsync(guests[i], token)
         );
         var warnings = results
-            .Select(r => r.Refusal)
+            .Select(r => r.Error)
             .OfType<UnmovableGuest>()
             .Select(r => new PlanWarning($"{r.Guest.DisplayName} cannot return to {node.Name} right now. {r.Reason}")
             {
                 Cause = r.Cause,
             });
-        return ([.. results.Select(r => r.Migration).OfType<PreparedMigration>()], [.. warnings]);
+        return ([.. results.Select(r => r.Value).OfType<PreparedMigration>()], [.. warnings]);
 
-        async Task<(PreparedMigration?, UnmovableGuest?)> TryPrepareAsync(GuestView guest, CancellationToken token)
+        async Task<Result<PreparedMigration, UnmovableGuest>> TryPrepareAsync(GuestView guest, CancellationToken token)
         {
             try
             {
@@ -134,7 +134,7 @@ internal sealed class RollingUpdateChecks(
             }
             catch (Proxmox.ProxmoxException e)
             {
-                return (null, new(guest, e.Message));
+                return new UnmovableGuest(guest, e.Message);
             }
         }
     }

@@ -225,7 +225,7 @@ internal sealed class ScheduleService(
     }
 
     // An owner who has become a viewer can still stop the schedule.
-    private async Task<(ScheduleEntity? Schedule, ApiError? Error)> FindChangeableAsync(
+    private async Task<Result<ScheduleEntity, ApiError>> FindChangeableAsync(
         string id,
         Caller caller,
         CancellationToken cancellationToken
@@ -234,13 +234,10 @@ internal sealed class ScheduleService(
         var schedule = await FindAsync(id, caller, cancellationToken);
         if (caller.Role < Role.Operator && (schedule is null || !ScheduleOwnership.IsOwner(schedule, caller)))
         {
-            return (
-                null,
-                ApiError.Forbidden("SCHEDULE_OWNER", "A viewer can pause or delete only their own schedules.")
-            );
+            return ApiError.Forbidden("SCHEDULE_OWNER", "A viewer can pause or delete only their own schedules.");
         }
 
-        return (schedule, schedule is null ? NotFound : null);
+        return schedule is null ? NotFound : schedule;
     }
 
     private static ApiError? CheckResume(ScheduleEntity schedule, Caller caller)

@@ -24,7 +24,7 @@ internal static class BackupPruning
 
         // Pruning has to name what it deletes, so there the listing is required.
         var (usage, error) = prune
-            ? (await ReadAsync(cancellationToken), null)
+            ? new(value: await ReadAsync(cancellationToken))
             : await OptionalPlanRead.TryAsync(
                 ReadAsync,
                 OptionalPlanRead.Timeout,

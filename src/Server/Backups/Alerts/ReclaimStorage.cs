@@ -60,7 +60,9 @@ internal sealed class ReclaimStorage(IUndoSnapshotSource undoSnapshots, LiveClus
         }
 
         var hasBackups = usage.Items.Any(use => use.Kind is StorageUseKind.Backups);
-        var (backups, error) = hasBackups ? await ListBackupsAsync(context, storage, cancellationToken) : ([], null);
+        var (backups, error) = hasBackups
+            ? await ListBackupsAsync(context, storage, cancellationToken)
+            : new(value: []);
         if (backups is null)
         {
             return new RemediationPlan.Blocked($"Cannot list the backups on {storage.Id}: {error}");
@@ -151,7 +153,7 @@ internal sealed class ReclaimStorage(IUndoSnapshotSource undoSnapshots, LiveClus
         return guest?.DisplayName ?? FormattableString.Invariant($"guest {backup.Vmid}");
     }
 
-    private static async Task<(IReadOnlyList<Backup>? Backups, string? Error)> ListBackupsAsync(
+    private static async Task<Result<IReadOnlyList<Backup>, string>> ListBackupsAsync(
         RunbookContext context,
         StorageView storage,
         CancellationToken cancellationToken
@@ -160,10 +162,9 @@ internal sealed class ReclaimStorage(IUndoSnapshotSource undoSnapshots, LiveClus
         var arguments = StorageEvidence.CreateArguments(storage);
         arguments["content"] = "backup";
         var result = await context.ReadAsync("get_storage_content", arguments, cancellationToken);
-        return (
-            result.GetProperty("items") is { } items ? [.. items.EnumerateArray().Select(Backup.FromJson)] : null,
-            result.Error
-        );
+        return result.GetProperty("items") is { } items
+            ? new(value: [.. items.EnumerateArray().Select(Backup.FromJson)])
+            : new(error: result.Error ?? "The list was missing.");
     }
 
     /// <summary>Offers the snapshots that Jarvis created, and other snapshots once they are old.</summary>

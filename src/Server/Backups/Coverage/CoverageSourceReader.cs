@@ -1,3 +1,4 @@
+using Jarvis.Server.Backups.Drills;
 using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Backups.Pbs;
 using Jarvis.Server.Clusters.State;
@@ -23,7 +24,7 @@ internal sealed class CoverageSourceReader(
     SharedNamespaceDetector sharedNamespaces,
     IPbsStateSource backupServers,
     BackupOwnerChecker owners,
-    IEnumerable<IRestoreTestHistory> testHistories
+    RestoreDrillStore restoreTests
 )
 {
     private readonly PbsListingMerger _merger = new();
@@ -52,12 +53,7 @@ internal sealed class CoverageSourceReader(
     )
     {
         await owners.CheckAsync(cluster, status.Inventory, cancellationToken);
-        List<RestoreTestResult> tests = [];
-        foreach (var testHistory in testHistories)
-        {
-            tests.AddRange(await testHistory.GetResultsAsync(cluster.Key, cancellationToken));
-        }
-
+        var tests = await restoreTests.GetResultsAsync(cluster.Key, cancellationToken);
         var locations = BackupLocation.FromStorages(status.Storages);
         var servers = locations.Count == 0 ? [] : await backupServers.GetAllAsync(cancellationToken);
         return new(_merger.Merge(status, cluster.Current.View, locations, servers))

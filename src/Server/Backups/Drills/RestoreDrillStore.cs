@@ -6,7 +6,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Jarvis.Server.Backups.Drills;
 
 /// <summary>Stores restore tests. Every method throws <see cref="DbException"/> while the database is unavailable.</summary>
-internal sealed class RestoreDrillStore(AppDb db) : IRestoreTestHistory, IClusterData, IGuestData
+internal sealed class RestoreDrillStore(AppDb db) : IClusterData, IGuestData
 {
     private const int MaxPerGuest = 20;
     private const int MaxListed = 500;
@@ -74,6 +74,10 @@ internal sealed class RestoreDrillStore(AppDb db) : IRestoreTestHistory, ICluste
             cancellationToken
         );
 
+    /// <summary>
+    /// Returns at least each guest's latest passed and latest failed test, in any order. Tests that prove nothing about
+    /// the backup, such as those that were interrupted or had no space, are left out.
+    /// </summary>
     public Task<IReadOnlyList<RestoreTestResult>> GetResultsAsync(
         string cluster,
         CancellationToken cancellationToken

@@ -19,7 +19,6 @@ internal static class RestoreDrillsSetup
             .Services.AddClusterData<RestoreDrillStore>()
             .AddGuestData<RestoreDrillStore>()
             .AddSingleton<DrillVmidPicker>()
-            .AddSingleton<IRestoreTestHistory>(services => services.GetRequiredService<RestoreDrillStore>())
             .AddSingleton<DrillPlanner>()
             .AddSingleton<DrillRecorder>()
             .AddSingleton<DrillBootChecker>()

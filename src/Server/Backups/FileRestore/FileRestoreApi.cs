@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Jarvis.Safety;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Clusters.Queries;
@@ -100,7 +101,12 @@ internal static partial class FileRestoreApi
         return TypedResults.Empty;
     }
 
-    private static ApiResult<BackupAccess> Parse(LiveCluster cluster, string? volume, string? path, CurrentUser user)
+    private static Result<BackupAccess, ApiError> Parse(
+        LiveCluster cluster,
+        string? volume,
+        string? path,
+        CurrentUser user
+    )
     {
         if (volume is null || !VolumePattern().IsMatch(volume))
         {

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Registry;
@@ -30,7 +31,10 @@ internal sealed class FileRestoreService(ClusterClients clients, EventLog events
 
     public void Dispose() => _slots.Dispose();
 
-    public async Task<ApiResult<BackupDirectory>> ListAsync(BackupAccess access, CancellationToken cancellationToken)
+    public async Task<Result<BackupDirectory, ApiError>> ListAsync(
+        BackupAccess access,
+        CancellationToken cancellationToken
+    )
     {
         BackupDirectory? directory = null;
         var error = await RunAsync(
@@ -48,7 +52,7 @@ internal sealed class FileRestoreService(ClusterClients clients, EventLog events
             },
             cancellationToken
         );
-        return new(directory, error);
+        return error is null ? directory! : error;
     }
 
     /// <summary>Copies a file, or a directory as a ZIP archive. An error can also follow partial output.</summary>
@@ -138,7 +142,7 @@ internal sealed class FileRestoreService(ClusterClients clients, EventLog events
         }
     }
 
-    private ApiResult<BackupSource> ResolveSource(BackupAccess access)
+    private Result<BackupSource, ApiError> ResolveSource(BackupAccess access)
     {
         var cluster = access.Cluster;
         if (cluster.Entry.Paused)

@@ -1,3 +1,4 @@
+using Jarvis.Safety;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Events;
@@ -141,7 +142,7 @@ internal static class HostConfigApi
     }
 
     /// <summary>Decrypts a version and records the access.</summary>
-    private static async Task<ApiResult<StoredHostConfig>> OpenAsync(
+    private static async Task<Result<StoredHostConfig, ApiError>> OpenAsync(
         long id,
         string eventType,
         string verb,

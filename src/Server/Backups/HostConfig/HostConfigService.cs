@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Hosts.ConfigFiles;
@@ -75,7 +76,7 @@ internal sealed class HostConfigService(
     }
 
     /// <summary>Backs up a node. <paramref name="user"/> is null for a daily backup.</summary>
-    public async Task<ApiResult<HostConfigBackupResult>> BackUpAsync(
+    public async Task<Result<HostConfigBackupResult, ApiError>> BackUpAsync(
         string cluster,
         string node,
         string? user,

@@ -1,3 +1,4 @@
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Http;
@@ -11,7 +12,7 @@ internal static class BackupConfigQuery
     /// <summary>A backup does not change, and the dashboard plans a restore again with each change of the selection.</summary>
     private static readonly TimeSpan MaxAge = TimeSpan.FromMinutes(10);
 
-    public static Task<ApiResult<GuestConfig>> ReadAsync(
+    public static Task<Result<GuestConfig, ApiError>> ReadAsync(
         LookupService lookups,
         LiveCluster cluster,
         StorageView storage,

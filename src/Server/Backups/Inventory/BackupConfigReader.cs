@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
@@ -146,7 +147,7 @@ internal sealed class BackupConfigReader(LookupService lookupService)
         return TimeSpan.FromMinutes(Math.Clamp(minutes, -MaxUtcOffsetMinutes, MaxUtcOffsetMinutes));
     }
 
-    private Task<ApiResult<T>> QueryAsync<T>(
+    private Task<Result<T, ApiError>> QueryAsync<T>(
         LiveCluster cluster,
         string cacheKey,
         TimeSpan maxAge,

@@ -1,4 +1,5 @@
 using Jarvis.Proxmox;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.Queries;
@@ -23,7 +24,7 @@ internal sealed class BackupDataReader(
     private const int MaxLogPages = 40;
 
     /// <summary>Lists the backups on each storage separately. Fails only if no storage can be listed.</summary>
-    public async Task<ApiResult<BackupListing>> GetBackupsAsync(
+    public async Task<Result<BackupListing, ApiError>> GetBackupsAsync(
         LiveCluster cluster,
         CancellationToken cancellationToken
     )
@@ -79,7 +80,7 @@ internal sealed class BackupDataReader(
 
         return new BackupListing(files, unreadable);
 
-        Task<ApiResult<BackupListing>> ReadAsync(string? storage) =>
+        Task<Result<BackupListing, ApiError>> ReadAsync(string? storage) =>
             lookupService.RunInBackgroundAsync(
                 cluster,
                 () => backupLister.ReadNowAsync(cluster, storage, cancellationToken),

@@ -1,5 +1,6 @@
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Queries;
@@ -64,7 +65,7 @@ internal sealed class BackupLister(LookupService lookupService)
     /// <param name="vmid">Limits the list to one guest; null for all guests.</param>
     /// <param name="storage">Limits the list to one storage; null for all storages.</param>
     /// <param name="cancellationToken">Cancels the wait.</param>
-    public Task<ApiResult<BackupListing>> ReadAsync(
+    public Task<Result<BackupListing, ApiError>> ReadAsync(
         LiveCluster cluster,
         int? vmid,
         string? storage,
@@ -72,13 +73,13 @@ internal sealed class BackupLister(LookupService lookupService)
     ) => ListAsync(cluster, vmid, storage, bypassCache: false, cancellationToken);
 
     /// <summary>Lists the backups of all guests on one storage or on all, bypassing the caches.</summary>
-    public Task<ApiResult<BackupListing>> ReadNowAsync(
+    public Task<Result<BackupListing, ApiError>> ReadNowAsync(
         LiveCluster cluster,
         string? storage,
         CancellationToken cancellationToken
     ) => ListAsync(cluster, null, storage, bypassCache: true, cancellationToken);
 
-    private async Task<ApiResult<BackupListing>> ListAsync(
+    private async Task<Result<BackupListing, ApiError>> ListAsync(
         LiveCluster cluster,
         int? vmid,
         string? storage,
@@ -214,7 +215,7 @@ internal sealed class BackupLister(LookupService lookupService)
     /// Proxmox silently omits backups that the token cannot see. That must not be mistaken for having no backups.
     /// </summary>
     /// <returns>The storages whose backups the token cannot list, or an error if it can list none.</returns>
-    private async Task<ApiResult<List<string>>> GetHiddenStoragesAsync(
+    private async Task<Result<List<string>, ApiError>> GetHiddenStoragesAsync(
         LiveCluster cluster,
         int? vmid,
         IReadOnlyList<string> storages,

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Registry;
@@ -204,7 +205,7 @@ internal sealed class BackupStatusReader(
     private async Task<BackupStatus> ReadAsync(
         LiveCluster cluster,
         ClusterConnection connection,
-        Func<LiveCluster, CancellationToken, Task<ApiResult<BackupListing>>> list,
+        Func<LiveCluster, CancellationToken, Task<Result<BackupListing, ApiError>>> list,
         CancellationToken cancellationToken
     )
     {

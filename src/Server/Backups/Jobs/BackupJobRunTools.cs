@@ -58,14 +58,14 @@ internal sealed class BackupJobRunTools(TargetResolver resolver, ProxmoxTaskRunn
         var results = await Task.WhenAll(nodes.Order(StringComparer.Ordinal).Select(RunOnNodeAsync));
         var errors = results.Select(result => result.Error).OfType<string>().ToList();
         return errors.Count == 0
-            ? new(liveCluster.Key, job, [.. results.Select(result => result.Task!)])
+            ? new(liveCluster.Key, job, [.. results.Select(result => result.Value!)])
             : throw new TaskFailedException(string.Join(' ', errors));
 
-        async Task<(TaskReport? Task, string? Error)> RunOnNodeAsync(string node)
+        async Task<Result<TaskReport, string>> RunOnNodeAsync(string node)
         {
             if (liveCluster.Current.Node(node) is not { Status: NodeStatus.Online })
             {
-                return (null, $"{node} is not online, so its guests were not backed up.");
+                return $"{node} is not online, so its guests were not backed up.";
             }
 
             var operation = $"Running {settings.Description} on {node}";
@@ -93,15 +93,15 @@ internal sealed class BackupJobRunTools(TargetResolver resolver, ProxmoxTaskRunn
                     run.Report(Verification.Unverifiable("the job names no storage whose backups Proxmox could list"));
                 }
 
-                return (task, null);
+                return task;
             }
             catch (TaskFailedException e)
             {
-                return (null, e.Message);
+                return e.Message;
             }
             catch (ProxmoxException e) when (PermissionDenial.FromRequest(e, resolver.GetTokenId(liveCluster)) is null)
             {
-                return (null, $"{operation}: {e.Message}");
+                return $"{operation}: {e.Message}";
             }
         }
     }

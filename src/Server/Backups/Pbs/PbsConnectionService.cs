@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Jarvis.Safety;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Editing;
 using Jarvis.Server.Platform.Http;
@@ -19,7 +20,7 @@ internal sealed partial class PbsConnectionService(PbsRegistry registry, PbsConn
         ApiError.NotFound("PBS_UNKNOWN", $"No backup server has the key '{key}'.");
 
     /// <summary>Changes the connection with this key, or adds a connection if the key is null.</summary>
-    public async Task<ApiResult<PbsConnection>> SaveAsync(
+    public async Task<Result<PbsConnection, ApiError>> SaveAsync(
         string? key,
         PbsServerRequest request,
         string actor,

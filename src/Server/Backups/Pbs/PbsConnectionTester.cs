@@ -1,4 +1,5 @@
 using Jarvis.Proxmox;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Inputs;
@@ -12,7 +13,7 @@ internal sealed class PbsConnectionTester(ClusterConnectionTester clusterTester,
     private const string PortHint = "Proxmox Backup Server uses port 8007.";
 
     /// <summary>Extracts <c>USER@REALM!TOKENID:SECRET</c> from pasted text.</summary>
-    public static ApiResult<string> ParseToken(string text)
+    public static Result<string, ApiError> ParseToken(string text)
     {
         if (!ApiToken.TryParse(text, out var token, out var error, separator: ':'))
         {
@@ -24,7 +25,7 @@ internal sealed class PbsConnectionTester(ClusterConnectionTester clusterTester,
 
     public static string GetTokenId(string token) => token.Split(':')[0];
 
-    public async Task<ApiResult<Uri>> ResolveAsync(string text, CancellationToken cancellationToken)
+    public async Task<Result<Uri, ApiError>> ResolveAsync(string text, CancellationToken cancellationToken)
     {
         if (NumericHost.GetError(text) is { } hostError)
         {
@@ -48,7 +49,7 @@ internal sealed class PbsConnectionTester(ClusterConnectionTester clusterTester,
     }
 
     /// <summary>Returns the certificate that an address presents. No secret is sent.</summary>
-    public async Task<ApiResult<PbsProbeResponse>> ProbeAsync(string text, CancellationToken cancellationToken)
+    public async Task<Result<PbsProbeResponse, ApiError>> ProbeAsync(string text, CancellationToken cancellationToken)
     {
         using var work = ExternalWork.Begin();
         var resolved = await ResolveAsync(text, cancellationToken);

@@ -20,7 +20,7 @@ internal sealed class PbsDatastoreLister(PbsClient client, PbsPrivileges privile
     {
         var usage = await client.TryAsync(client.GetDatastoresAsync(cancellationToken), cancellationToken);
         var configs = await client.TryAsync(client.GetDatastoreListAsync(cancellationToken), cancellationToken);
-        var rows = usage.Value ?? await ReadEachUsageAsync(configs.Value ?? throw usage.Failure!, cancellationToken);
+        var rows = usage.Value ?? await ReadEachUsageAsync(configs.Value ?? throw usage.Error!, cancellationToken);
         return
         [
             .. rows
@@ -46,12 +46,13 @@ internal sealed class PbsDatastoreLister(PbsClient client, PbsPrivileges privile
         List<PbsUsageRow> rows = [];
         foreach (var config in configs)
         {
-            var (status, failure) = FromConfig(config).IsClosed
-                ? default
+            var result = FromConfig(config).IsClosed
+                ? null
                 : await client.TryAsync(
                     client.GetDatastoreStatusAsync(config.Store, cancellationToken),
                     cancellationToken
                 );
+            var (status, failure) = (result?.Value, result?.Error);
             rows.Add(
                 new()
                 {

@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Platform.Editing;
+using Jarvis.Server.Platform.Http;
 
 namespace Jarvis.Server.Backups.SelfBackups;
 

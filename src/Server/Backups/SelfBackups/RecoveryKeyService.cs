@@ -1,3 +1,4 @@
+using Jarvis.Safety;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Persistence;
@@ -42,7 +43,7 @@ internal sealed class RecoveryKeyService(
     }
 
     /// <exception cref="IOException">The confirmation cannot be saved.</exception>
-    public ApiResult<RecoveryKeyStatus> Confirm(string id, string actor)
+    public Result<RecoveryKeyStatus, ApiError> Confirm(string id, string actor)
     {
         var key = RecoveryKey.Find(folder);
         if (key?.Id != id)

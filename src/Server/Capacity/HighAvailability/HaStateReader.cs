@@ -1,4 +1,5 @@
 using Jarvis.Proxmox.Wire;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Dependencies;
 using Jarvis.Server.Clusters.State;
@@ -50,16 +51,16 @@ internal sealed class HaStateReader(TargetResolver resolver, DependencyService d
         return new(ha, haError, replication, replicationError, recovery);
     }
 
-    private static async Task<(T? Value, string? Error)> TryAsync<T>(Func<Task<T>> read)
+    private static async Task<Result<T, string>> TryAsync<T>(Func<Task<T>> read)
         where T : class
     {
         try
         {
-            return (await read(), null);
+            return await read();
         }
         catch (ReadFailedException e)
         {
-            return (null, e.Message);
+            return e.Message;
         }
     }
 
@@ -127,7 +128,7 @@ internal sealed class HaStateReader(TargetResolver resolver, DependencyService d
         return [.. views.SelectMany(rows => rows).OrderBy(job => job.State).ThenBy(job => job.Vmid)];
     }
 
-    private async Task<(IReadOnlyList<ReplicationJob>? Jobs, string? Error)> ReadStatusesAsync(
+    private async Task<Result<IReadOnlyList<ReplicationJob>, string>> ReadStatusesAsync(
         LiveCluster cluster,
         string? node,
         CancellationToken cancellationToken
@@ -135,11 +136,11 @@ internal sealed class HaStateReader(TargetResolver resolver, DependencyService d
     {
         if (node is null)
         {
-            return (null, "Proxmox does not list the guest.");
+            return "Proxmox does not list the guest.";
         }
 
         return cluster.Current.Node(node)?.Status is NodeStatus.Online
             ? await TryAsync(() => NodeLossReader.ReadReplicationAsync(resolver, cluster, node, cancellationToken))
-            : (null, $"{node} is not online.");
+            : $"{node} is not online.";
     }
 }

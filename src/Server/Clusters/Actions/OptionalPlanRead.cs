@@ -1,4 +1,5 @@
 using Jarvis.Proxmox;
+using Jarvis.Safety;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Outbound;
 
@@ -10,7 +11,7 @@ internal static class OptionalPlanRead
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
     /// <summary>Returns the value, or the reason why it could not be read.</summary>
-    public static async Task<(T? Value, string? Error)> TryAsync<T>(
+    public static async Task<Result<T, string>> TryAsync<T>(
         Func<CancellationToken, Task<T>> read,
         TimeSpan timeout,
         TimeProvider clock,
@@ -20,15 +21,15 @@ internal static class OptionalPlanRead
         using var limit = new TimeoutSource(timeout, clock, cancellationToken);
         try
         {
-            return (await read(limit.Token), null);
+            return await read(limit.Token);
         }
         catch (ProxmoxException e)
         {
-            return (default, e.Reason ?? e.Kind.ToString());
+            return e.Reason ?? e.Kind.ToString();
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return (default, $"no response within {Durations.FormatSeconds(timeout)}");
+            return $"no response within {Durations.FormatSeconds(timeout)}";
         }
     }
 }

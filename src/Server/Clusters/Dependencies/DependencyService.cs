@@ -1,3 +1,4 @@
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Http;
@@ -30,7 +31,7 @@ internal sealed class DependencyService(DependencyMapReader maps, LookupService 
     private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan MaxConfigAge = TimeSpan.FromMinutes(2);
 
-    public Task<ApiResult<DependencyReport>> GetForGuestAsync(
+    public Task<Result<DependencyReport, ApiError>> GetForGuestAsync(
         LiveCluster cluster,
         GuestView guest,
         CancellationToken cancellationToken
@@ -60,7 +61,7 @@ internal sealed class DependencyService(DependencyMapReader maps, LookupService 
     /// <param name="resources">Guests, storages, nodes, pools or disks.</param>
     /// <param name="node">The node that has them, or null for a shared storage.</param>
     /// <param name="cancellationToken">Cancels the wait.</param>
-    public Task<ApiResult<DependencyReport>> GetDependentsAsync(
+    public Task<Result<DependencyReport, ApiError>> GetDependentsAsync(
         LiveCluster cluster,
         IReadOnlyList<MapResource> resources,
         string? node,
@@ -86,7 +87,7 @@ internal sealed class DependencyService(DependencyMapReader maps, LookupService 
     }
 
     /// <summary>Returns the storages that the node's running guests provide, whatever the caller's scope.</summary>
-    public Task<ApiResult<List<ServedStorage>>> ListServedStoragesAsync(
+    public Task<Result<List<ServedStorage>, ApiError>> ListServedStoragesAsync(
         LiveCluster cluster,
         string node,
         CancellationToken cancellationToken
@@ -120,7 +121,7 @@ internal sealed class DependencyService(DependencyMapReader maps, LookupService 
                 .Select(resource => new DependencyItem(resource.Type, resource.Name, resource.Target)),
         ];
 
-    private Task<ApiResult<DependencyReport>> QueryAsync(
+    private Task<Result<DependencyReport, ApiError>> QueryAsync(
         LiveCluster cluster,
         string cacheKey,
         MapRequest request,

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Threading.Channels;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.Identity;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Registry;
@@ -374,14 +375,14 @@ internal sealed partial class ClusterPoller(
         );
     }
 
-    private Task<(T? Value, ProxmoxException? Error)> TryReadAsync<T>(
+    private Task<Result<T, ProxmoxException>> TryReadAsync<T>(
         string subject,
         Func<CancellationToken, Task<T>> read,
         CancellationToken cancellationToken
     )
         where T : class => TryReadAsync(subject, read, node: null, cancellationToken);
 
-    private async Task<(T? Value, ProxmoxException? Error)> TryReadAsync<T>(
+    private async Task<Result<T, ProxmoxException>> TryReadAsync<T>(
         string subject,
         Func<CancellationToken, Task<T>> read,
         string? node,
@@ -393,7 +394,7 @@ internal sealed partial class ClusterPoller(
         {
             var value = await read(cancellationToken);
             recorder.RecordReadSuccess(cluster.Key, subject);
-            return (value, null);
+            return value;
         }
         catch (ProxmoxException failure)
         {
@@ -403,7 +404,7 @@ internal sealed partial class ClusterPoller(
                 recorder.RecordReadFailure(cluster.Key, subject, failure.Message);
             }
 
-            return (null, failure);
+            return failure;
         }
     }
 

@@ -1,6 +1,7 @@
 using System.Security.Claims;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Callers;
@@ -227,7 +228,7 @@ internal static class LookupApi
         return ToHttpResult(LookupRedaction.Apply(result, user));
     }
 
-    internal static Results<Ok<T>, ProblemHttpResult> ToHttpResult<T>(ApiResult<T> result)
+    internal static Results<Ok<T>, ProblemHttpResult> ToHttpResult<T>(Result<T, ApiError> result)
         where T : class => result.Value is { } value ? TypedResults.Ok(value) : result.Error!.ToProblem();
 
     internal static GuestView? FindGuest(

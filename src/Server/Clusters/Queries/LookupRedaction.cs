@@ -12,8 +12,8 @@ namespace Jarvis.Server.Clusters.Queries;
 /// </summary>
 internal static class LookupRedaction
 {
-    public static ApiResult<T> Apply<T>(ApiResult<T> result, ClaimsPrincipal user)
-        where T : class => result.Value is { } value ? new(Apply(value, user), null) : result;
+    public static Result<T, ApiError> Apply<T>(Result<T, ApiError> result, ClaimsPrincipal user)
+        where T : class => result.Value is { } value ? Apply(value, user) : result;
 
     public static T Apply<T>(T response, ClaimsPrincipal user)
         where T : class => user.IsInRole("operator") || user.IsInRole("admin") ? response : (T)Redact(response);

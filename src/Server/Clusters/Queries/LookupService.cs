@@ -1,4 +1,5 @@
 using Jarvis.Proxmox;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Registry;
@@ -33,7 +34,7 @@ internal sealed class LookupService(ClusterClients clients, TimeProvider clock)
     /// The query. It continues for other callers if this caller cancels; each API call has its own timeout.
     /// </param>
     /// <param name="cancellationToken">Cancels the wait.</param>
-    public Task<ApiResult<T>> QueryAsync<T>(
+    public Task<Result<T, ApiError>> QueryAsync<T>(
         LiveCluster cluster,
         string cacheKey,
         TimeSpan maxAge,
@@ -53,7 +54,7 @@ internal sealed class LookupService(ClusterClients clients, TimeProvider clock)
         );
 
     /// <summary>Like <see cref="QueryAsync"/>, but with a queue of its own, so that a hung storage does not block other lookups.</summary>
-    public Task<ApiResult<T>> ListStorageAsync<T>(
+    public Task<Result<T, ApiError>> ListStorageAsync<T>(
         LiveCluster cluster,
         string cacheKey,
         TimeSpan maxAge,
@@ -72,7 +73,7 @@ internal sealed class LookupService(ClusterClients clients, TimeProvider clock)
             cancellationToken
         );
 
-    private async Task<ApiResult<T>> QueryCoreAsync<T>(
+    private async Task<Result<T, ApiError>> QueryCoreAsync<T>(
         LiveCluster cluster,
         string cacheKey,
         TimeSpan maxAge,
@@ -159,9 +160,9 @@ internal sealed class LookupService(ClusterClients clients, TimeProvider clock)
     }
 
     /// <summary>Runs a background lookup, waiting as long as it takes for capacity in the call budget.</summary>
-    public async Task<ApiResult<T>> RunInBackgroundAsync<T>(
+    public async Task<Result<T, ApiError>> RunInBackgroundAsync<T>(
         LiveCluster cluster,
-        Func<Task<ApiResult<T>>> query,
+        Func<Task<Result<T, ApiError>>> query,
         CancellationToken cancellationToken
     )
         where T : class

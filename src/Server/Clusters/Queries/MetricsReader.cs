@@ -1,5 +1,6 @@
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Http;
@@ -39,7 +40,7 @@ internal sealed class MetricsReader(MetricHistory history, LookupService lookupS
             _ => "The target must be node/NAME, guest/VMID or storage/ID.",
         };
 
-    public async Task<ApiResult<MetricsResponse>> ReadAsync(
+    public async Task<Result<MetricsResponse, ApiError>> ReadAsync(
         LiveCluster cluster,
         string target,
         string range,
@@ -62,7 +63,7 @@ internal sealed class MetricsReader(MetricHistory history, LookupService lookupS
     }
 
     /// <summary>Reads Proxmox's RRD data, cached for as long as it cannot contain a new point.</summary>
-    private async Task<ApiResult<MetricsResponse>> ReadFromProxmoxAsync(
+    private async Task<Result<MetricsResponse, ApiError>> ReadFromProxmoxAsync(
         LiveCluster cluster,
         string target,
         string range,

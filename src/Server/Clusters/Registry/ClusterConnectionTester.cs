@@ -2,6 +2,7 @@ using System.Net.Sockets;
 using System.Threading.RateLimiting;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Platform.Formatting;
@@ -50,7 +51,7 @@ internal sealed class ClusterConnectionTester(TimeProvider clock) : IDisposable
     /// <summary>The limit for detecting the version, in real time.</summary>
     public TimeSpan VersionTimeout { get; init; } = TimeSpan.FromSeconds(3);
 
-    public async Task<ApiResult<ProbeResponse>> ProbeAsync(string text, CancellationToken cancellationToken)
+    public async Task<Result<ProbeResponse, ApiError>> ProbeAsync(string text, CancellationToken cancellationToken)
     {
         if (NumericHost.GetError(text) is { } hostError)
         {
@@ -123,7 +124,7 @@ internal sealed class ClusterConnectionTester(TimeProvider clock) : IDisposable
     /// </param>
     /// <param name="token">The token, as <c>USER@REALM!TOKENID=SECRET</c>.</param>
     /// <param name="cancellationToken">Cancels the test.</param>
-    public async Task<ApiResult<TestedConnection>> TestAsync(
+    public async Task<Result<TestedConnection, ApiError>> TestAsync(
         string text,
         IReadOnlyCollection<string> fingerprints,
         string token,

@@ -1,3 +1,4 @@
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Demo;
 using Jarvis.Server.Events;
@@ -23,12 +24,12 @@ internal sealed class ClusterRegistry(
 {
     internal const int MaxClusters = 32;
 
-    public Task<ApiResult<LiveCluster>> AddAsync(
+    public Task<Result<LiveCluster, ApiError>> AddAsync(
         AddClusterRequest request,
         string actor,
         CancellationToken cancellationToken
     ) =>
-        repository.WithLockAsync<ApiResult<LiveCluster>>(
+        repository.WithLockAsync<Result<LiveCluster, ApiError>>(
             async () =>
             {
                 if (ValidateAdd(request.Key) is { } error)
@@ -81,14 +82,14 @@ internal sealed class ClusterRegistry(
             cancellationToken
         );
 
-    public Task<ApiResult<LiveCluster>> AddDemoAsync(
+    public Task<Result<LiveCluster, ApiError>> AddDemoAsync(
         string scenario,
         string actor,
         CancellationToken cancellationToken
     ) => repository.WithLockAsync(() => AddDemoUnderLockAsync(scenario, actor, cancellationToken), cancellationToken);
 
     /// <summary>Like <see cref="AddDemoAsync"/>, for a caller that already holds the repository's lock.</summary>
-    public async Task<ApiResult<LiveCluster>> AddDemoUnderLockAsync(
+    public async Task<Result<LiveCluster, ApiError>> AddDemoUnderLockAsync(
         string scenario,
         string actor,
         CancellationToken cancellationToken
@@ -118,13 +119,13 @@ internal sealed class ClusterRegistry(
         }
     }
 
-    public Task<ApiResult<LiveCluster>> ChangeAsync(
+    public Task<Result<LiveCluster, ApiError>> ChangeAsync(
         string key,
         ChangeClusterRequest change,
         string actor,
         CancellationToken cancellationToken
     ) =>
-        repository.WithLockAsync<ApiResult<LiveCluster>>(
+        repository.WithLockAsync<Result<LiveCluster, ApiError>>(
             async () =>
             {
                 if (live.Find(key) is not { } cluster)
@@ -259,7 +260,7 @@ internal sealed class ClusterRegistry(
         return sharesCertificate && (nodes.Count == 0 || tested.Response.Nodes.Any(node => nodes.Contains(node.Name)));
     }
 
-    private async Task<ApiResult<LiveCluster>> CompleteAddAsync(
+    private async Task<Result<LiveCluster, ApiError>> CompleteAddAsync(
         StoredCluster stored,
         ClusterOptions options,
         string actor
@@ -274,7 +275,7 @@ internal sealed class ClusterRegistry(
     /// <summary>
     /// Applies a change atomically: tests the new settings, stores them in one step, and only then uses them.
     /// </summary>
-    private async Task<ApiResult<LiveCluster>> ApplyChangeAsync(
+    private async Task<Result<LiveCluster, ApiError>> ApplyChangeAsync(
         LiveCluster cluster,
         ChangeClusterRequest change,
         string actor,

@@ -1,4 +1,5 @@
 using System.Security.Claims;
+using Jarvis.Safety;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
@@ -118,7 +119,9 @@ internal static class ClusterRegistryApi
         return error is null ? TypedResults.NoContent() : error.ToProblem();
     }
 
-    private static Results<Created<ClusterListing>, ProblemHttpResult> ToCreatedResult(ApiResult<LiveCluster> added) =>
+    private static Results<Created<ClusterListing>, ProblemHttpResult> ToCreatedResult(
+        Result<LiveCluster, ApiError> added
+    ) =>
         added.Value is { } cluster
             ? TypedResults.Created($"/api/clusters/{cluster.Key}", ClusterListing.From(cluster))
             : added.Error!.ToProblem();

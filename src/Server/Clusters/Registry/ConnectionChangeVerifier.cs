@@ -1,3 +1,4 @@
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Inputs;
@@ -11,7 +12,7 @@ namespace Jarvis.Server.Clusters.Registry;
 internal sealed class ConnectionChangeVerifier(ClusterConnectionTester connectionTester, TokenFiles tokens)
 {
     /// <summary>Tests a new address, certificate or token, and returns the settings to store.</summary>
-    public async Task<ApiResult<StoredCluster>> VerifyAsync(
+    public async Task<Result<StoredCluster, ApiError>> VerifyAsync(
         LiveCluster cluster,
         StoredCluster stored,
         ChangeClusterRequest change,

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
+using Jarvis.Safety;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Http;
 
@@ -13,7 +14,7 @@ internal sealed class OAuthClientService(OAuthClientStore store, EventLog events
     public const int MaxNameLength = 100;
 
     /// <summary>Registers an anonymous client (RFC 7591), which must always use PKCE.</summary>
-    public async Task<OAuthResult<ClientRegistrationResponse>> RegisterAsync(
+    public async Task<Result<ClientRegistrationResponse, OAuthError>> RegisterAsync(
         ClientRegistrationRequest request,
         IPAddress? address,
         CancellationToken cancellationToken
@@ -63,7 +64,7 @@ internal sealed class OAuthClientService(OAuthClientStore store, EventLog events
     }
 
     /// <summary>Adds an administrator's client, which always has a secret.</summary>
-    public async Task<ApiResult<NewOAuthClient>> AddAsync(
+    public async Task<Result<NewOAuthClient, ApiError>> AddAsync(
         OAuthClientRequest request,
         string actor,
         CancellationToken cancellationToken

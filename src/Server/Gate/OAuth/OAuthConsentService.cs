@@ -24,7 +24,7 @@ internal sealed partial class OAuthConsentService(
     private const int MaxSlugLength = 24;
     private static readonly TimeSpan CodeLifetime = TimeSpan.FromMinutes(5);
 
-    public async Task<ApiResult<OAuthConsentView>> DescribeAsync(
+    public async Task<Result<OAuthConsentView, ApiError>> DescribeAsync(
         OAuthParameters parameters,
         CancellationToken cancellationToken
     )
@@ -46,7 +46,7 @@ internal sealed partial class OAuthConsentService(
     }
 
     /// <summary>Creates a pending grant and returns the redirect that carries its authorization code.</summary>
-    public async Task<ApiResult<OAuthRedirect>> ApproveAsync(
+    public async Task<Result<OAuthRedirect, ApiError>> ApproveAsync(
         OAuthParameters parameters,
         OAuthConsentRequest consent,
         CurrentUser user,

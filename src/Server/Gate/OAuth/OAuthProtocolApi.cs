@@ -3,6 +3,7 @@ using System.Net.Http.Headers;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Jarvis.Safety;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Gate.Endpoints;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -115,7 +116,7 @@ internal static class OAuthProtocolApi
         }
     }
 
-    private static async Task<OAuthResult<ClientRequest>> ReadClientRequestAsync(
+    private static async Task<Result<ClientRequest, OAuthError>> ReadClientRequestAsync(
         HttpRequest request,
         OAuthClientService clients,
         CancellationToken cancellationToken

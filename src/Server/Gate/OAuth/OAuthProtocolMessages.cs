@@ -10,15 +10,6 @@ internal sealed record OAuthError(
     [property: JsonIgnore] int Status = StatusCodes.Status400BadRequest
 );
 
-/// <summary>Either a value or an OAuth error.</summary>
-internal readonly record struct OAuthResult<T>(T? Value, OAuthError? Error)
-    where T : class
-{
-    public static implicit operator OAuthResult<T>(T value) => new(value, null);
-
-    public static implicit operator OAuthResult<T>(OAuthError error) => new(null, error);
-}
-
 /// <summary>Authorization server metadata (RFC 8414).</summary>
 internal sealed record AuthorizationServerMetadata(string Issuer)
 {

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using Jarvis.Safety;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Auth.ApiKeys;
 
@@ -21,7 +22,7 @@ internal sealed class OAuthTokenService(
     );
 
     /// <summary>Handles a token request of an authenticated client.</summary>
-    public async Task<OAuthResult<OAuthTokenResponse>> ExchangeAsync(
+    public async Task<Result<OAuthTokenResponse, OAuthError>> ExchangeAsync(
         OAuthClientEntity client,
         OAuthParameters parameters,
         CancellationToken cancellationToken
@@ -101,7 +102,7 @@ internal sealed class OAuthTokenService(
         }
     }
 
-    private async Task<OAuthResult<OAuthTokenResponse>> RedeemCodeAsync(
+    private async Task<Result<OAuthTokenResponse, OAuthError>> RedeemCodeAsync(
         OAuthClientEntity client,
         string code,
         OAuthParameters parameters,
@@ -130,7 +131,7 @@ internal sealed class OAuthTokenService(
         return await IssueAsync(grant, OAuthSecrets.Create(), null, cancellationToken);
     }
 
-    private async Task<OAuthResult<OAuthTokenResponse>> RefreshAsync(
+    private async Task<Result<OAuthTokenResponse, OAuthError>> RefreshAsync(
         OAuthClientEntity client,
         string token,
         CancellationToken cancellationToken
@@ -156,7 +157,7 @@ internal sealed class OAuthTokenService(
     }
 
     // A code or refresh token that is used twice may have been stolen, and either party could be the thief.
-    private async Task<OAuthResult<OAuthTokenResponse>> IssueAsync(
+    private async Task<Result<OAuthTokenResponse, OAuthError>> IssueAsync(
         OAuthGrantEntity grant,
         string family,
         byte[]? presentedHash,

@@ -10,7 +10,7 @@ namespace Jarvis.Server.Hosts.Hubs;
 
 /// <summary><c>/hubs/terminal</c>: terminals on nodes and in guests.</summary>
 [Authorize(Policies.Operator), AllowScoped]
-internal sealed class TerminalHub(TerminalSessionRegistry sessions, TerminalOutputForwarder forwarder)
+internal sealed class TerminalHub(TerminalService sessions, TerminalOutputForwarder forwarder)
     : Hub<ITerminalClient>,
         ITerminalHub
 {
@@ -94,7 +94,7 @@ internal sealed class TerminalHub(TerminalSessionRegistry sessions, TerminalOutp
     [AllowScoped]
     public async Task Resize(int columns, int rows)
     {
-        if (TerminalSessionRegistry.IsValidSize(columns, rows))
+        if (TerminalService.IsValidSize(columns, rows))
         {
             AttachedTerminal?.Resize(columns, rows);
         }
@@ -102,7 +102,7 @@ internal sealed class TerminalHub(TerminalSessionRegistry sessions, TerminalOutp
         {
             await FailAsync(
                 "BAD_SIZE",
-                $"The terminal size must be 1 to {TerminalSessionRegistry.MaxColumns} columns and rows."
+                $"The terminal size must be 1 to {TerminalService.MaxColumns} columns and rows."
             );
         }
     }

@@ -1,3 +1,4 @@
+using Jarvis.Safety;
 using Jarvis.Server.Demo;
 
 namespace Jarvis.Server.Hosts.Ssh;
@@ -9,12 +10,12 @@ internal sealed class SimulatedHosts(DemoSimulator simulator, DemoShell shell)
     public bool IsSimulated(string cluster) => simulator.Simulates(cluster);
 
     /// <summary>Returns the host of a simulated node, or the reason why it has none.</summary>
-    public (SshHost? Host, string? Reason) Find(string cluster, string node)
+    public Result<SshHost, string> Find(string cluster, string node)
     {
         var (demoHost, reason) = shell.Find(node);
         if (demoHost is null)
         {
-            return (null, reason);
+            return reason!;
         }
 
         var user = demoHost.TerminalOnlyReason is null ? "root" : demoHost.Account;
@@ -23,6 +24,6 @@ internal sealed class SimulatedHosts(DemoSimulator simulator, DemoShell shell)
         {
             Demo = new(new("ssh-ed25519", demoHost.Fingerprint), demoHost.Account, demoHost.TerminalOnlyReason),
         };
-        return (host, null);
+        return host;
     }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Http;
@@ -36,7 +37,7 @@ internal sealed partial class SshAccessService(
         ];
 
     /// <summary>Generates a key unless the cluster has a readable one, and applies the requested settings.</summary>
-    public Task<ApiResult<SshClusterView>> SetUpAsync(
+    public Task<Result<SshClusterView, ApiError>> SetUpAsync(
         string cluster,
         SshSetupRequest request,
         string userName,
@@ -76,7 +77,7 @@ internal sealed partial class SshAccessService(
         );
 
     /// <summary>Deletes the key. Running commands finish, and no new one starts.</summary>
-    public Task<ApiResult<SshClusterView>> TurnOffAsync(
+    public Task<Result<SshClusterView, ApiError>> TurnOffAsync(
         string cluster,
         string userName,
         CancellationToken cancellationToken
@@ -133,7 +134,7 @@ internal sealed partial class SshAccessService(
     }
 
     /// <summary>Runs a change, which receives the cluster's name, under the data folder's change lock.</summary>
-    private async Task<ApiResult<SshClusterView>> ChangeAsync(
+    private async Task<Result<SshClusterView, ApiError>> ChangeAsync(
         string cluster,
         Func<string, ApiError?> change,
         CancellationToken cancellationToken

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Jarvis.Safety;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Secrets;
 
@@ -34,26 +35,26 @@ internal sealed class SshAccessStore(SecretProtector protector)
     public event Action? Saved;
 
     /// <summary>Returns null if SSH is not set up for the cluster, or its file is unreadable.</summary>
-    public SshAccess? Find(string cluster) => Load(cluster).Access;
+    public SshAccess? Find(string cluster) => Load(cluster).Value;
 
     /// <summary>Whether the cluster's SSH key was lost with the encryption key, and has not been replaced.</summary>
     public bool IsLost(string cluster) => _files.IsQuarantined(cluster);
 
     /// <summary>Returns the access, the reason why its file is unreadable, or neither.</summary>
-    public (SshAccess? Access, string? Error) Load(string cluster)
+    public Result<SshAccess?, string> Load(string cluster)
     {
         try
         {
-            return (_cache.GetOrAdd(cluster, Read), null);
+            return _cache.GetOrAdd(cluster, Read);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            return (null, e.Message);
+            return e.Message;
         }
         catch (Exception e) when (e is JsonException or InvalidDataException)
         {
             // The parser's message could quote the key.
-            return (null, $"{_files.GetPath(cluster)} is damaged.");
+            return $"{_files.GetPath(cluster)} is damaged.";
         }
     }
 

@@ -1,5 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using System.Security.Claims;
+using Jarvis.Safety;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Configuration;
@@ -68,7 +69,7 @@ internal static class SshApi
         CancellationToken cancellationToken
     ) => ToResponse(await service.TurnOffAsync(cluster, GetName(user), cancellationToken));
 
-    private static Results<Ok<SshClusterView>, ProblemHttpResult> ToResponse(ApiResult<SshClusterView> result) =>
+    private static Results<Ok<SshClusterView>, ProblemHttpResult> ToResponse(Result<SshClusterView, ApiError> result) =>
         result.Value is { } view ? TypedResults.Ok(view) : result.Error!.ToProblem();
 
     private static string GetName(ClaimsPrincipal user) => user.Identity?.Name ?? "";

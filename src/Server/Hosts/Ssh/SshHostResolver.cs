@@ -74,7 +74,7 @@ internal sealed class SshHostResolver(
     {
         if (IsSimulated(cluster))
         {
-            return simulated.Find(cluster, node).Host;
+            return simulated.Find(cluster, node).Value;
         }
 
         var entry = configured.FirstOrDefault(o =>
@@ -110,7 +110,7 @@ internal sealed class SshHostResolver(
     public SshHost Get(string cluster, string node) =>
         Find(cluster, node)
         ?? throw (
-            IsSimulated(cluster) && simulated.Find(cluster, node).Reason is { } reason
+            IsSimulated(cluster) && simulated.Find(cluster, node).Error is { } reason
                 ? new SshFailedException(SshErrorKind.NotSetUp, reason) { IsSimulated = true }
                 : new SshFailedException(SshErrorKind.NotSetUp, DescribeNotSetUp(node))
         );

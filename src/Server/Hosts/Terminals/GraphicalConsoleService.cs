@@ -10,6 +10,7 @@ internal sealed record GraphicalConsoleRequest(CurrentUser User, string ClientAd
 /// <summary>Applies the password check, limits and audit events of terminals to graphical consoles.</summary>
 internal sealed class GraphicalConsoleService(
     TerminalSessionRegistry terminals,
+    TerminalPasswordCheck passwordCheck,
     TerminalConnector connector,
     GuestConsoleConnector consoles,
     EventLog events,
@@ -21,7 +22,7 @@ internal sealed class GraphicalConsoleService(
     /// <summary>Runs a console until it ends. Returns why it ended or was refused.</summary>
     public async Task<TerminalEvent.Disconnected> RunAsync(GraphicalConsoleRequest request, VncRelay relay)
     {
-        var (session, authRefusal) = await terminals.RequireRecentPasswordAsync(request.User);
+        var (session, authRefusal) = await passwordCheck.CheckAsync(request.User);
         if (session is null)
         {
             return ToEnd(authRefusal!);
@@ -44,7 +45,7 @@ internal sealed class GraphicalConsoleService(
         }
         catch (EventLogUnavailableException e)
         {
-            return ToEnd(TerminalSessionRegistry.ToRefusal(e)!);
+            return ToEnd(TerminalService.ToRefusal(e)!);
         }
         finally
         {
@@ -70,7 +71,7 @@ internal sealed class GraphicalConsoleService(
             RecordingError = options.Value.Record ? "Graphical consoles are not recorded." : null,
         };
         await events.AppendAsync(
-            TerminalSessionRegistry.CreateEvent(
+            TerminalEvents.Create(
                 "terminal.opened",
                 $"{userName} opened a graphical console on {target.Title} from {request.ClientAddress}",
                 userName,
@@ -96,7 +97,7 @@ internal sealed class GraphicalConsoleService(
         finally
         {
             events.TryPost(
-                TerminalSessionRegistry.CreateEvent(
+                TerminalEvents.Create(
                     "terminal.closed",
                     $"The graphical console of {userName} on {target.Title} {outcome}",
                     userName,

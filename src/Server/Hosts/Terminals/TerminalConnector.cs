@@ -1,4 +1,5 @@
 using System.Globalization;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Commands;
 using Jarvis.Server.Hosts.Ssh;
@@ -26,28 +27,27 @@ internal sealed class TerminalConnector(
     /// <param name="target">
     /// <c>node/NAME</c>, <c>guest/VMID</c>, or <c>console/VMID</c> to use the Proxmox console even if SSH is available.
     /// </param>
-    public (TerminalTarget? Place, TerminalRefusal? Refusal) Resolve(string clusterKey, string target)
+    public Result<TerminalTarget, TerminalRefusal> Resolve(string clusterKey, string target)
     {
         if (clusters.Find(clusterKey) is not { } cluster)
         {
-            return (
-                null,
-                new(
-                    "CLUSTER_UNKNOWN",
-                    $"There is no cluster '{clusterKey}'. Available clusters: {string.Join(", ", clusters.All.Select(c => c.Key))}."
-                )
+            return new TerminalRefusal(
+                "CLUSTER_UNKNOWN",
+                $"There is no cluster '{clusterKey}'. Available clusters: {string.Join(", ", clusters.All.Select(c => c.Key))}."
             );
         }
 
         return target.Split('/') switch
         {
-            ["node", _] when AmbientScope.Current is not null => (
-                null,
-                new("OUT_OF_SCOPE", "An account with a limited scope cannot open a shell on a node.")
+            ["node", _] when AmbientScope.Current is not null => new TerminalRefusal(
+                "OUT_OF_SCOPE",
+                "An account with a limited scope cannot open a shell on a node."
             ),
-            ["node", var name] when cluster.Current.Node(name) is { } node => (
-                new(clusterKey, node.Name, null, node.Name),
-                null
+            ["node", var name] when cluster.Current.Node(name) is { } node => new TerminalTarget(
+                clusterKey,
+                node.Name,
+                null,
+                node.Name
             ),
             ["guest", var id]
                 when int.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid)
@@ -55,24 +55,24 @@ internal sealed class TerminalConnector(
             ["console", var id]
                 when int.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid)
                     && cluster.Current.Guest(vmid) is { } guest => ResolveGuest(clusterKey, guest, isConsole: true),
-            ["node" or "guest" or "console", var name] => (
-                null,
-                new(
-                    "TARGET_UNKNOWN",
-                    $"There is no {(target.StartsWith("node", StringComparison.Ordinal) ? "node" : "guest")} {name} in {clusterKey}."
-                )
+            ["node" or "guest" or "console", var name] => new TerminalRefusal(
+                "TARGET_UNKNOWN",
+                $"There is no {(target.StartsWith("node", StringComparison.Ordinal) ? "node" : "guest")} {name} in {clusterKey}."
             ),
-            _ => (null, new("BAD_TARGET", "The target must be 'node/NAME', 'guest/VMID' or 'console/VMID'.")),
+            _ => new TerminalRefusal("BAD_TARGET", "The target must be 'node/NAME', 'guest/VMID' or 'console/VMID'."),
         };
     }
 
     /// <summary>Resolves the target of a graphical console.</summary>
-    public (TerminalTarget? Place, TerminalRefusal? Refusal) ResolveScreen(string clusterKey, int vmid)
+    public Result<TerminalTarget, TerminalRefusal> ResolveScreen(string clusterKey, int vmid)
     {
-        var (target, refusal) = Resolve(clusterKey, string.Create(CultureInfo.InvariantCulture, $"console/{vmid}"));
-        return target is not null && clusters.Find(clusterKey)?.Current.Guest(vmid) is { } guest
-            ? (target with { Title = ResourceRef.FormatGuest(guest.Name, vmid) }, null)
-            : (target, refusal);
+        var result = Resolve(clusterKey, string.Create(CultureInfo.InvariantCulture, $"console/{vmid}"));
+        return result.Value is { } target && clusters.Find(clusterKey)?.Current.Guest(vmid) is { } guest
+            ? target with
+            {
+                Title = ResourceRef.FormatGuest(guest.Name, vmid),
+            }
+            : result;
     }
 
     /// <summary>Whether the terminal uses SSH, and SSH has been turned off since it was opened.</summary>
@@ -117,24 +117,24 @@ internal sealed class TerminalConnector(
     /// A container is entered through its node if SSH is configured there. VMs, simulated guests and all other
     /// containers use the console.
     /// </summary>
-    private (TerminalTarget?, TerminalRefusal?) ResolveGuest(string clusterKey, GuestView guest, bool isConsole)
+    private Result<TerminalTarget, TerminalRefusal> ResolveGuest(string clusterKey, GuestView guest, bool isConsole)
     {
         if (guest.Status is not GuestStatus.Running)
         {
-            return (
-                null,
-                new(
-                    "NOT_RUNNING",
-                    $"{guest.Name} {(guest.Status is GuestStatus.Paused ? "is paused. Resume it" : "is not running. Start it")} first."
-                )
+            return new TerminalRefusal(
+                "NOT_RUNNING",
+                $"{guest.Name} {(guest.Status is GuestStatus.Paused ? "is paused. Resume it" : "is not running. Start it")} first."
             );
         }
 
         isConsole |=
             guest.Type is GuestType.Vm || hosts.IsSimulated(clusterKey) || hosts.Find(clusterKey, guest.Node) is null;
-        return (
-            new(clusterKey, guest.Node, guest.Vmid, $"{guest.DisplayName}{(isConsole ? " console" : "")}", isConsole),
-            null
+        return new TerminalTarget(
+            clusterKey,
+            guest.Node,
+            guest.Vmid,
+            $"{guest.DisplayName}{(isConsole ? " console" : "")}",
+            isConsole
         );
     }
 }

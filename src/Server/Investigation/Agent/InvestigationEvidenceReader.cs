@@ -9,7 +9,7 @@ namespace Jarvis.Server.Investigation.Agent;
 
 /// <summary>The steps of an investigation that need no model: the incident, the diagnosis and earlier incidents.</summary>
 internal sealed class InvestigationEvidenceReader(
-    IDiagnosisService diagnosisService,
+    DiagnosisService diagnosisService,
     IncidentStore incidents,
     SafetyKernel kernel
 )

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Http;
@@ -51,7 +52,7 @@ internal sealed class ChangeSourceReader(LookupService lookups)
             : null;
     }
 
-    public async Task<ApiResult<ConfigSettings>> ReadConfigAsync(
+    public async Task<Result<ConfigSettings, ApiError>> ReadConfigAsync(
         LiveCluster cluster,
         ConfigSubject subject,
         CancellationToken cancellationToken
@@ -117,7 +118,7 @@ internal sealed class ChangeSourceReader(LookupService lookups)
         return result.Value ?? [];
     }
 
-    public Task<ApiResult<IReadOnlyList<ClusterTask>>> ReadTasksAsync(
+    public Task<Result<IReadOnlyList<ClusterTask>, ApiError>> ReadTasksAsync(
         LiveCluster cluster,
         string node,
         ChangeQuery query,

@@ -17,7 +17,7 @@ internal sealed class ChangeTimeline(
     EventLog events,
     ActionHistory actions,
     ClusterStateHistory stateHistory
-) : IChangeTimeline
+)
 {
     public const int MaxHours = 90 * 24;
     public const int MaxLimit = 500;
@@ -25,6 +25,10 @@ internal sealed class ChangeTimeline(
     private const int MaxFormerGuests = 50;
     private static readonly TimeSpan EditTolerance = TimeSpan.FromSeconds(5);
 
+    /// <summary>
+    /// Returns the entries that the current scope may see, newest first. A source that cannot be read is reported in
+    /// <see cref="ChangeTimelineResponse.Warnings"/> and does not fail the call.
+    /// </summary>
     public async Task<ChangeTimelineResponse> GetAsync(ChangeQuery query, CancellationToken cancellationToken)
     {
         if (clusters.Find(query.Cluster) is not { } cluster)

@@ -6,7 +6,7 @@ using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Investigation.Changes;
 
-internal sealed class ChangeTools(IChangeTimeline timeline, TargetResolver resolver, TimeProvider clock)
+internal sealed class ChangeTools(ChangeTimeline timeline, TargetResolver resolver, TimeProvider clock)
 {
     [
         Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),

@@ -25,7 +25,7 @@ internal static class ChangesApi
         int? hours,
         int? limit,
         LiveClusters clusters,
-        IChangeTimeline timeline,
+        ChangeTimeline timeline,
         TimeProvider clock,
         CancellationToken cancellationToken
     )

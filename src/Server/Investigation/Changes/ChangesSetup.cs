@@ -15,7 +15,7 @@ internal static class ChangesSetup
         builder.Services.AddSingleton<ConfigRecorder>();
         builder.Services.AddSingleton<IGuestEditObserver>(services => services.GetRequiredService<ConfigRecorder>());
         builder.Services.AddSingleton<RebootRecorder>();
-        builder.Services.AddSingleton<IChangeTimeline, ChangeTimeline>();
+        builder.Services.AddSingleton<ChangeTimeline>();
         builder.Services.AddWorker<ConfigTrackingWorker>();
         return builder;
     }

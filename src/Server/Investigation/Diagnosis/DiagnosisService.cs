@@ -16,7 +16,7 @@ internal sealed class DiagnosisService(
     LookupService lookups,
     GuestStopAnalyzer stopAnalyzer,
     MetricHistory history,
-    IChangeTimeline timeline,
+    ChangeTimeline timeline,
     AlertStore alerts,
     OwnRecordsReader ownRecords,
     AppFactsReader apps,
@@ -24,7 +24,7 @@ internal sealed class DiagnosisService(
     NodeStorageProbe probe,
     ErrorCatalog catalog,
     TimeProvider time
-) : IDiagnosisService
+)
 {
     private const string TimelineSource = "change timeline";
     private const int MaxAlerts = 200;
@@ -33,6 +33,11 @@ internal sealed class DiagnosisService(
 
     private readonly GuestFactsCache _guestFacts = new();
 
+    /// <summary>
+    /// Only reads, within the caller's scope. A source that cannot be read is reported in
+    /// <see cref="DiagnosisResult.Checked"/> and does not fail the diagnosis.
+    /// </summary>
+    /// <exception cref="InvalidOperationException">The cluster or the target does not exist.</exception>
     public async Task<DiagnosisResult> DiagnoseAsync(DiagnosisRequest request, CancellationToken cancellationToken)
     {
         var cluster = clusters.Find(request.Cluster)

@@ -14,5 +14,5 @@ internal static class DiagnosisSetup
             .AddSingleton<AppFactsReader>()
             .AddSingleton<HardwareFactsReader>()
             .AddSingleton<RebootReader>()
-            .AddSingleton<IDiagnosisService, DiagnosisService>();
+            .AddSingleton<DiagnosisService>();
 }

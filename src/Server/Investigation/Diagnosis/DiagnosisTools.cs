@@ -9,7 +9,7 @@ using Jarvis.Server.Platform.Tools;
 namespace Jarvis.Server.Investigation.Diagnosis;
 
 /// <summary>The tool that finds the cause of a fault.</summary>
-internal sealed class DiagnosisTools(TargetResolver resolver, IDiagnosisService diagnosis)
+internal sealed class DiagnosisTools(TargetResolver resolver, DiagnosisService diagnosis)
 {
     [
         Tool(Tier.Green, Outside = true, Scope = ScopeAccess.WholeClusters),

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using System.Text;
+using Jarvis.Safety;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.SecondFactors;
 using Jarvis.Server.Events;
@@ -54,7 +55,7 @@ internal sealed class LinkService(
         return new(settings.Enabled ? settings.BotName : null, link);
     }
 
-    public async Task<ApiResult<MessengerLinkCode>> CreateCodeAsync(
+    public async Task<Result<MessengerLinkCode, ApiError>> CreateCodeAsync(
         CurrentUser user,
         CancellationToken cancellationToken
     )

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Jarvis.Proxmox;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Guests;
@@ -113,7 +114,7 @@ internal sealed class GuestAgentTracker(
             );
     }
 
-    private Task<ApiResult<PingResult>> PingAsync(
+    private Task<Result<PingResult, ApiError>> PingAsync(
         LiveCluster cluster,
         GuestView guest,
         CancellationToken cancellationToken
@@ -143,7 +144,7 @@ internal sealed class GuestAgentTracker(
             cancellationToken
         );
 
-    private static GuestAgentState ToState(ApiResult<PingResult> result) =>
+    private static GuestAgentState ToState(Result<PingResult, ApiError> result) =>
         result.Value?.State
         ?? (
             result.Error is { Status: StatusCodes.Status403Forbidden } ? GuestAgentState.None : GuestAgentState.Unknown

@@ -1,3 +1,4 @@
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.Dependencies;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
@@ -9,7 +10,10 @@ namespace Jarvis.Server.Monitoring.Problems;
 /// <summary>Looks up what depends on the guest, storage, node, pool or disk that an open problem is about.</summary>
 internal sealed class ProblemDependents(LiveClusters clusters, AlertStore alerts, DependencyService dependencies)
 {
-    public async Task<ApiResult<DependencyReport>> GetAsync(Problem problem, CancellationToken cancellationToken) =>
+    public async Task<Result<DependencyReport, ApiError>> GetAsync(
+        Problem problem,
+        CancellationToken cancellationToken
+    ) =>
         problem.ResolvedAt is null
         && clusters.Find(problem.Cluster ?? "") is { } cluster
         && Locate(problem, cluster.Current) is ([_, ..] resources, var node)

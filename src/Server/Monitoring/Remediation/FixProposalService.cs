@@ -21,7 +21,7 @@ internal sealed class FixProposalService(
 {
     /// <exception cref="EventStoreUnavailableException">The approval request could not be recorded on the incident.</exception>
     /// <exception cref="StoreUnavailableException">Approvals cannot be read.</exception>
-    public async Task<ApiResult<Approval>> PlanAsync(string id, string user, CancellationToken cancellationToken)
+    public async Task<Result<Approval, ApiError>> PlanAsync(string id, string user, CancellationToken cancellationToken)
     {
         if (incidents.Open.FirstOrDefault(i => i.Id == id) is not { } incident)
         {

@@ -2,6 +2,7 @@ using System.ComponentModel.DataAnnotations;
 using System.Security.Claims;
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
@@ -327,7 +328,7 @@ internal static partial class MonitorApi
             : TypedResults.NoContent();
 
     /// <summary>Returns the cluster with the given key. Without a key, returns the only cluster.</summary>
-    internal static ApiResult<LiveCluster> FindCluster(LiveClusters clusters, string? key)
+    internal static Result<LiveCluster, ApiError> FindCluster(LiveClusters clusters, string? key)
     {
         var keys = string.Join(", ", clusters.All.Select(c => c.Key));
         if ((key is null ? clusters.Only : clusters.Find(key)) is { } cluster)

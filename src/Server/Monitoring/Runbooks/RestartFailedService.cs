@@ -55,9 +55,9 @@ internal sealed class RestartFailedService : Runbook
     }
 
     public override async ValueTask<bool?> IsFixedAsync(RunbookContext context, CancellationToken cancellationToken) =>
-        (await GetFailedServicesAsync(context, cancellationToken)).Failed is { } failed ? failed.Count == 0 : null;
+        (await GetFailedServicesAsync(context, cancellationToken)).Value is { } failed ? failed.Count == 0 : null;
 
-    private static async Task<(IReadOnlyList<string>? Failed, string? Error)> GetFailedServicesAsync(
+    private static async Task<Result<IReadOnlyList<string>, string>> GetFailedServicesAsync(
         RunbookContext context,
         CancellationToken cancellationToken
     )
@@ -67,12 +67,11 @@ internal sealed class RestartFailedService : Runbook
             new() { ["node"] = context.TargetNode!.Name },
             cancellationToken
         );
-        return (
-            result.GetProperty("items") is { } services
-                ? [.. services.EnumerateArray().Where(HasFailed).Select(s => s.GetProperty("name").GetString()!)]
-                : null,
-            result.Error
-        );
+        return result.GetProperty("items") is { } services
+            ? new(
+                value: [.. services.EnumerateArray().Where(HasFailed).Select(s => s.GetProperty("name").GetString()!)]
+            )
+            : new(error: result.Error ?? "The list was missing.");
     }
 
     private static bool HasFailed(JsonElement service) =>

@@ -306,7 +306,7 @@ internal static class RunbooksApi
 
     private sealed record PreparedRunbook(Runbook Runbook, string Cluster, RemediationPlan Plan);
 
-    private static async Task<ApiResult<PreparedRunbook>> PrepareAsync(
+    private static async Task<Result<PreparedRunbook, ApiError>> PrepareAsync(
         string name,
         RunbookTarget request,
         RunbookResolver runbookResolver,

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
@@ -23,14 +24,16 @@ internal static class StorageEvidence
         return arguments;
     }
 
-    public static async Task<(StorageUsage? Usage, string? Error)> ReadAsync(
+    public static async Task<Result<StorageUsage, string>> ReadAsync(
         RunbookContext context,
         StorageView storage,
         CancellationToken cancellationToken
     )
     {
         var result = await context.ReadAsync("get_storage_usage", CreateArguments(storage), cancellationToken);
-        return (result.Value?.Deserialize(StorageUsageJson.Default.StorageUsage), result.Error);
+        return result.Value?.Deserialize(StorageUsageJson.Default.StorageUsage) is { } usage
+            ? usage
+            : result.Error ?? "The usage was missing.";
     }
 
     /// <summary>Returns no evidence unless the problem is a storage's space and its content can be read.</summary>

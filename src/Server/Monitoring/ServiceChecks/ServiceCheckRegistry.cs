@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Jarvis.Safety;
 using Jarvis.Server.Monitoring.ServiceChecks.Storage;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Persistence;
@@ -31,7 +32,7 @@ internal sealed class ServiceCheckRegistry(ServiceCheckStore store) : IDisposabl
     public async Task<ImmutableDictionary<string, TrackedCheck>> GetAllAsync(CancellationToken cancellationToken) =>
         _checks ?? await WithLockAsync(checks => Task.FromResult(checks), cancellationToken);
 
-    public Task<ApiResult<TrackedCheck>> AddAsync(
+    public Task<Result<TrackedCheck, ApiError>> AddAsync(
         string cluster,
         int vmid,
         ServiceCheckSettings settings,
@@ -42,7 +43,7 @@ internal sealed class ServiceCheckRegistry(ServiceCheckStore store) : IDisposabl
             cancellationToken
         );
 
-    public Task<ApiResult<TrackedCheck>> UpdateAsync(
+    public Task<Result<TrackedCheck, ApiError>> UpdateAsync(
         string id,
         ServiceCheckSettings settings,
         CancellationToken cancellationToken
@@ -51,7 +52,7 @@ internal sealed class ServiceCheckRegistry(ServiceCheckStore store) : IDisposabl
             checks =>
                 checks.TryGetValue(id, out var check)
                     ? SaveAsync(checks, check.Definition with { Settings = settings })
-                    : Task.FromResult<ApiResult<TrackedCheck>>(NotFound),
+                    : Task.FromResult<Result<TrackedCheck, ApiError>>(NotFound),
             cancellationToken
         );
 
@@ -80,7 +81,7 @@ internal sealed class ServiceCheckRegistry(ServiceCheckStore store) : IDisposabl
 
     public Task OnDeletedAsync(string key) => DeleteAsync(check => check.Cluster == key, CancellationToken.None);
 
-    private async Task<ApiResult<TrackedCheck>> SaveAsync(
+    private async Task<Result<TrackedCheck, ApiError>> SaveAsync(
         ImmutableDictionary<string, TrackedCheck> checks,
         ServiceCheck check
     )

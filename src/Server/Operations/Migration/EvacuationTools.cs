@@ -560,8 +560,7 @@ internal sealed class EvacuationTools(
                 break;
             }
 
-            var results =
-                new ConcurrentDictionary<GuestView, (PreparedMigration? Migration, UnmovableGuest? Refusal)>();
+            var results = new ConcurrentDictionary<GuestView, Result<PreparedMigration, UnmovableGuest>>();
             await Parallel.ForEachAsync(
                 assignments,
                 new ParallelOptions
@@ -580,13 +579,13 @@ internal sealed class EvacuationTools(
             );
             foreach (var (guest, target) in assignments)
             {
-                if (results[guest] is { Migration: { } migration })
+                if (results[guest].Value is { } migration)
                 {
                     migrations[guest] = migration;
                     continue;
                 }
 
-                refusals[guest][target] = results[guest].Refusal!;
+                refusals[guest][target] = results[guest].Error!;
                 freeMemory[target] += RequiredMemory(guest);
             }
         }
@@ -626,7 +625,7 @@ internal sealed class EvacuationTools(
         static long RequiredMemory(GuestView guest) => IsActive(guest) ? guest.MaxMemory ?? 0 : 0;
     }
 
-    internal async Task<(PreparedMigration? Migration, UnmovableGuest? Refusal)> TryPrepareAsync(
+    internal async Task<Result<PreparedMigration, UnmovableGuest>> TryPrepareAsync(
         LiveCluster liveCluster,
         GuestView guest,
         string target,
@@ -636,19 +635,16 @@ internal sealed class EvacuationTools(
     {
         try
         {
-            return (
-                await PrepareIndependentAsync(
-                    resolver.CreateHandle(liveCluster, guest),
-                    target,
-                    policy,
-                    cancellationToken
-                ),
-                null
+            return await PrepareIndependentAsync(
+                resolver.CreateHandle(liveCluster, guest),
+                target,
+                policy,
+                cancellationToken
             );
         }
         catch (WrongStateException e)
         {
-            return (null, new(guest, e.Message, e.Cause));
+            return new UnmovableGuest(guest, e.Message, e.Cause);
         }
     }
 

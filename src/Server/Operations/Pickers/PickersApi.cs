@@ -199,7 +199,7 @@ internal static class PickersApi
     // Version 7 needs the fewest privileges, so an unknown version disables no action by mistake.
     private static int GetMajorVersion(NodeView? node) => PrivilegeCatalog.ParseMajorVersion(node?.Version) ?? 7;
 
-    private static Results<Ok<T>, ProblemHttpResult> ToHttpResult<T>(ApiResult<T> result)
+    private static Results<Ok<T>, ProblemHttpResult> ToHttpResult<T>(Result<T, ApiError> result)
         where T : class => result.Value is { } value ? TypedResults.Ok(value) : result.Error!.ToProblem();
 
     private static (LiveCluster Cluster, GuestView Guest)? FindGuest(

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
@@ -136,7 +137,10 @@ internal sealed class ProvisioningChoicesReader(LookupService lookupService, Tim
         );
     }
 
-    private async Task<ApiResult<T>> WithTimeoutAsync<T>(Task<ApiResult<T>> read, CancellationToken cancellationToken)
+    private async Task<Result<T, ApiError>> WithTimeoutAsync<T>(
+        Task<Result<T, ApiError>> read,
+        CancellationToken cancellationToken
+    )
         where T : class
     {
         try

@@ -1,3 +1,4 @@
+using Jarvis.Safety;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Jarvis.Server.Platform.Http;
@@ -40,14 +41,8 @@ internal sealed record ApiError(int Status, string Code, string Detail, IReadOnl
     }
 }
 
-/// <summary>Either a value or an API error.</summary>
-internal readonly record struct ApiResult<T>(T? Value, ApiError? Error)
-    where T : class
+internal static class ApiResultExtensions
 {
-    public static implicit operator ApiResult<T>(T value) => new(value, null);
-
-    public static implicit operator ApiResult<T>(ApiError error) => new(null, error);
-
-    public Results<Ok<T>, ProblemHttpResult> ToHttpResult() =>
-        Value is { } value ? TypedResults.Ok(value) : Error!.ToProblem();
+    public static Results<Ok<T>, ProblemHttpResult> ToHttpResult<T>(this Result<T, ApiError> result) =>
+        result.Failed ? result.Error.ToProblem() : TypedResults.Ok(result.Value);
 }

@@ -1,3 +1,4 @@
+using Jarvis.Safety;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Editing;
 using Jarvis.Server.Platform.Http;
@@ -18,7 +19,7 @@ internal sealed class SpeechServerService(
     public SpeechServersView Get() =>
         new(ToView(speechToText), ToView(textToSpeech), speechToText.Current.Error ?? textToSpeech.Current.Error);
 
-    public async Task<ApiResult<IntegrationTestResult>> TestAsync(
+    public async Task<Result<IntegrationTestResult, ApiError>> TestAsync(
         SpeechServerStore store,
         CancellationToken cancellationToken
     ) =>
@@ -26,7 +27,7 @@ internal sealed class SpeechServerService(
             ? await RunTestAsync(server, cancellationToken)
             : ApiError.Conflict("SPEECH_SERVER_NONE", $"No {store.Name} server is set up.");
 
-    public async Task<ApiResult<SpeechServersView>> SaveAsync(
+    public async Task<Result<SpeechServersView, ApiError>> SaveAsync(
         SpeechServerStore store,
         SpeechServerRequest request,
         string actor,
@@ -56,7 +57,7 @@ internal sealed class SpeechServerService(
         return Get();
     }
 
-    public async Task<ApiResult<SpeechServersView>> DeleteAsync(
+    public async Task<Result<SpeechServersView, ApiError>> DeleteAsync(
         SpeechServerStore store,
         string actor,
         CancellationToken cancellationToken
@@ -94,7 +95,10 @@ internal sealed class SpeechServerService(
         );
     }
 
-    private static ApiResult<SpeechServerSettings> ToSettings(SpeechServerStore store, SpeechServerRequest request)
+    private static Result<SpeechServerSettings, ApiError> ToSettings(
+        SpeechServerStore store,
+        SpeechServerRequest request
+    )
     {
         var text = PastedText.Clean(request.Address);
         if (ExternalAddress.GetError(text, sendsSecret: false) is { } addressError)
@@ -141,7 +145,7 @@ internal sealed class SpeechServerService(
             $"The {store.Name} server is set in the configuration. Change or remove {store.AddressSetting} there."
         );
 
-    private async Task<ApiResult<IntegrationTestResult>> RunTestAsync(
+    private async Task<Result<IntegrationTestResult, ApiError>> RunTestAsync(
         ActiveSpeechServer server,
         CancellationToken cancellationToken
     )

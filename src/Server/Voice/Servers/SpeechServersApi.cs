@@ -1,6 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using System.Security.Claims;
 using Jarvis.Server.Platform.Editing;
+using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Jarvis.Server.Voice.Servers;

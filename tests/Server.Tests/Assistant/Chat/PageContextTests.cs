@@ -88,7 +88,7 @@ public sealed class PageContextTests
         Assert.Equal(HttpStatusCode.BadRequest, status);
     }
 
-    private static PageContext Resolve(ChatContext page) => PageContext.Resolve(page, Lab.Clusters).Page!;
+    private static PageContext Resolve(ChatContext page) => PageContext.Resolve(page, Lab.Clusters).Value!;
 
     private static string? GetTarget(Intent intent) => Assert.IsType<Intent.ToolCalls>(intent).Target?.Called;
 

@@ -21,13 +21,10 @@ public sealed class PasskeyCeremonyTests : IDisposable
         var (options, state) = await ceremony.BeginAssertionAsync();
         var (_, otherState) = await ceremony.BeginAssertionAsync();
 
-        Assert.Null((await ceremony.VerifyAssertionAsync(otherState, _authenticator.Sign(options))).Passkey);
-        Assert.Null((await ceremony.VerifyAssertionAsync(state, stranger.Sign(options))).Passkey);
-        Assert.Null((await ceremony.VerifyAssertionAsync(state, "not JSON")).Passkey);
-        Assert.Equal(
-            "Laptop",
-            (await ceremony.VerifyAssertionAsync(state, _authenticator.Sign(options))).Passkey?.Name
-        );
+        Assert.Null((await ceremony.VerifyAssertionAsync(otherState, _authenticator.Sign(options))).Value);
+        Assert.Null((await ceremony.VerifyAssertionAsync(state, stranger.Sign(options))).Value);
+        Assert.Null((await ceremony.VerifyAssertionAsync(state, "not JSON")).Value);
+        Assert.Equal("Laptop", (await ceremony.VerifyAssertionAsync(state, _authenticator.Sign(options))).Value?.Name);
     }
 
     [Theory]
@@ -82,7 +79,7 @@ public sealed class PasskeyCeremonyTests : IDisposable
     private async Task<bool> SignAsync(PasskeyCeremony ceremony)
     {
         var (options, state) = await ceremony.BeginAssertionAsync();
-        return (await ceremony.VerifyAssertionAsync(state, _authenticator.Sign(options))).Passkey is not null;
+        return (await ceremony.VerifyAssertionAsync(state, _authenticator.Sign(options))).Value is not null;
     }
 
     private async Task<PasskeyCeremony> RegisterAsync()

@@ -3,6 +3,7 @@ using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Backups.Coverage;
+using Jarvis.Server.Backups.Drills;
 using Jarvis.Server.Tests.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
@@ -408,6 +409,6 @@ public sealed class RestoreDrillTests
 
     private static Task<IReadOnlyList<RestoreTestResult>> GetHistoryAsync(ToolRig rig) =>
         rig
-            .Cluster.Server.Services.GetRequiredService<IRestoreTestHistory>()
+            .Cluster.Server.Services.GetRequiredService<RestoreDrillStore>()
             .GetResultsAsync("lab1", ToolRig.Cancellation);
 }

@@ -14,7 +14,7 @@ public sealed class OptionalPlanReadTests
             TestContext.Current.CancellationToken
         );
 
-        Assert.Equal((null, "no response within 0 s"), result);
+        Assert.Equal((null, "no response within 0 s"), (result.Value, result.Error));
     }
 
     [Fact]

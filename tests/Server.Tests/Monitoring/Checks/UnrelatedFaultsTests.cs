@@ -104,7 +104,7 @@ public sealed class UnrelatedFaultsTests
                     Subject = Symptoms.GetSubject(fault.Alert),
                 };
                 var result = await lab.Tools.WithClockAsync(
-                    lab.Get<IDiagnosisService>().DiagnoseAsync(request, CheckHarness.Cancellation)
+                    lab.Get<DiagnosisService>().DiagnoseAsync(request, CheckHarness.Cancellation)
                 );
                 text += $" {result.Cause}: {result.Summary} {result.NextStep}";
             }

@@ -41,7 +41,7 @@ internal sealed class PowerPlanInvoker(SafetyKernel kernel, DemoSimulator demo)
     }
 
     /// <summary>Starts the step. Returns the run's audit ID, or the refusal.</summary>
-    public async Task<(string? AuditId, string? Refusal)> StartAsync(
+    public async Task<Result<string, string>> StartAsync(
         string cluster,
         StoredPowerPlan plan,
         PowerPlanStep step,
@@ -50,7 +50,7 @@ internal sealed class PowerPlanInvoker(SafetyKernel kernel, DemoSimulator demo)
     {
         if (await FindRefusalAsync(cluster, plan, step, cancellationToken) is { } refusal)
         {
-            return (null, refusal);
+            return new(error: refusal);
         }
 
         var outcome = await kernel.Invoker.InvokeAsync(
@@ -60,7 +60,7 @@ internal sealed class PowerPlanInvoker(SafetyKernel kernel, DemoSimulator demo)
             new(Channel, cluster) { AnswerAtOnce = true },
             cancellationToken
         );
-        return outcome is ToolOutcome.Refused ? (null, outcome.Verdict.Why) : (outcome.AuditId, null);
+        return outcome is ToolOutcome.Refused ? new(error: outcome.Verdict.Why) : new(value: outcome.AuditId);
     }
 
     public ToolOutcome? FindOutcome(string auditId) => kernel.Invoker.Find(auditId);

@@ -84,7 +84,7 @@ internal static partial class JournalApi
         return result.Value is { } page ? TypedResults.Ok(page) : result.Error!.ToProblem();
     }
 
-    private static ApiResult<JournalSearch> Parse(
+    private static Result<JournalSearch, ApiError> Parse(
         string? text,
         string? unitName,
         string? priority,

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Jarvis.Proxmox;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 
@@ -37,7 +38,7 @@ internal sealed class FactReader(LiveCluster cluster, LookupService lookups, Tim
     }
 
     /// <summary>Returns the value or the error, and leaves recording the source to the caller.</summary>
-    public Task<(T? Value, string? Error)> TryQueryAsync<T>(
+    public Task<Result<T, string>> TryQueryAsync<T>(
         string cacheKey,
         Func<ProxmoxClient, Task<T>> query,
         CancellationToken cancellationToken
@@ -53,7 +54,7 @@ internal sealed class FactReader(LiveCluster cluster, LookupService lookups, Tim
             cancellationToken
         );
 
-    public async Task<(T? Value, string? Error)> TryReadAsync<T>(
+    public async Task<Result<T, string>> TryReadAsync<T>(
         Func<CancellationToken, Task<(T? Value, string ErrorIfNull)>> read,
         CancellationToken cancellationToken
     )
@@ -64,11 +65,11 @@ internal sealed class FactReader(LiveCluster cluster, LookupService lookups, Tim
         try
         {
             var (value, error) = await read(linked.Token);
-            return (value, value is null ? error : null);
+            return value is null ? error : value;
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return (null, "The request timed out.");
+            return "The request timed out.";
         }
     }
 }

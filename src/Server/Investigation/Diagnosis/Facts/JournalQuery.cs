@@ -1,3 +1,4 @@
+using Jarvis.Safety;
 using Jarvis.Server.Monitoring.Detection;
 using NodeTime = Jarvis.Proxmox.Wire.NodeTime;
 
@@ -104,7 +105,7 @@ internal sealed class JournalQuery(FactReader reader, GuestStopAnalyzer stopAnal
         return lastBeforeBoot is null || lastBeforeBoot.At - EndOfBoot < readFrom;
     }
 
-    private Task<(FilteredJournal? Value, string? Error)> ReadPartAsync(
+    private Task<Result<FilteredJournal, string>> ReadPartAsync(
         JournalRequest request,
         DateTimeOffset from,
         DateTimeOffset until,

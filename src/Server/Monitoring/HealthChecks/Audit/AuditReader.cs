@@ -3,6 +3,7 @@ using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Proxmox;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Checks;
@@ -192,7 +193,7 @@ internal sealed class AuditReader(LiveCluster cluster, LookupService lookups, Ch
             }
             : new(source, 1, ShortText.Cut(reason, MaxReasonLength));
 
-    private Task<ApiResult<T>> QueryAsync<T>(
+    private Task<Result<T, ApiError>> QueryAsync<T>(
         string key,
         Func<ProxmoxClient, Task<T>> query,
         CancellationToken cancellationToken

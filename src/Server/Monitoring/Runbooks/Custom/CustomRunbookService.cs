@@ -1,3 +1,4 @@
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Incidents;
@@ -30,7 +31,7 @@ internal sealed class CustomRunbookService(
     /// <param name="yaml">The runbook's text.</param>
     /// <param name="user">The administrator who saves it.</param>
     /// <param name="cancellationToken">Cancels the request before it is stored.</param>
-    public async Task<ApiResult<LoadedRunbook>> SaveAsync(
+    public async Task<Result<LoadedRunbook, ApiError>> SaveAsync(
         string? existingName,
         string yaml,
         string user,

@@ -1,16 +1,14 @@
 using Jarvis.Proxmox;
+using Jarvis.Safety;
 
 namespace Jarvis.Server.Backups.Pbs;
 
-/// <summary>The result of a call whose failure must not hide the rest of the server.</summary>
-internal readonly record struct PbsListResult<T>(T? Value, ProxmoxException? Failure)
-    where T : class;
-
-internal static class PbsListResult
+/// <summary>Calls whose failure must not hide the rest of the server.</summary>
+internal static class PbsClientExtensions
 {
     /// <summary>Awaits a call, and returns its failure unless the whole server has failed.</summary>
     /// <exception cref="ProxmoxException">The server is unreachable, or refuses the connection or the token.</exception>
-    public static async Task<PbsListResult<T>> TryAsync<T>(
+    public static async Task<Result<T, ProxmoxException>> TryAsync<T>(
         this PbsClient client,
         Task<T> call,
         CancellationToken cancellationToken
@@ -19,7 +17,7 @@ internal static class PbsListResult
     {
         try
         {
-            return new(await call, null);
+            return await call;
         }
         catch (ProxmoxException failure)
         {
@@ -32,7 +30,7 @@ internal static class PbsListResult
                 await client.GetVersionAsync(cancellationToken);
             }
 
-            return new(null, failure);
+            return failure;
         }
     }
 }

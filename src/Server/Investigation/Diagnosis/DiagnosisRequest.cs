@@ -2,17 +2,6 @@ using Jarvis.Safety;
 
 namespace Jarvis.Server.Investigation.Diagnosis;
 
-/// <summary>Finds the cause of a fault from task logs, journals, metrics and recent changes, without a model.</summary>
-internal interface IDiagnosisService
-{
-    /// <summary>
-    /// Only reads, within the caller's scope. A source that cannot be read is reported in
-    /// <see cref="DiagnosisResult.Checked"/> and does not fail the diagnosis.
-    /// </summary>
-    /// <exception cref="InvalidOperationException">The cluster or the target does not exist.</exception>
-    Task<DiagnosisResult> DiagnoseAsync(DiagnosisRequest request, CancellationToken cancellationToken);
-}
-
 /// <param name="Cluster">The cluster's key.</param>
 /// <param name="Target"><c>node/NAME</c>, <c>guest/VMID</c>, <c>storage/ID</c> or <c>cluster</c>.</param>
 /// <param name="Symptom">What was observed.</param>

@@ -1,0 +1,3 @@
+namespace Jarvis.Server.Apps;
+
+internal readonly record struct AppUpdate(AppUpdateStatus Status, string? Note = null);
