@@ -6,7 +6,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Jarvis.Server.Backups.Drills;
 
 /// <summary>Stores restore tests. Every method throws <see cref="DbException"/> while the database is unavailable.</summary>
-internal sealed class RestoreDrillStore(AppDb db) : IRestoreTestHistory, IClusterData, IGuestData
+internal sealed class RestoreDrillStore(AppDb db) : IClusterData, IGuestData
 {
     [Limit("Stored restore tests per guest, besides the last one that passed")]
     private const int MaxPerGuest = 20;
@@ -77,6 +77,10 @@ internal sealed class RestoreDrillStore(AppDb db) : IRestoreTestHistory, ICluste
             cancellationToken
         );
 
+    /// <summary>
+    /// Returns at least each guest's latest passed and latest failed test, in any order. Tests that prove nothing about
+    /// the backup, such as those that were interrupted or had no space, are left out.
+    /// </summary>
     public Task<IReadOnlyList<RestoreTestResult>> GetResultsAsync(
         string cluster,
         CancellationToken cancellationToken
