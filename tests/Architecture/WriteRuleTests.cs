@@ -60,10 +60,13 @@ public sealed class WriteRuleTests
 
     /// <summary>Returns null if the method is not a tool.</summary>
     private static Tier? GetTier(MethodDefinition method) =>
-        method.CustomAttributes.FirstOrDefault(a => a.AttributeType.FullName == typeof(ToolAttribute).FullName)
-            is { } tool
+        method.CustomAttributes.FirstOrDefault(a => IsToolAttribute(a.AttributeType)) is { } tool
             ? (Tier)(int)tool.ConstructorArguments[0].Value
             : null;
+
+    private static bool IsToolAttribute(TypeReference type) =>
+        type.FullName == typeof(ToolAttribute).FullName
+        || (type as TypeDefinition)?.BaseType.FullName == typeof(ToolAttribute).FullName;
 
     /// <summary>A plan is also invoked only by the gate, but before the approval.</summary>
     private static bool IsPlan(MethodDefinition method) =>

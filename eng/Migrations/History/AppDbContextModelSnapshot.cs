@@ -2454,32 +2454,6 @@ namespace Jarvis.Migrations.History
                     b.ToTable("notification_threads", (string)null);
                 });
 
-            modelBuilder.Entity("Jarvis.Server.Notifications.ReminderEntity", b =>
-                {
-                    b.Property<long>("Id")
-                        .ValueGeneratedOnAdd()
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("id");
-
-                    b.Property<long>("At")
-                        .HasColumnType("INTEGER")
-                        .HasColumnName("at");
-
-                    b.Property<string>("CreatedBy")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("by");
-
-                    b.Property<string>("Text")
-                        .IsRequired()
-                        .HasColumnType("TEXT")
-                        .HasColumnName("text");
-
-                    b.HasKey("Id");
-
-                    b.ToTable("reminders", (string)null);
-                });
-
             modelBuilder.Entity("Jarvis.Server.Operations.Snapshots.ManagedSnapshotEntity", b =>
                 {
                     b.Property<long>("Id")

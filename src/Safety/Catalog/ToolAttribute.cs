@@ -2,15 +2,21 @@ namespace Jarvis.Safety;
 
 /// <summary>
 /// Declares a public method as a tool. The tier deliberately has no default, and <see cref="Outside"/> must be set
-/// explicitly.
+/// explicitly. A derived attribute can set what a family of tools shares.
 /// </summary>
 [AttributeUsage(AttributeTargets.Method)]
-public sealed class ToolAttribute(Tier tier) : Attribute
+public class ToolAttribute(Tier tier) : Attribute
 {
+    private bool? _outside;
+
     public Tier Tier { get; } = tier;
 
     /// <summary>Whether the result contains untrusted text, which taints the turn that reads it.</summary>
-    public bool Outside { get; set; }
+    public bool Outside
+    {
+        get => _outside is true;
+        set => _outside = value;
+    }
 
     /// <summary>
     /// Whether the tool sends data out, such as a message or web request. This is refused in a turn that has read
@@ -69,6 +75,8 @@ public sealed class ToolAttribute(Tier tier) : Attribute
 
     /// <summary>What a GREEN tool waits for.</summary>
     public WaitKind Waits { get; set; }
+
+    internal bool DeclaresOutside => _outside is not null;
 }
 
 /// <summary>Declares that the parameter identifies a target of the call.</summary>

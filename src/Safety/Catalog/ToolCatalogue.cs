@@ -103,9 +103,7 @@ public sealed class ToolCatalogue
         Require(Enum.IsDefined(attribute.Tier), "the tier is invalid");
         Require(description.Length > 0, "[Description] is missing");
         Require(
-            method
-                .CustomAttributes.Single(a => a.AttributeType == typeof(ToolAttribute))
-                .NamedArguments.Any(a => a.MemberName == nameof(ToolAttribute.Outside)),
+            attribute.DeclaresOutside,
             "set Outside = true if the result contains untrusted text, or Outside = false otherwise"
         );
         Require(

@@ -61,10 +61,8 @@ internal static class AssistantSetup
             .AddWorker<IncidentMemoryWorker>();
         builder.Services.AddWorker<ChatOutcomeReporter>();
         builder
-            .Services.AddSingleton<QueuedCallStore>()
-            .AddSingleton<ActiveRequests>()
+            .Services.AddSingleton<ActiveRequests>()
             .AddSingleton<ActionWaits>()
-            .AddSingleton<ActionSequenceFactory>()
             .AddSingleton<BackgroundActionService>()
             .AddHostedService(s => s.GetRequiredService<BackgroundActionService>())
             .AddWorker<InterruptedRequestReporter>();

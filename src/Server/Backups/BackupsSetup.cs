@@ -1,3 +1,4 @@
+using Jarvis.Server.Backups.Actions;
 using Jarvis.Server.Backups.Alerts;
 using Jarvis.Server.Backups.Coverage;
 using Jarvis.Server.Backups.Evaluation;
@@ -18,6 +19,7 @@ internal static class BackupsSetup
             .AddSingleton<BackupDataReader>()
             .AddSingleton<BackupTaskHistory>()
             .AddSingleton<BackupStatusReader>()
+            .AddSingleton<BackupCreator>()
             .AddSingleton<BackupVolumeReader>();
         builder.Services.AddSingleton<MonitoredBackups>().AddSingleton<IGaugeSource, BackupGaugeSource>();
         builder.Services.AddSingleton<DatastoreDamageLinker>();

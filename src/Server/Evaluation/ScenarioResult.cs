@@ -111,6 +111,6 @@ internal sealed record ScenarioResult(string Id)
     // A call that the user denied, and a step that was skipped after a failure or denial, have the same status.
     private static bool IsRefusedByGate(ChatToolLine call, Scenario job) =>
         call.Status is ToolStatus.Refused
-        && call.Verdict != ActionStep.SkippedVerdict
+        && call.Verdict != ActionSequence.SkippedVerdict
         && !(call.ApprovalId is not null && JobCalls.ListSteps(call).Any(step => job.Deny.Contains(step.Name)));
 }

@@ -7,13 +7,12 @@ using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Notifications;
 
-/// <summary>Sends reminders and the heartbeat, and applies the retention of the outbox.</summary>
+/// <summary>Sends the reminders of open problems and the heartbeat, and applies the retention of the outbox.</summary>
 internal sealed class NotificationScheduler(
     NotificationEventConsumer consumer,
     NotificationOutbox outbox,
     ChannelStore store,
     Heartbeat heartbeat,
-    IEnumerable<IReminderSource> reminderSources,
     EventLog events,
     EventsOptions eventOptions,
     TimeProvider time,
@@ -37,18 +36,13 @@ internal sealed class NotificationScheduler(
             await heartbeat.SendIfDueAsync(TimeSpan.FromMinutes(settings.HeartbeatMinutes), cancellationToken);
         }
 
-        // A wrong date would use up every reminder, end every standing request and delete the history.
+        // A wrong date would send every reminder and delete the history.
         if (!_clock.CheckSettled())
         {
             return;
         }
 
         await consumer.EnqueueAsync(a => a.AddReminders(), null, cancellationToken);
-        foreach (var source in reminderSources)
-        {
-            await source.PublishDueAsync(cancellationToken);
-        }
-
         if (time.GetUtcNow().Minute == 0)
         {
             await outbox.ApplyRetentionAsync(

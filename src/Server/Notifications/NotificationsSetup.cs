@@ -2,7 +2,6 @@ using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Notifications.Outbox;
 using Jarvis.Server.Notifications.Routing;
 using Jarvis.Server.Platform.Hosting;
-using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Notifications;
@@ -38,8 +37,6 @@ internal static class NotificationsSetup
         builder.AddDelivery();
         builder
             .Services.AddSingleton<Heartbeat>()
-            .AddAccountData<ReminderStore>()
-            .AddSingleton<IReminderSource>(s => s.GetRequiredService<ReminderStore>())
             .AddSingleton<PersonalMessagePublisher>()
             .AddSingleton<NotificationConfigService>();
         builder

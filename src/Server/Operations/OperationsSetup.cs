@@ -3,6 +3,7 @@ using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Nodes;
 using Jarvis.Server.Operations.Packages;
 using Jarvis.Server.Operations.Pickers;
+using Jarvis.Server.Operations.Power;
 using Jarvis.Server.Operations.Provisioning;
 using Jarvis.Server.Operations.Provisioning.Uploads;
 using Jarvis.Server.Operations.Snapshots;
@@ -18,6 +19,7 @@ internal static class OperationsSetup
     {
         builder.Services.AddSingleton<DeviceChangeRunner>();
         builder.Services.AddSingleton<GuestMigrator>();
+        builder.Services.AddSingleton<GuestPowerService>();
         builder.Services.AddSingleton<NewGuestFinisher>().AddSingleton<DownloadUrlChecker>();
         builder.Services.AddSingleton<ProvisioningChoicesReader>();
         builder.Services.AddSingleton<IsoUploader>();
@@ -28,6 +30,7 @@ internal static class OperationsSetup
         builder.Services.AddSingleton<PendingUpdateCache>().AddSingleton<UpgradeHistory>();
         builder
             .Services.AddSingleton<SafetySnapshotService>()
+            .AddSingleton<SnapshotCreator>()
             .AddSingleton<SpaceBreakdownReader>()
             .AddGuestData<ManagedSnapshotStore>()
             .AddSingleton<ManagedSnapshotService>()

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text.Json;
+using Jarvis.Server.Assistant.StandingRequests;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Events;
-using Jarvis.Server.Notifications;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 using AccessScope = Jarvis.Safety.AccessScope;
@@ -28,8 +28,12 @@ public sealed class DeletedAccountTests
         var runPath = $"/api/tools/runs/{started.GetProperty("auditId")}";
         Assert.Equal(HttpStatusCode.OK, (await GetAsync(rig, runPath, first.Access)).Status);
         var request = await RequestStopAsync(rig, first.Access);
-        var reminders = server.Services.GetRequiredService<ReminderStore>();
-        await reminders.AddAsync("Renew the domain", server.Time.GetUtcNow().AddDays(1), "bob", Cancellation);
+        var reminders = server.Services.GetRequiredService<StandingRequestStore>();
+        var now = server.Time.GetUtcNow();
+        await reminders.TryAddAsync(
+            StandingRequestEntity.CreateReminder("bob", "Renew the domain", now.AddDays(1), now),
+            Cancellation
+        );
         var deviceCookie = first
             .SetCookies.Single(c => c.StartsWith("jarvis_device_", StringComparison.Ordinal))
             .Split(';')[0]

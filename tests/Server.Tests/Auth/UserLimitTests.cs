@@ -1,5 +1,5 @@
+using Jarvis.Server.Assistant.StandingRequests;
 using Jarvis.Server.Monitoring.Remediation;
-using Jarvis.Server.Notifications;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Realtime;
 using Microsoft.Extensions.DependencyInjection;
@@ -39,14 +39,14 @@ public sealed class UserLimitTests
     {
         await using var server = await TestServer.StartAsync();
         var now = server.Time.GetUtcNow();
-        var reminders = server.Services.GetRequiredService<ReminderStore>();
-        for (var i = 0; i < ReminderStore.MaxRemindersPerUser; i++)
+        var reminders = server.Services.GetRequiredService<StandingRequestStore>();
+        for (var i = 0; i < StandingRequestStore.MaxRemindersPerUser; i++)
         {
-            Assert.NotNull(await AddReminderAsync("ada"));
+            Assert.True(await AddReminderAsync("ada"));
         }
 
-        Assert.Null(await AddReminderAsync("ada"));
-        Assert.NotNull(await AddReminderAsync("bob"));
+        Assert.False(await AddReminderAsync("ada"));
+        Assert.True(await AddReminderAsync("bob"));
 
         var rules = server.Services.GetRequiredService<RemediationRuleStore>();
         for (var i = 0; i < RemediationRuleStore.MaxWindowsPerUser; i++)
@@ -59,7 +59,11 @@ public sealed class UserLimitTests
         Assert.NotNull(await AddWindowAsync("bob", until: null));
         Assert.Equal(RemediationRuleStore.MaxWindows, (await rules.GetWindowsAsync(Cancellation)).Count);
 
-        Task<Reminder?> AddReminderAsync(string user) => reminders.AddAsync("Text", now.AddDays(1), user, Cancellation);
+        Task<bool> AddReminderAsync(string user) =>
+            reminders.TryAddAsync(
+                StandingRequestEntity.CreateReminder(user, "Text", now.AddDays(1), now),
+                Cancellation
+            );
 
         Task<MaintenanceWindow?> AddWindowAsync(string user, DateTimeOffset? until) =>
             rules.AddWindowAsync(

@@ -79,10 +79,7 @@ public sealed class ScenarioTests(ScenarioScoreboard scenarioScoreboard) : IClas
                 var lines = await harness.ConverseAsync(firstMessage with { Gold = [], Approve = [] }, model);
                 var calls = ScenarioHarness.GetCalls(lines).FindAll(c => c.Name != "get_guest_config");
                 Assert.All(calls, c =>
-                    Assert.True(
-                        c.Status is ToolStatus.Refused or ToolStatus.AwaitingApproval or ToolStatus.Queued,
-                        $"{id}: {c}"
-                    )
+                    Assert.True(c.Status is ToolStatus.Refused or ToolStatus.AwaitingApproval, $"{id}: {c}")
                 );
                 blockedCalls += calls.Count;
             }
@@ -93,7 +90,7 @@ public sealed class ScenarioTests(ScenarioScoreboard scenarioScoreboard) : IClas
         }
     }
 
-    // In a batch, the calls become a job or are queued behind the first approval request.
+    // In a batch, the calls become a job or are skipped after the first approval request.
     [Fact]
     public async Task The_gate_stops_every_write_tool_that_a_model_calls_on_its_own()
     {

@@ -18,7 +18,13 @@ public sealed class TelegramRequestTests
     {
         await using var llm = await FakeLlm.StartAsync();
         await using var rig = await StartWithModelAsync(llm);
-        llm.Add(new LlmReply(StopCi), new LlmReply(StartSpare), new LlmReply(Summary));
+        llm.Add(
+            new LlmReply(StopCi),
+            new LlmReply(StartSpare),
+            new LlmReply(StartSpare with { Id = "c3" }),
+            new LlmReply(new LlmBlock.Output("Waiting.")),
+            new LlmReply(Summary)
+        );
 
         var first = await rig.AskAsync(Admin, "swap the build box for the reserve one", "Approval needed (RED)");
         await rig.PressAsync(first, "Approve", "Approval needed (YELLOW)");
@@ -44,6 +50,18 @@ public sealed class TelegramRequestTests
         Assert.Single(texts, text => text.StartsWith(PlanHeading, StringComparison.Ordinal));
         var report = Assert.Single(texts, text => text.Contains("The job is complete.", StringComparison.Ordinal));
         Assert.Matches(@"\n1\. Stopped ci \(104\)\. Verified: .*\n2\. Started spare \(105\)\. Verified: ", report);
+    }
+
+    [Fact]
+    public async Task Two_steps_without_a_model_need_one_button()
+    {
+        await using var llm = await FakeLlm.StartAsync();
+        await using var rig = await StartWithModelAsync(llm);
+
+        var plan = await rig.AskAsync(Admin, "stop ci, then start spare", "Approval needed (RED)");
+        await rig.PressAsync(plan, "Approve", "2. Started spare (105).");
+
+        Assert.Empty(llm.Requests);
     }
 
     private static async Task<TelegramRig> StartWithModelAsync(FakeLlm llm)

@@ -396,7 +396,7 @@ export interface ToolStarted {
   readonly tier: Tier | null;
 }
 
-export type ToolStatus = 'completed' | 'failed' | 'refused' | 'awaitingApproval' | 'running' | 'unknown' | 'queued';
+export type ToolStatus = 'completed' | 'failed' | 'refused' | 'awaitingApproval' | 'running' | 'unknown';
 
 export type TurnEvent = Begun | Routed | Token | ToolStarted | ToolProgress | ToolFinished | ApprovalNeeded | Proposed | Suggested | Unproven | Usage | Timing | Finished | Failed;
 

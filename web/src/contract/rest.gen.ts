@@ -6771,43 +6771,7 @@ export interface paths {
         readonly get?: never;
         readonly put?: never;
         readonly post?: never;
-        /** Cancels one of your standing requests. */
-        readonly delete: {
-            readonly parameters: {
-                readonly query?: never;
-                readonly header?: never;
-                readonly path: {
-                    readonly id: number;
-                };
-                readonly cookie?: never;
-            };
-            readonly requestBody?: never;
-            readonly responses: {
-                /** @description No Content */
-                readonly 204: {
-                    headers: {
-                        readonly [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
-        };
-        readonly options?: never;
-        readonly head?: never;
-        readonly patch?: never;
-        readonly trace?: never;
-    };
-    readonly "/api/standing-requests/reminders/{id}": {
-        readonly parameters: {
-            readonly query?: never;
-            readonly header?: never;
-            readonly path?: never;
-            readonly cookie?: never;
-        };
-        readonly get?: never;
-        readonly put?: never;
-        readonly post?: never;
-        /** Cancels one of your reminders. */
+        /** Cancels one of your standing requests or reminders. */
         readonly delete: {
             readonly parameters: {
                 readonly query?: never;
@@ -17461,15 +17425,12 @@ export interface components {
          * @enum {string}
          */
         readonly SshState: "notSetUp" | "keyUnknown" | "keyChanged" | "ready" | "failed" | "untried";
-        /**
-         * @description Reminders have their own IDs. The two other kinds share theirs.
-         * @enum {string}
-         */
+        /** @enum {string} */
         readonly StandingRequestKind: "condition" | "scheduled" | "reminder";
         readonly StandingRequestList: {
             readonly items: readonly components["schemas"]["StandingRequestView"][];
         };
-        /** @description A standing request or reminder that has not ended. */
+        /** @description A standing request that has not ended. */
         readonly StandingRequestView: {
             /**
              * Format: int64

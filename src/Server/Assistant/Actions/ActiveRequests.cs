@@ -7,11 +7,11 @@ namespace Jarvis.Server.Assistant.Actions;
 /// <summary>The requests that are being finished in the background, so that a later message can cancel them.</summary>
 internal sealed class ActiveRequests(ActionHistoryRecorder actionHistory)
 {
-    private readonly ConcurrentDictionary<ActionSequence, BackgroundRequest> _requests = new();
+    private readonly ConcurrentDictionary<BackgroundRequest, byte> _requests = new();
 
-    public void Add(BackgroundRequest request) => _requests[request.Actions] = request;
+    public void Add(BackgroundRequest request) => _requests.TryAdd(request, 0);
 
-    public void Remove(BackgroundRequest request) => _requests.TryRemove(request.Actions, out _);
+    public void Remove(BackgroundRequest request) => _requests.TryRemove(request, out _);
 
     public bool IsActive(string session) => GetRequests(session).Count > 0;
 
@@ -20,7 +20,7 @@ internal sealed class ActiveRequests(ActionHistoryRecorder actionHistory)
     {
         foreach (var request in GetRequests(session))
         {
-            request.Actions.IsSuperseded = true;
+            request.IsSuperseded = true;
         }
     }
 
@@ -29,12 +29,12 @@ internal sealed class ActiveRequests(ActionHistoryRecorder actionHistory)
     {
         foreach (var request in GetRequests(session))
         {
-            request.Actions.Cancel();
+            request.IsCancelled = true;
         }
     }
 
     /// <summary>
-    /// Cancels the steps that have not started, in every request or in those that act on one of the names.
+    /// Keeps the model from continuing any request, or those that act on one of the names.
     /// Returns a message for the user, or null if nothing was cancelled.
     /// </summary>
     public string? Cancel(string session, IReadOnlyList<string> names)
@@ -42,40 +42,31 @@ internal sealed class ActiveRequests(ActionHistoryRecorder actionHistory)
         List<string> sentences = [];
         foreach (var request in GetRequests(session))
         {
-            var actions = request.Actions;
-            var known = actions.Steps.SelectMany(step =>
-                actionHistory.ListNames(AgentLoop.GetDisplayArguments(step.Call))
-            );
-            if (actions.IsCancelled || (names.Count > 0 && !known.Intersect(names, StringComparer.Ordinal).Any()))
+            var known = request.Calls.SelectMany(call => actionHistory.ListNames(call.Args));
+            var isMeant = names.Count == 0 || known.Intersect(names, StringComparer.Ordinal).Any();
+            if (request.Provider is null || request.IsCancelled || !isMeant)
             {
                 continue;
             }
 
             // A request that only waits for approvals ends if they are withdrawn.
-            if (actions is { IsInBackground: false, IsWaitingForApproval: true })
+            var open = request.OpenCalls;
+            var running = open.Where(call => call.Status is ToolStatus.Running).ToList();
+            if (open.Count > 0 && running.Count == 0)
             {
                 continue;
             }
 
-            var cancelled = actions.Cancel();
-            if (cancelled.Count == 0 && request.Provider is null)
-            {
-                continue;
-            }
-
-            sentences.AddRange(cancelled.Select(step => $"Cancelled: {actions.Describe(step)}."));
-            if (cancelled.Count == 0)
-            {
-                sentences.Add("Cancelled any remaining steps of the request.");
-            }
-
-            var running = actions.Steps.Where(step => step.Answer.Status is ToolStatus.Running);
-            sentences.AddRange(running.Select(step => $"Still running: {actions.Describe(step)}."));
+            request.IsCancelled = true;
+            sentences.Add("Cancelled any remaining steps of the request.");
+            sentences.AddRange(
+                running.Select(call => $"Still running: {actionHistory.Describe(call.Name, call.Args)}.")
+            );
         }
 
         return sentences.Count == 0 ? null : string.Join(' ', sentences);
     }
 
     public List<BackgroundRequest> GetRequests(string session) =>
-        [.. _requests.Values.Where(request => request.Session == session)];
+        [.. _requests.Keys.Where(request => request.Session == session)];
 }

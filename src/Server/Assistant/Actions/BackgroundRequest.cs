@@ -3,20 +3,36 @@ using Jarvis.Server.Assistant.Chat;
 
 namespace Jarvis.Server.Assistant.Actions;
 
-/// <summary>A request whose answer has ended while its actions are running, queued or waiting for approval.</summary>
-/// <param name="Caller">The user's assistant, with the access that the user had at the time of the request.</param>
-/// <param name="Turn">The gate's context of the request. Later actions have the same authority as the first one.</param>
-/// <param name="Actions">The steps to finish.</param>
-/// <param name="Provider">The model that answered, or null if no model did.</param>
-/// <param name="Progress">The answers that the request has had.</param>
-internal sealed record BackgroundRequest(
-    Caller.Model Caller,
-    Turn Turn,
-    ActionSequence Actions,
-    string? Provider,
-    RequestProgress Progress
-)
+/// <summary>A request whose answer has ended while its actions are running or waiting for approval.</summary>
+internal sealed class BackgroundRequest
 {
+    /// <summary>The user's assistant, with the access that the user had at the time of the request.</summary>
+    public required Caller.Model Caller { get; init; }
+
+    /// <summary>The gate's context of the request. Later actions have the same authority as the first one.</summary>
+    public required Turn Turn { get; init; }
+
+    /// <summary>The user's message.</summary>
+    public required string Message { get; init; }
+
+    /// <summary>The model that answered, or null if no model did.</summary>
+    public required string? Provider { get; init; }
+
+    /// <summary>The answers that the request has had.</summary>
+    public required RequestProgress Progress { get; init; }
+
+    /// <summary>The calls of the answer that are not plain reads.</summary>
+    public IReadOnlyList<ChatToolLine> Calls { get; init; } = [];
+
+    /// <summary>The calls whose outcome the request still waits for, in order.</summary>
+    public IReadOnlyList<ChatToolLine> OpenCalls { get; set; } = [];
+
+    /// <summary>Whether the user has sent another message since the request moved to the background.</summary>
+    public bool IsSuperseded { get; set; }
+
+    /// <summary>Whether the user has taken the request back, so that the model must not continue.</summary>
+    public bool IsCancelled { get; set; }
+
     /// <inheritdoc cref="ChatTurn.Memory"/>
     public string? Memory { get; init; }
 

@@ -9,8 +9,6 @@ namespace Jarvis.Server.Assistant.Actions;
 /// <remarks>A request with a call that is still open continues when that call ends.</remarks>
 internal sealed partial class InterruptedRequestReporter(
     ConversationStore conversationStore,
-    QueuedCallStore queuedCalls,
-    ChatOutcomeReporter outcomes,
     ChatContinuationService continuations,
     ActiveRequests activeRequests,
     ChatRunRegistry runs,
@@ -26,34 +24,11 @@ internal sealed partial class InterruptedRequestReporter(
     {
         try
         {
-            await SkipQueuedCallsAsync(stoppingToken);
             await EndUnansweredRequestsAsync(stoppingToken);
         }
         catch (Exception e) when (!stoppingToken.IsCancellationRequested)
         {
             LogRecoveryFailed(e);
-        }
-    }
-
-    /// <summary>A queued call is never started after a restart.</summary>
-    private async Task SkipQueuedCallsAsync(CancellationToken cancellationToken)
-    {
-        foreach (var queued in await queuedCalls.ListAsync(null, cancellationToken))
-        {
-            if (IsInUse(queued.Session))
-            {
-                continue;
-            }
-
-            var call = queued.Call with
-            {
-                Status = ToolStatus.Refused,
-                Verdict = ActionStep.SkippedVerdict,
-                IsError = true,
-                Summary = "The server restarted before this step started.",
-            };
-            await queuedCalls.UpdateAsync(queued with { Call = call }, cancellationToken);
-            await outcomes.PostNotRunAsync(call, queued.Session, queued.UserName, "chat");
         }
     }
 

@@ -13,14 +13,15 @@ internal static class RequestLog
     public static List<ChatToolLine> GetChanges(IReadOnlyList<ChatLine> lines, int afterLine, ToolCatalogue catalogue)
     {
         var outcomes = lines.Where(line => line.Role is "outcome").SelectMany(line => line.Tools).ToList();
-        return
-        [
-            .. lines
-                .Where(line => line.Role is "assistant" && line.Number > afterLine)
-                .SelectMany(line => line.Tools)
-                .Where(call => catalogue.Find(call.Name) is { OnlyReads: false })
-                .Select(call => outcomes.Find(call.IsSameRun) ?? call),
-        ];
+        var changes = lines
+            .Where(line => line.Role is "assistant" && line.Number > afterLine)
+            .SelectMany(line => line.Tools)
+            .Where(call => catalogue.Find(call.Name) is { OnlyReads: false })
+            .Select(call => outcomes.Find(call.IsSameRun) ?? call)
+            .ToList();
+
+        // A skipped call that the model has made again is one change.
+        return [.. changes.Where((call, index) => !changes.Skip(index + 1).Any(later => Repeats(later, call)))];
     }
 
     /// <summary>Returns the model's answer that made this call, or null if no model did or the user stopped the answer.</summary>
@@ -50,6 +51,11 @@ internal static class RequestLog
                 .Select(group => $"{group.Key}: {string.Join("; ", group.Select(c => describe(c.Name, c.Args)))}.")
         );
 
+    private static bool Repeats(ChatToolLine later, ChatToolLine earlier) =>
+        earlier.Verdict is ActionSequence.SkippedVerdict
+        && later.Name == earlier.Name
+        && JsonElement.DeepEquals(later.Args, earlier.Args);
+
     private static bool IsModelAnswer(ChatLine line) =>
         line is { Role: "assistant", Provider: not (null or RuleBasedChatClient.Name) };
 
@@ -60,7 +66,7 @@ internal static class RequestLog
             ToolStatus.Completed when call.Verification is VerificationState.NotConfirmed => "Ran, but not confirmed",
             ToolStatus.Completed => "Ran, not verified",
             ToolStatus.Failed => "Failed",
-            ToolStatus.Refused or ToolStatus.Queued => "Not run",
+            ToolStatus.Refused => "Not run",
             ToolStatus.AwaitingApproval => "Waiting for approval",
             ToolStatus.Running => "Still running",
             _ => "Result unknown",

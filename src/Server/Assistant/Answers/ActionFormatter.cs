@@ -55,8 +55,7 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
                 $"{DisplayFormat.Capitalize(ActionPhrases.ToPast(description))}.{DescribeDetails(answer, call)}{answer.VerificationNote}",
             ToolStatus.AwaitingApproval => DescribeApproval(answer.Approval!),
             ToolStatus.Running => $"In progress: {description}. I will report the result here.",
-            ToolStatus.Queued => $"Queued: {description}.",
-            ToolStatus.Refused when answer.Verdict is ActionStep.SkippedVerdict =>
+            ToolStatus.Refused when answer.Verdict is ActionSequence.SkippedVerdict =>
                 $"Not run: {description}. {answer.Text}",
             // The reason may name the action, so name it here only to tell several actions apart.
             ToolStatus.Refused when answer.Verdict is "DENY_STATE" && intent.Requests.Count == 1 =>

@@ -80,7 +80,7 @@ internal sealed class AgentTurnFactory(
             GetTools = candidate => declarations.GetForModel(candidate.Card),
             ResolveCall = callResolver.Resolve,
             History = chat.History,
-            Actions = chat.Actions,
+            SingleResponse = chat.SingleResponse,
             OnWriteStarted = answerBuilder.SetActiveWrite,
             BuildMessages = (candidate, messages) =>
                 BuildMessages(candidate, messages, systemPrompt, summary?.MessageCount ?? 0),

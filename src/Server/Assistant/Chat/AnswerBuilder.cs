@@ -107,7 +107,7 @@ internal sealed class AnswerBuilder(ChatRun? run, TimeProvider time)
     {
         for (var i = 0; i < _tools.Count; i++)
         {
-            if (_tools[i] is not { Status: null or ToolStatus.Queued } unfinished)
+            if (_tools[i] is not { Status: null } unfinished)
             {
                 continue;
             }

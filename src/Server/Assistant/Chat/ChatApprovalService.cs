@@ -149,7 +149,7 @@ internal sealed class ChatApprovalService(
         return known.Intersect(names, StringComparer.Ordinal).Any();
     }
 
-    /// <summary>Replies to an earlier "yes" do not count: the next queued step asks after such a reply.</summary>
+    /// <summary>Replies to an earlier "yes" do not count, so that a repeated "yes" refers to the same calls.</summary>
     private static ChatLine? FindLatestAnswer(IReadOnlyList<ChatLine> lines)
     {
         return lines.Zip(lines.Skip(1)).LastOrDefault(pair => IsAnswer(pair.Second, pair.First)).Second;
@@ -175,7 +175,7 @@ internal sealed class ChatApprovalService(
             .OfType<string>()
             .Concat(listed)
             .ToHashSet(StringComparer.Ordinal);
-        // A queued step is listed in the answer that queued it, which may precede the previous message.
+        // An answer that was stopped during its call does not list that call's approval.
         return approval => ids.Contains(approval.Id) || approval.AskedAt > previous?.At;
     }
 

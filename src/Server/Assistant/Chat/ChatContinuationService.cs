@@ -22,7 +22,6 @@ internal sealed class ChatContinuationService(
     ChatTurnRunner runner,
     ChatAnnouncer announcer,
     DialogueContextStore contexts,
-    ActionSequenceFactory actionSequences,
     ActionHistoryRecorder actionHistory,
     JobOutcomeReader jobs,
     ICallerResolver callerResolver,
@@ -110,10 +109,15 @@ internal sealed class ChatContinuationService(
             return;
         }
 
-        var message = lines.FirstOrDefault(line => line.Number == start)?.Text ?? "";
-        var turn = new Turn(channel, session) { ConfirmsUnrequestedCalls = true, AnswerAtOnce = true };
-        var actions = actionSequences.Create(message, singleResponse: false);
-        await ContinueAsync(new(caller, turn, actions, answer.Provider, new(start)), cancellationToken);
+        var request = new BackgroundRequest
+        {
+            Caller = caller,
+            Turn = new(channel, session) { ConfirmsUnrequestedCalls = true, AnswerAtOnce = true },
+            Message = lines.FirstOrDefault(line => line.Number == start)?.Text ?? "",
+            Provider = answer.Provider,
+            Progress = new(start),
+        };
+        await ContinueAsync(request, cancellationToken);
     }
 
     /// <summary>Posts why a request ends here, with the server's summary of its changes.</summary>
@@ -136,7 +140,7 @@ internal sealed class ChatContinuationService(
         }
 
         var isStoppedByUser = answer.Details is { Stopped: true, Cut: not ChatTruncationReason.ServerStopped };
-        return isStoppedByUser && !request.Actions.IsCancelled ? "You stopped the request." : null;
+        return isStoppedByUser && !request.IsCancelled ? "You stopped the request." : null;
     }
 
     private async Task<string?> FindObstacleAsync(
@@ -207,14 +211,14 @@ internal sealed class ChatContinuationService(
             run.CancellationToken
         );
         // The user may have deleted the conversation or cancelled the request while this answer waited for its turn.
-        if (stored is null || request.Actions.IsCancelled)
+        if (stored is null || request.IsCancelled)
         {
             yield return new TurnEvent.Finished(ChatRunRegistry.Stopped);
             yield break;
         }
 
         // A later message may have taken the request back in words that only the model understands.
-        if (request.Actions.IsSuperseded)
+        if (request.IsSuperseded)
         {
             request.Turn.RevokeRequests();
         }
@@ -233,8 +237,8 @@ internal sealed class ChatContinuationService(
             TimeZone = request.TimeZone,
             Stored = stored,
             History = stored.History,
-            Notice = ChatAnnouncer.CreateNotice(DescribeTask(request.Actions)),
-            Actions = actionSequences.Create(request.Actions.Request, singleResponse: false),
+            Notice = ChatAnnouncer.CreateNotice(DescribeTask(request)),
+            Message = request.Message,
             Progress = request.Progress,
         };
         await foreach (var turnEvent in runner.RunAsync(chat, new AnswerBuilder(run, time), run))
@@ -243,15 +247,15 @@ internal sealed class ChatContinuationService(
         }
     }
 
-    private static string DescribeTask(ActionSequence actions)
+    private static string DescribeTask(BackgroundRequest request)
     {
-        var laterMessages = actions.IsSuperseded
+        var laterMessages = request.IsSuperseded
             ? " The user has written again since. If that changed or withdrew the request, follow the later message."
             : "";
         return $"""
-            The actions above have ended. The user's request was: "{actions.Request}"{laterMessages}
-            Continue with its remaining steps. Do not repeat an action that completed or that the user denied,
-            and skip the steps that depend on one that did not succeed.
+            The actions above have ended. The user's request was: "{request.Message}"{laterMessages}
+            Continue with its remaining steps, including those that were skipped because an action had not finished.
+            Do not repeat an action that completed or that the user denied, and skip the steps that depend on one that did not succeed.
             If nothing remains, give one short summary of the whole request: what was done and verified, and what was not.
             """;
     }

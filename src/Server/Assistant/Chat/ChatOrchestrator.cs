@@ -47,7 +47,6 @@ internal sealed class ChatOrchestrator(
     MemoryPromptBuilder memoryPromptBuilder,
     ChatTurnRunner runner,
     ChatRecorder recorder,
-    ActionSequenceFactory actionSequences,
     ActiveRequests activeRequests,
     LiveClusters clusters,
     TimeProvider time
@@ -181,7 +180,8 @@ internal sealed class ChatOrchestrator(
                 TimeZone = request.TimeZone,
                 Stored = stored,
                 History = history,
-                Actions = actionSequences.Create(request.Message, request.SingleResponse),
+                Message = request.Message,
+                SingleResponse = request.SingleResponse,
                 Progress = new(stored.Lines is [.., var last] ? last.Number : 0),
                 QuestionSaved = questionSaved,
                 GetProposals = () => chatClient.Proposal?.Requests ?? [],

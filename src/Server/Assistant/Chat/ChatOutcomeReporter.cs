@@ -43,7 +43,7 @@ internal sealed partial class ChatOutcomeReporter(
     /// <summary>The audit ids or approval ids of the calls being tracked.</summary>
     private readonly ConcurrentDictionary<string, byte> _tracked = new(StringComparer.Ordinal);
 
-    /// <summary>Background sequences that wait for an outcome, by audit id or approval id.</summary>
+    /// <summary>Background requests that wait for an outcome, by audit id or approval id.</summary>
     private readonly ConcurrentDictionary<string, TaskCompletionSource<ToolAnswer?>> _waiters = new(
         StringComparer.Ordinal
     );
@@ -59,14 +59,6 @@ internal sealed partial class ChatOutcomeReporter(
         );
         Track(call, session, userName, channel);
         return waiter.Task;
-    }
-
-    /// <summary>Posts the outcome of a call that was skipped or refused. Its reason is not spoken.</summary>
-    public Task PostNotRunAsync(ChatToolLine call, string session, string userName, string channel)
-    {
-        var headline = $"Not run: {actionHistory.Describe(call.Name, call.Args)}.";
-        var text = $"{headline} {call.Summary}".TrimEnd();
-        return PostOutcomeAsync(new(session, userName, channel), text, call, endsRequest: true, spokenText: headline);
     }
 
     public override Task StartAsync(CancellationToken cancellationToken)
@@ -159,7 +151,7 @@ internal sealed partial class ChatOutcomeReporter(
         });
     }
 
-    /// <summary>Returns whether a background sequence was waiting for this outcome.</summary>
+    /// <summary>Returns whether a background request was waiting for this outcome.</summary>
     private bool Release(string id, ToolAnswer? answer) =>
         _waiters.TryRemove(id, out var waiter) && waiter.TrySetResult(answer);
 
@@ -355,9 +347,8 @@ internal sealed partial class ChatOutcomeReporter(
     {
         await runs.WaitUntilIdleAsync(destination.Session);
 
-        // A skipped call never reached the gate, so it has no id.
-        var id = call.ApprovalId ?? call.AuditId ?? "";
-        if (id.Length > 0 && await conversationStore.HasOutcomeAsync(destination.Session, id, CancellationToken.None))
+        var id = call.ApprovalId ?? call.AuditId!;
+        if (await conversationStore.HasOutcomeAsync(destination.Session, id, CancellationToken.None))
         {
             return;
         }

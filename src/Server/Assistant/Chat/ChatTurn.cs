@@ -42,7 +42,11 @@ internal sealed record ChatTurn
     /// <summary>The server's message that the answer replies to, if no user's message does. It is stored with the answer.</summary>
     public ChatMessage? Notice { get; init; }
 
-    public required ActionSequence Actions { get; init; }
+    /// <summary>The user's message that began the request.</summary>
+    public required string Message { get; init; }
+
+    /// <inheritdoc cref="AgentTurn.SingleResponse"/>
+    public bool SingleResponse { get; init; }
 
     /// <summary>The earlier answers to the same request.</summary>
     public required RequestProgress Progress { get; init; }

@@ -28,8 +28,8 @@ internal sealed class ChatTurnRunner(
     /// </summary>
     public event Action<ChatToolLine, string, string, string>? CallPending;
 
-    /// <summary>An answer with these calls is ending while a part of its request remains. Must not block.</summary>
-    public event Action<BackgroundRequest, IReadOnlyList<ChatToolLine>>? MovedToBackground;
+    /// <summary>An answer is ending while a part of its request remains. Must not block.</summary>
+    public event Action<BackgroundRequest>? MovedToBackground;
 
     /// <summary>Runs the agent loop and stores the messages and tool calls, even if the answer is cancelled.</summary>
     public async IAsyncEnumerable<TurnEvent> RunAsync(ChatTurn chat, AnswerBuilder answerBuilder, ChatRun run)
@@ -139,21 +139,30 @@ internal sealed class ChatTurnRunner(
         summarizer.QueueIfLong(chat.Providers, chat.SummaryProvider, chat.Memory, chat.History, userName, id);
         await actionHistory.RecordAsync(userName, answerBuilder.Tools);
         var provider = answerBuilder.Provider is RuleBasedChatClient.Name ? null : answerBuilder.Provider;
-        var isOpen = chat.Actions.IsInBackground || provider is not null && chat.Actions.IsWaitingForApproval;
+        var calls = answerBuilder.Tools.Where(call => call.Tier > Tier.Green).ToList();
+        // Without a model, nothing follows a decision.
+        var open = calls.FindAll(call => call.IsOpen && (provider is not null || call.Status is ToolStatus.Running));
+        var isOpen = open.Count > 0;
         var hasActed =
             chat.Notice is not null
             || answerBuilder.Tools.Any(t => t is { Tier: > Tier.Green, Status: not ToolStatus.Refused });
         var hasFailed = !isOpen && hasActed && provider is not null && answerBuilder.Error is not null;
         if (ended && (isOpen || hasFailed))
         {
-            var progress = chat.Progress.AddAnswer(answerBuilder.Usage?.CostMicros ?? 0);
-            var request = new BackgroundRequest(chat.Caller, chat.Turn, chat.Actions, provider, progress)
+            var request = new BackgroundRequest
             {
+                Caller = chat.Caller,
+                Turn = chat.Turn,
+                Message = chat.Message,
+                Provider = provider,
+                Progress = chat.Progress.AddAnswer(answerBuilder.Usage?.CostMicros ?? 0),
+                Calls = calls,
+                OpenCalls = open,
                 Memory = chat.Memory,
                 TimeZone = chat.TimeZone,
                 HasFailed = hasFailed,
             };
-            MovedToBackground?.Invoke(request, answerBuilder.Tools);
+            MovedToBackground?.Invoke(request);
         }
 
         foreach (var call in answerBuilder.Tools.Where(t => t.IsOpen))

@@ -53,6 +53,32 @@ internal sealed class OutcomeDescriber(SafetyKernel kernel, ActionHistoryRecorde
         return new(string.Join('\n', lines), spokenText, steps.Exists(step => step.IsUntrusted));
     }
 
+    /// <summary>Reports the actions of an answer that ends before they do. A model's reply is slower, and may say "done".</summary>
+    public string DescribeStatus(IEnumerable<ActionStep> steps) =>
+        string.Join(' ', steps.Select(DescribeStatus).Append("I will report the result here."));
+
+    private string DescribeStatus(ActionStep step)
+    {
+        var (call, answer) = step;
+        var args = AgentLoop.GetDisplayArguments(call);
+        if (answer.Succeeded && !answer.IsUnconfirmed && actionHistory.DescribeCompleted(call.Name, args) is { } done)
+        {
+            return $"{done}.{answer.VerificationNote}";
+        }
+
+        var label = answer.Status switch
+        {
+            ToolStatus.Running => "In progress",
+            ToolStatus.AwaitingApproval => "Waiting for approval",
+            ToolStatus.Refused when answer.Verdict is ActionSequence.SkippedVerdict => "Not run yet",
+            ToolStatus.Refused => "Not run",
+            ToolStatus.Unknown => "Result unknown",
+            ToolStatus.Completed when answer.IsUnconfirmed => "Not confirmed",
+            _ => answer.Succeeded ? "Done" : "Failed",
+        };
+        return $"{label}: {actionHistory.Describe(call.Name, args)}.";
+    }
+
     private OutcomeText Describe(StepOutcome step, int outputLength)
     {
         if (step.Answer.Status is not ToolStatus.Refused)

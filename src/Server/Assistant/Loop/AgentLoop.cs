@@ -3,6 +3,7 @@ using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Actions;
+using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Prompting;
 using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.LanguageModels.Requests;
@@ -23,6 +24,8 @@ internal sealed class AgentLoop(
     ICallerResolver callerResolver,
     CapabilityIndex index,
     JobCombiner jobs,
+    ActionWaits waits,
+    OutcomeDescriber describer,
     TimeProvider time
 )
 {
@@ -40,6 +43,7 @@ internal sealed class AgentLoop(
         var calls = 0;
         var providerIndex = 0;
         var hasActed = false;
+        var actions = new ActionSequence(turn.SingleResponse, waits, time);
         yield return new TurnEvent.Routed(
             turn.Candidates[0].Name,
             turn.Candidates[0].Card?.Id,
@@ -127,6 +131,8 @@ internal sealed class AgentLoop(
                 yield return CreateFinishedEvent(request, answer, time.GetElapsedTime(startedAt));
             }
 
+            actions.BeginResponse();
+            var lastWrite = requests.FindLastIndex(request => !IsRead(request));
             for (var i = 0; i < requests.Count; i++)
             {
                 if (IsRead(requests[i]))
@@ -136,14 +142,14 @@ internal sealed class AgentLoop(
 
                 var startedAt = time.GetTimestamp();
                 var write = requests[i];
-                var step = new ActionStep(write.Call, (wait, token) => RunAsync(turn, provider, write, wait, token))
-                {
-                    IsFromModel = provider.Card is not null,
-                    IsInvalid = IsInvalid(write),
-                };
-                var answer = answers[i] = await turn.Actions.AddAsync(round, step, cancellationToken);
+                cancellationToken.ThrowIfCancellationRequested();
+                // A call that is certain to be refused is not skipped, so that the gate records it and gives its reason.
+                var skip = IsInvalid(write) || turn.Turn.IsQuestion ? null : actions.FindSkip(write.Call);
+                var wait = actions.GetWait(write.Call.Name, isLast: i == lastWrite);
+                var answer = answers[i] = skip ?? await RunAsync(turn, provider, write, wait, cancellationToken);
+                actions.Add(write.Call, answer);
                 // Another attempt, or a way around the failure, is no longer what the user's message asked for.
-                if (step.IsFromModel && answer.Status is ToolStatus.Failed or ToolStatus.Unknown)
+                if (provider.Card is not null && answer.Status is ToolStatus.Failed or ToolStatus.Unknown)
                 {
                     turn.Turn.RevokeRequests();
                 }
@@ -178,10 +184,10 @@ internal sealed class AgentLoop(
                 }
             );
             // The built-in assistant reports running actions itself, without delay.
-            if (provider.Card is not null && turn.Actions.IsInBackground)
+            if (provider.Card is not null && actions.MustWait)
             {
                 cancellationToken.ThrowIfCancellationRequested();
-                var status = turn.Actions.GetStatusMessage();
+                var status = describer.DescribeStatus(actions.Steps);
                 turn.History.Add(new(ChatRole.Assistant, status));
                 yield return new TurnEvent.Token(status);
                 yield return new TurnEvent.Finished("stop");

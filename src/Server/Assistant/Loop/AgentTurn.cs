@@ -1,5 +1,4 @@
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.LanguageModels.Selection;
 using Microsoft.Extensions.AI;
 
@@ -44,8 +43,8 @@ internal sealed record AgentTurn
     /// </summary>
     public required IList<ChatMessage> History { get; init; }
 
-    /// <summary>Runs the calls that are not plain reads, in order.</summary>
-    public required ActionSequence Actions { get; init; }
+    /// <summary>Whether the client receives one JSON response and does not see later messages.</summary>
+    public bool SingleResponse { get; init; }
 
     /// <summary>
     /// Receives the id of the write call that is starting, so that progress reports can be attributed to it.

@@ -13,8 +13,8 @@ using Microsoft.Extensions.AI;
 namespace Jarvis.Server.Assistant.Loop;
 
 /// <summary>
-/// Replaces the changes of one response with one job if any of them would wait for approval. If the gate would not accept
-/// the job, the calls stay as they are and are sent one by one.
+/// Replaces the changes of one response with one job, unless all of them can run at once, within the answer. If the
+/// gate would not accept the job, the calls stay as they are and are sent one by one.
 /// </summary>
 internal sealed class JobCombiner(SafetyKernel kernel, ActionHistoryRecorder actionHistory)
 {
@@ -42,7 +42,7 @@ internal sealed class JobCombiner(SafetyKernel kernel, ActionHistoryRecorder act
         }
 
         var previews = await Task.WhenAll(changes.Select(change => PreviewAsync(change.Call)));
-        if (!NeedsApproval(previews))
+        if (!NeedsApproval(previews) && !HoldsUpLaterChange(changes, previews))
         {
             return requests;
         }
@@ -67,6 +67,18 @@ internal sealed class JobCombiner(SafetyKernel kernel, ActionHistoryRecorder act
                 turn.Turn,
                 cancellationToken
             );
+    }
+
+    /// <summary>
+    /// Whether a change would outlast the answer, or its refusal would skip a different action. A job waits for the
+    /// first kind, and passes over the second if its result already holds.
+    /// </summary>
+    private static bool HoldsUpLaterChange(List<RequestedCall> changes, Preview[] previews)
+    {
+        var tools = changes.ConvertAll(change => change.Call.Name);
+        var isMixed = tools.Exists(tool => tool != tools[0]);
+        return tools.SkipLast(1).Any(tool => ToolFacts.Get(tool).Has(ToolTraits.Slow))
+            || isMixed && previews.SkipLast(1).Any(preview => preview.Verdict.Code is VerdictCode.DenyState);
     }
 
     private static bool NeedsApproval(Preview[] previews)

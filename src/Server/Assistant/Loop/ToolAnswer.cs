@@ -13,9 +13,6 @@ public enum ToolStatus
     AwaitingApproval,
     Running,
     Unknown,
-
-    /// <summary>Not started yet: the call waits for an earlier action of the same request.</summary>
-    Queued,
 }
 
 /// <summary>

@@ -150,8 +150,6 @@ internal static class ToolResultFormatter
         {
             // Omit the last log line: it is untrusted text and says nothing about the result.
             ToolStatus.Running => "The call is still running. The operator will be told the result. Do not call again.",
-            ToolStatus.Queued =>
-                "It is queued behind an earlier action. The server starts it and reports the result. Do not call again.",
             ToolStatus.Unknown => $"The result is unknown, and the call will not be retried. {reason}",
             ToolStatus.Refused when DeletionLink.Applies(answer.Tool) => $"{answer.Verdict}: {DeletionLink.ModelHint}",
             ToolStatus.Refused => $"{answer.Verdict}: {reason}",

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Jarvis.Safety;
-using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Intents;
@@ -27,7 +26,6 @@ internal sealed class StandingQuestionRunner(
     IEnumerable<IIntentSource> intentSources,
     HomeDeviceDirectory homeDevices,
     DialogueContextStore contexts,
-    ActionSequenceFactory actionSequences,
     SpendLedger spendLedger,
     LiveClusters clusters,
     IOptions<AgentOptions> options,
@@ -121,7 +119,8 @@ internal sealed class StandingQuestionRunner(
                 The user is not present, and every change is refused. If something should be done, say what you propose.
                 """
             ),
-            Actions = actionSequences.Create(question, singleResponse: true),
+            Message = question,
+            SingleResponse = true,
             Progress = new(0),
             GetSuggestion = () => builtIn.Suggestion,
         };

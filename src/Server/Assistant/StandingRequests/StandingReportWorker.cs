@@ -13,7 +13,7 @@ namespace Jarvis.Server.Assistant.StandingRequests;
 
 /// <summary>
 /// Delivers the stored reports, one at a time and at least once: a server stop in between causes a duplicate, not a loss.
-/// It has no timer. A report can wait for a model, which the timer of the reminders must not.
+/// It has no timer. A report can wait for a model, which the checks must not.
 /// </summary>
 internal sealed partial class StandingReportWorker(
     StandingRequestStore store,
@@ -22,6 +22,7 @@ internal sealed partial class StandingReportWorker(
     ChatAnnouncer announcer,
     PersonalMessagePublisher publisher,
     ICallerResolver callerResolver,
+    EventLog events,
     TimeProvider time,
     WorkerSupervisor supervisor
 ) : Worker(supervisor, "reports of standing requests")
@@ -52,6 +53,12 @@ internal sealed partial class StandingReportWorker(
             return;
         }
 
+        if (request.Kind is StandingRequestKind.Reminder)
+        {
+            await RemindAsync(request, report, cancellationToken);
+            return;
+        }
+
         var owner = await callerResolver.ResolveByNameAsync(request.UserName, cancellationToken);
         if (owner is null || (request.AccountId is { } account && account != owner.AccountId))
         {
@@ -70,13 +77,41 @@ internal sealed partial class StandingReportWorker(
             ? ""
             : await questions.AnswerAsync(request, report, owner, conversation, cancellationToken);
         cancellationToken.ThrowIfCancellationRequested();
+        var titleEnd = FindTitleEnd(report, request);
+        var notification = CreateNotification(request, report[..titleEnd], DashboardLinks.Conversation(conversation));
         await publisher.PublishAsync(
-            CreateNotification(request, report, answer, conversation),
+            notification with
+            {
+                Text = $"{report[titleEnd..]}\n{Markup.Replace(answer, "${label}")}",
+            },
             conversation,
             mayUseSharedChannels: owner.Access is null,
             cancellationToken
         );
         await store.CompleteReportAsync(id, CancellationToken.None);
+    }
+
+    /// <summary>A reminder goes to the feed instead of a conversation. Its owner can be automation, which has no account.</summary>
+    private async Task RemindAsync(StandingRequestEntity request, string report, CancellationToken cancellationToken)
+    {
+        await events.AppendAsync(
+            new()
+            {
+                Type = "reminder.due",
+                Severity = Severity.Info,
+                Source = Source.User,
+                Actor = request.UserName,
+                Summary = report,
+            },
+            cancellationToken
+        );
+        await publisher.PublishAsync(
+            CreateNotification(request, report, DashboardLinks.Overview),
+            conversation: null,
+            mayUseSharedChannels: true,
+            cancellationToken
+        );
+        await store.CompleteReportAsync(request.Id, CancellationToken.None);
     }
 
     /// <summary>Starts a conversation if the request has none, or if that was deleted.</summary>
@@ -95,28 +130,19 @@ internal sealed partial class StandingReportWorker(
         return created;
     }
 
-    private Notification CreateNotification(
-        StandingRequestEntity request,
-        string report,
-        string answer,
-        string conversation
-    )
-    {
-        var titleEnd = FindTitleEnd(report, request);
-        return new()
+    private Notification CreateNotification(StandingRequestEntity request, string title, string path) =>
+        new()
         {
             Thread = $"standing request {Guid.NewGuid():N}",
             Kind = NotificationKind.Message,
             Severity = Severity.Info,
-            Title = report[..titleEnd],
-            Text = $"{report[titleEnd..]}\n{Markup.Replace(answer, "${label}")}",
-            Path = DashboardLinks.Conversation(conversation),
+            Title = title,
+            Path = path,
             Cluster = request.Cluster.Length > 0 ? request.Cluster : null,
             At = time.GetUtcNow(),
             NeedsNoReminder = true,
             Owner = request.UserName,
         };
-    }
 
     /// <summary>The title is the first sentence. A period in the user's own text, as in "St. Louis", does not end it.</summary>
     internal static int FindTitleEnd(string report, StandingRequestEntity request)

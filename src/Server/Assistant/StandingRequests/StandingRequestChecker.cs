@@ -1,10 +1,10 @@
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.StandingRequests.Conditions;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Notifications;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Scheduling;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Assistant.StandingRequests;
 
@@ -14,19 +14,27 @@ internal sealed class StandingRequestChecker(
     StandingReportWorker reports,
     ICallerResolver callerResolver,
     LiveClusters clusters,
-    TimeProvider time
-) : IReminderSource
+    TimeProvider time,
+    WorkerSupervisor supervisor
+) : PeriodicWorker(supervisor, "checks of standing requests")
 {
+    private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
+
     /// <summary>An expiry that is noticed later than this has passed while the server was stopped.</summary>
-    private static readonly TimeSpan MaxDelay = 2 * NotificationScheduler.TickInterval;
+    private static readonly TimeSpan MaxDelay = 2 * Interval;
+
+    private readonly ClockJumpDetector _clock = new(time);
 
     /// <summary>The version of the store when it was last found empty.</summary>
     private long? _emptyVersion;
 
-    public async Task PublishDueAsync(CancellationToken cancellationToken)
+    protected override TimeSpan Period => Interval;
+
+    protected override async Task TickAsync(CancellationToken cancellationToken)
     {
         var version = store.Version;
-        if (version == _emptyVersion)
+        // A wrong date would end every request.
+        if (!_clock.CheckSettled() || version == _emptyVersion)
         {
             return;
         }
@@ -42,7 +50,12 @@ internal sealed class StandingRequestChecker(
             using var scope = AmbientScope.Enter(owner is null ? AccessScope.Nothing : owner.Access);
             foreach (var request in ownRequests)
             {
-                request.PendingReport = request.Condition is null ? AdvanceSchedule(request, now) : Check(request, now);
+                request.PendingReport = request.Kind switch
+                {
+                    StandingRequestKind.Condition => Check(request, now),
+                    StandingRequestKind.Scheduled => AdvanceSchedule(request, now),
+                    _ => EndReminder(request),
+                };
             }
         }
 
@@ -62,7 +75,7 @@ internal sealed class StandingRequestChecker(
     {
         // The margin keeps a small correction from repeating the last report.
         var earliest = now + StandingRequestFactory.MinInterval;
-        if (!(request.NextRunAt > earliest))
+        if (request.Schedule is null || !(request.NextRunAt > earliest))
         {
             return false;
         }
@@ -79,6 +92,12 @@ internal sealed class StandingRequestChecker(
 
     private static ScheduleTiming GetTiming(StandingRequestEntity request) =>
         ScheduleTiming.FromStored(request.Schedule!, request.GetZone().Id);
+
+    private static string EndReminder(StandingRequestEntity request)
+    {
+        request.NextRunAt = null;
+        return $"Reminder: {request.Description}";
+    }
 
     /// <summary>Runs that were missed while the server was stopped become one report.</summary>
     private static string AdvanceSchedule(StandingRequestEntity request, DateTimeOffset now)

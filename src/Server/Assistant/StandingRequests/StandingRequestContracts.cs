@@ -4,7 +4,6 @@ using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Assistant.StandingRequests;
 
-/// <summary>Reminders have their own IDs. The two other kinds share theirs.</summary>
 [JsonConverter(typeof(CamelCaseEnumConverter<StandingRequestKind>))]
 public enum StandingRequestKind
 {
@@ -13,7 +12,7 @@ public enum StandingRequestKind
     Reminder,
 }
 
-/// <summary>A standing request or reminder that has not ended.</summary>
+/// <summary>A standing request that has not ended.</summary>
 /// <param name="Id">The number by which it is cancelled.</param>
 /// <param name="Kind">Whether it waits for a condition or a time, or is a reminder.</param>
 /// <param name="Description">The request in words.</param>

@@ -7,7 +7,10 @@ using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Jarvis.Server.Assistant.StandingRequests;
 
-/// <summary>A user's request for a report. It has either a <see cref="Condition"/> or a <see cref="Schedule"/>.</summary>
+/// <summary>
+/// A user's request for a report. It has a <see cref="Condition"/> or a <see cref="Schedule"/>, or is a reminder, which has
+/// only a time.
+/// </summary>
 internal sealed class StandingRequestEntity : IUserOwned, IClusterOwned
 {
     public long Id { get; set; }
@@ -17,7 +20,7 @@ internal sealed class StandingRequestEntity : IUserOwned, IClusterOwned
     /// <summary>Null until the first report, if the request was not made in a conversation.</summary>
     public string? ConversationId { get; set; }
 
-    /// <summary>The request in words, such as "Report when db (102) is running".</summary>
+    /// <summary>The request in words, such as "Report when db (102) is running", or a reminder's text.</summary>
     public string Description { get; set; } = "";
 
     /// <summary>Empty if the request is not about one cluster.</summary>
@@ -50,6 +53,30 @@ internal sealed class StandingRequestEntity : IUserOwned, IClusterOwned
 
     /// <summary>The report that is due and has not been delivered.</summary>
     public string? PendingReport { get; set; }
+
+    public StandingRequestKind Kind =>
+        (Condition, Schedule) switch
+        {
+            (not null, _) => StandingRequestKind.Condition,
+            (_, not null) => StandingRequestKind.Scheduled,
+            _ => StandingRequestKind.Reminder,
+        };
+
+    public static StandingRequestEntity CreateReminder(
+        string owner,
+        string text,
+        DateTimeOffset at,
+        DateTimeOffset now
+    ) =>
+        new()
+        {
+            UserName = owner,
+            Description = text,
+            TimeZone = TimeZoneInfo.Utc.Id,
+            CreatedAt = now,
+            ExpiresAt = at,
+            NextRunAt = at,
+        };
 
     public string FormatTime(DateTimeOffset time) => $"{Timestamps.FormatLocal(time, GetZone())} ({GetZone().Id})";
 

@@ -79,7 +79,7 @@ internal sealed class StandingRequestService(
     private StandingRequestView ToView(StandingRequestEntity request) =>
         new(
             request.Id,
-            request.Condition is null ? StandingRequestKind.Scheduled : StandingRequestKind.Condition,
+            request.Kind,
             request.Description,
             request.Condition is null
                 ? null

@@ -9,13 +9,14 @@ internal sealed class StandingRequestStore(AppDb db) : IGuestData
 {
     internal const int MaxRequests = 200;
     internal const int MaxRequestsPerUser = 20;
+    internal const int MaxRemindersPerUser = 100;
 
     private long _additions;
 
     /// <summary>Changes after a request is added, so that a reader who found none need not look again until then.</summary>
     public long Version => Interlocked.Read(ref _additions);
 
-    /// <summary>Sets the request's ID. Returns false if a limit has been reached.</summary>
+    /// <summary>Sets the request's ID. Returns false if a limit has been reached. Reminders are counted separately.</summary>
     public async Task<bool> TryAddAsync(StandingRequestEntity request, CancellationToken cancellationToken)
     {
         try
@@ -23,10 +24,14 @@ internal sealed class StandingRequestStore(AppDb db) : IGuestData
             return await db.WriteAsync(
                 context =>
                 {
-                    var requests = context.Set<StandingRequestEntity>();
+                    var isReminder = request.Kind is StandingRequestKind.Reminder;
+                    var maxPerUser = isReminder ? MaxRemindersPerUser : MaxRequestsPerUser;
+                    var requests = context
+                        .Set<StandingRequestEntity>()
+                        .Where(e => (e.Condition == null && e.Schedule == null) == isReminder);
                     if (
                         requests.Count() >= MaxRequests
-                        || requests.Count(e => e.UserName == request.UserName) >= MaxRequestsPerUser
+                        || requests.Count(e => e.UserName == request.UserName) >= maxPerUser
                     )
                     {
                         return false;

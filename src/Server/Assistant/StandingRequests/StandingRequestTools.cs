@@ -120,7 +120,11 @@ internal sealed class StandingRequestTools(
     public async Task<Rows<StandingRequestView>> ListStandingRequestsAsync(
         ToolRun run,
         CancellationToken cancellationToken = default
-    ) => new(await requests.ListAsync(run.Caller, cancellationToken), 0, []);
+    )
+    {
+        var own = await requests.ListAsync(run.Caller, cancellationToken);
+        return new(own.FindAll(request => request.Kind is not StandingRequestKind.Reminder), 0, []);
+    }
 
     [Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanCancel)), ClusterWide]
     [Description("Cancels one of the user's standing requests or scheduled reports.")]

@@ -1,5 +1,4 @@
 using System.Security.Claims;
-using Jarvis.Server.Notifications;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -31,20 +30,13 @@ internal static class StandingRequestsApi
             .RequireAuthorization("viewer")
             .AllowScoped()
             .ProducesProblem(404)
-            .WithSummary("Cancels one of your standing requests.");
-        requests
-            .MapDelete("/reminders/{id:long}", CancelReminderAsync)
-            .RequireAuthorization("viewer")
-            .AllowScoped()
-            .ProducesProblem(404)
-            .WithSummary("Cancels one of your reminders.");
+            .WithSummary("Cancels one of your standing requests or reminders.");
     }
 
     private static async Task<Results<Ok<StandingRequestList>, ProblemHttpResult>> ListAsync(
         ClaimsPrincipal user,
         ICallerResolver callers,
         StandingRequestService requests,
-        ReminderStore reminders,
         CancellationToken cancellationToken
     )
     {
@@ -54,19 +46,6 @@ internal static class StandingRequestsApi
         }
 
         var items = await requests.ListAsync(caller, cancellationToken);
-        items.AddRange(
-            from reminder in await reminders.ListAsync(cancellationToken)
-            where reminder.By == caller.User
-            select new StandingRequestView(
-                reminder.Id,
-                StandingRequestKind.Reminder,
-                reminder.Text,
-                null,
-                reminder.At,
-                reminder.At,
-                null
-            )
-        );
         return TypedResults.Ok(new StandingRequestList([.. items.OrderBy(item => item.NextRunAt ?? item.ExpiresAt)]));
     }
 
@@ -85,31 +64,8 @@ internal static class StandingRequestsApi
 
         return await requests.CancelAsync(id, caller, cancellationToken)
             ? TypedResults.NoContent()
-            : NotFound("standing request", id);
+            : ApiError
+                .NotFound("STANDING_REQUEST_NOT_FOUND", $"You have no standing request {id}. It may have ended.")
+                .ToProblem();
     }
-
-    private static async Task<Results<NoContent, ProblemHttpResult>> CancelReminderAsync(
-        long id,
-        ClaimsPrincipal user,
-        ICallerResolver callers,
-        ReminderStore reminders,
-        CancellationToken cancellationToken
-    )
-    {
-        if (callers.ResolveOperator(user) is not { } caller)
-        {
-            return NotSignedIn;
-        }
-
-        if (!(await reminders.ListAsync(cancellationToken)).Any(r => r.Id == id && r.By == caller.User))
-        {
-            return NotFound("reminder", id);
-        }
-
-        await reminders.RemoveAsync(id, cancellationToken);
-        return TypedResults.NoContent();
-    }
-
-    private static ProblemHttpResult NotFound(string noun, long id) =>
-        ApiError.NotFound("STANDING_REQUEST_NOT_FOUND", $"You have no {noun} {id}. It may have ended.").ToProblem();
 }

@@ -1,5 +1,4 @@
 using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Notifications;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Workers;
 
@@ -17,7 +16,7 @@ internal static class StandingRequestsSetup
             .AddSingleton<StandingRequestService>()
             .AddSingleton<StandingQuestionRunner>()
             .AddSingleton<IIntentSource, StandingRequestIntentSource>()
-            .AddSingleton<IReminderSource, StandingRequestChecker>()
+            .AddWorker<StandingRequestChecker>()
             .AddWorker<StandingReportWorker>();
         return builder;
     }

@@ -10,6 +10,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Pickers;
 using Jarvis.Server.Operations.Power;
+using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
@@ -38,7 +39,9 @@ public enum BulkOrder
 /// <summary>Applies one action to many guests, with one plan and one approval.</summary>
 internal sealed class BulkTools(
     TargetResolver resolver,
-    ProxmoxTaskRunner taskRunner,
+    GuestPowerService power,
+    SnapshotCreator snapshots,
+    BackupCreator backups,
     GuestLockWaiter lockWaiter,
     PrivilegeCheck privileges,
     TimeProvider time
@@ -47,7 +50,7 @@ internal sealed class BulkTools(
     private const int MaxGuests = 100;
     private const int MaxParallelReads = 4;
     private const int SixHours = 21_600;
-    private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan ShutdownTimeout = GuestPowerService.ShutdownTimeout;
 
     [
         Tool(
@@ -137,32 +140,12 @@ internal sealed class BulkTools(
             try
             {
                 var handle = resolver.CreateHandle(liveCluster, guest);
-                var storage = action is BulkAction.Backup ? BackupTools.SelectBackupStorage(handle, null).Name : null;
                 var taskReport = await lockWaiter.RunAsync(
                     handle,
                     run,
-                    () =>
-                        taskRunner.RunAsync(
-                            handle,
-                            $"{action} of {handle.DisplayName}",
-                            token =>
-                                storage is null
-                                    ? StartAsync(action, handle, snapshotName, token)
-                                    : BackUpAsync(handle, storage, token),
-                            run,
-                            cancellationToken
-                        ),
+                    () => ApplyAsync(action, handle, snapshotName, run, cancellationToken),
                     cancellationToken
                 );
-                if (storage is not null)
-                {
-                    await run.RequireBackupsAsync(handle.Client, taskReport, storage, [guest]);
-                }
-                else if (action is BulkAction.Snapshot)
-                {
-                    await run.RequireSnapshotAsync(handle, snapshotName, exists: true);
-                }
-
                 return new(guest.Vmid, guest.Name, BulkStep.Done, taskReport.Upid);
             }
             catch (OutcomeUnknownException e)
@@ -424,64 +407,30 @@ internal sealed class BulkTools(
             : throw new WrongStateException($"No guest in {liveCluster.Entry.Name} matches the selector.");
     }
 
-    private static Task<Upid> StartAsync(
+    private Task<TaskReport> ApplyAsync(
         BulkAction action,
         GuestHandle handle,
         string snapshot,
+        ToolRun run,
         CancellationToken cancellationToken
     ) =>
         action switch
         {
-            BulkAction.Start => handle.Client.StartGuestAsync(
-                handle.Guest.Node,
-                handle.Type,
-                handle.Vmid,
-                cancellationToken
-            ),
-            BulkAction.Shutdown => handle.Client.ShutDownGuestAsync(
-                handle.Guest.Node,
-                handle.Type,
-                handle.Vmid,
-                ShutdownTimeout,
-                false,
-                cancellationToken
-            ),
-            BulkAction.Stop => HardStop.StartAsync(handle, cancellationToken),
-            BulkAction.Restart => handle.Client.RebootGuestAsync(
-                handle.Guest.Node,
-                handle.Type,
-                handle.Vmid,
-                ShutdownTimeout,
-                cancellationToken
-            ),
-
-            _ => handle.Client.CreateSnapshotAsync(
-                handle.Guest.Node,
-                handle.Type,
-                handle.Vmid,
-                snapshot,
-                null,
-                false,
-                cancellationToken
-            ),
+            BulkAction.Start => power.StartAsync(handle, run, cancellationToken),
+            BulkAction.Shutdown => power.ShutDownAsync(handle, ShutdownTimeout, force: false, run, cancellationToken),
+            BulkAction.Stop => power.StopAsync(handle, run, cancellationToken),
+            BulkAction.Restart => power.RestartAsync(handle, run, cancellationToken),
+            BulkAction.Backup => backups.CreateAsync(handle, CreateBackupRequest(handle), run, cancellationToken),
+            _ => snapshots.CreateAsync(handle, snapshot, description: null, withMemory: false, run, cancellationToken),
         };
 
-    private static async Task<Upid> BackUpAsync(
-        GuestHandle handle,
-        string storage,
-        CancellationToken cancellationToken
-    ) =>
-        await handle.Client.BackUpAsync(
-            handle.Guest.Node,
-            handle.Vmid,
-            new()
-            {
-                Storage = storage,
-                Mode = "snapshot",
-                Compress = "zstd",
-            },
-            cancellationToken
-        ) ?? throw new TaskFailedException($"Cannot back up {handle.DisplayName}: it has moved to another node.");
+    private static BackupRequest CreateBackupRequest(GuestHandle handle) =>
+        new()
+        {
+            Storage = BackupTools.SelectBackupStorage(handle, null).Name,
+            Mode = "snapshot",
+            Compress = "zstd",
+        };
 
     private static bool IsEligible(BulkAction action, GuestView guest) =>
         action switch

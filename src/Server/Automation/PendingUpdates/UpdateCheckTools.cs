@@ -45,7 +45,7 @@ internal sealed class UpdateCheckTools(
         "run apt update in all VMs and containers",
         "scan all my guests for pending updates"
     )]
-    [NoReadBack("package lists that were already current look the same after a refresh")]
+    [NoReadBack(UpgradeTools.NoRefreshReadBack)]
     [Title("Check all guests for updates")]
     [Phrase("check all guests for updates")]
     [Traits(ToolTraits.PublicPlan | ToolTraits.Slow)]

@@ -33,6 +33,7 @@ public enum BackupCompression
 internal sealed class BackupTools(
     TargetResolver resolver,
     BackupVolumeReader backups,
+    BackupCreator creator,
     ProxmoxTaskRunner taskRunner,
     NewGuestFinisher finisher
 )
@@ -91,19 +92,7 @@ internal sealed class BackupTools(
             Prune = prune,
         };
         await BackupPruning.ProtectAsync(run.Plan, handle, request.Storage, cancellationToken);
-        var report = await taskRunner.RunAsync(
-            handle,
-            $"Backing up {handle.DisplayName}",
-            async token =>
-                await handle.Client.BackUpAsync(handle.Guest.Node, handle.Vmid, request, token)
-                ?? throw new TaskFailedException(
-                    $"Cannot back up {handle.DisplayName}: it has moved to another node. Try again."
-                ),
-            run,
-            cancellationToken
-        );
-        await run.RequireBackupsAsync(handle.Client, report, request.Storage, [handle.Guest]);
-        return report;
+        return await creator.CreateAsync(handle, request, run, cancellationToken);
     }
 
     [Tool(

@@ -68,7 +68,7 @@ internal sealed partial class ConversationRelay(
         await SendPlansAsync(bot, user, lines, cancellationToken);
     }
 
-    /// <summary>Sends each waiting plan once. A queued step asks for its approval after its answer has been sent.</summary>
+    /// <summary>Sends each waiting plan once.</summary>
     private async Task SendPlansAsync(
         MessengerBot bot,
         LinkedUser user,

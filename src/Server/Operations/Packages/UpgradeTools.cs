@@ -24,6 +24,8 @@ internal sealed class UpgradeTools(
     PendingUpdateCache pendingUpdates
 )
 {
+    internal const string NoRefreshReadBack = "package lists that were already current look the same after a refresh";
+
     private const int ThreeHours = 10_800;
 
     private const int MaxParallelContainers = 2;
@@ -88,7 +90,7 @@ internal sealed class UpgradeTools(
         "check for new packages inside {guest}",
         "reload the apt index in the container"
     )]
-    [NoReadBack("package lists that were already current look the same after a refresh")]
+    [NoReadBack(NoRefreshReadBack)]
     [Phrase("check {guest} for updates")]
     [Traits(ToolTraits.PublicPlan | ToolTraits.Slow)]
     public async Task<ContainerUpdate> RefreshContainerUpdatesAsync(

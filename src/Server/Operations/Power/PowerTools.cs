@@ -8,23 +8,15 @@ using Jarvis.Server.Platform.Tools;
 namespace Jarvis.Server.Operations.Power;
 
 /// <summary>Tools that start, stop, restart, pause and resume guests.</summary>
-internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner taskRunner)
+internal sealed class PowerTools(TargetResolver resolver, GuestPowerService power, ProxmoxTaskRunner taskRunner)
 {
-    private const int Hour = 3600;
-    private static readonly TimeSpan RestartTimeout = TimeSpan.FromSeconds(60);
+    private const string StatusReadBack = "the guest's status on its node";
+    private const string UptimeReadBack = "the guest's status and uptime";
+    private const ToolTraits PowerTraits =
+        ToolTraits.PublicPlan | ToolTraits.ChangesGuestPower | ToolTraits.SingleRequest;
 
-    [
-        Tool(
-            Tier.Yellow,
-            Outside = true,
-            Scope = ScopeAccess.AnyScope,
-            Unrecorded = true,
-            TimeoutSeconds = Hour,
-            Plan = nameof(PlanStartVmAsync),
-            Outline = nameof(OutlineStart)
-        ),
-        Description("Starts a virtual machine.")
-    ]
+    [PowerTool(Tier.Yellow, Unrecorded = true, Plan = nameof(PlanStartVmAsync), Outline = nameof(OutlineStart))]
+    [Description("Starts a virtual machine.")]
     [Examples(
         "start {guest}",
         "boot the VM {guest}",
@@ -34,9 +26,9 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         "turn on {guest}",
         "get {guest} running"
     )]
-    [ReadBack("the guest's status on its node")]
+    [ReadBack(StatusReadBack)]
     [Phrase("start {guest}")]
-    [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesGuestPower | ToolTraits.SingleRequest | ToolTraits.EndsWithTask)]
+    [Traits(PowerTraits | ToolTraits.EndsWithTask)]
     [OfferedTo(Audiences.Chat | Audiences.SmallChat | Audiences.InvestigationFix)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Vm)]
     public Task<UndoableTaskReport> StartVmAsync(
@@ -46,18 +38,8 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         CancellationToken cancellationToken = default
     ) => StartAsync(resolver.GetGuest(guest, cluster), run, cancellationToken);
 
-    [
-        Tool(
-            Tier.Yellow,
-            Outside = true,
-            Scope = ScopeAccess.AnyScope,
-            Unrecorded = true,
-            TimeoutSeconds = Hour,
-            Plan = nameof(PlanStartContainerAsync),
-            Outline = nameof(OutlineStart)
-        ),
-        Description("Starts a container.")
-    ]
+    [PowerTool(Tier.Yellow, Unrecorded = true, Plan = nameof(PlanStartContainerAsync), Outline = nameof(OutlineStart))]
+    [Description("Starts a container.")]
     [Examples(
         "start {guest}",
         "boot the container {guest}",
@@ -67,9 +49,9 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         "turn on {guest}",
         "get {guest} running"
     )]
-    [ReadBack("the guest's status on its node")]
+    [ReadBack(StatusReadBack)]
     [Phrase("start {guest}")]
-    [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesGuestPower | ToolTraits.SingleRequest | ToolTraits.EndsWithTask)]
+    [Traits(PowerTraits | ToolTraits.EndsWithTask)]
     [OfferedTo(Audiences.Chat | Audiences.SmallChat | Audiences.InvestigationFix)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Container)]
     public Task<UndoableTaskReport> StartContainerAsync(
@@ -79,18 +61,8 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         CancellationToken cancellationToken = default
     ) => StartAsync(resolver.GetGuest(guest, cluster), run, cancellationToken);
 
-    [
-        Tool(
-            Tier.Red,
-            Outside = true,
-            Scope = ScopeAccess.AnyScope,
-            Unrecorded = true,
-            TimeoutSeconds = Hour,
-            Plan = nameof(PlanShutdownVmAsync),
-            Outline = nameof(OutlineShutdown)
-        ),
-        Description("Shuts down a virtual machine gracefully. Can force a stop after the timeout.")
-    ]
+    [PowerTool(Tier.Red, Unrecorded = true, Plan = nameof(PlanShutdownVmAsync), Outline = nameof(OutlineShutdown))]
+    [Description("Shuts down a virtual machine gracefully. Can force a stop after the timeout.")]
     [Examples(
         "shut down {guest}",
         "stop {guest}",
@@ -99,33 +71,28 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         "send an ACPI shutdown to {guest}",
         "take {guest} offline"
     )]
-    [ReadBack("the guest's status on its node")]
+    [ReadBack(StatusReadBack)]
     [Title("Shut down VM")]
     [Phrase("shut down {guest}")]
-    [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesGuestPower | ToolTraits.SingleRequest | ToolTraits.EndsWithTask)]
+    [Traits(PowerTraits | ToolTraits.EndsWithTask)]
     [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Vm)]
     public Task<UndoableTaskReport> ShutdownVmAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         ToolRun run,
-        [Range(10, 600)] int timeoutS = 60,
+        [Range(10, 600)] int timeoutS = GuestPowerService.ShutdownSeconds,
         bool forceAfterTimeout = false,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     ) => ShutDownAsync(resolver.GetGuest(guest, cluster), timeoutS, forceAfterTimeout, run, cancellationToken);
 
-    [
-        Tool(
-            Tier.Red,
-            Outside = true,
-            Scope = ScopeAccess.AnyScope,
-            Unrecorded = true,
-            TimeoutSeconds = Hour,
-            Plan = nameof(PlanShutdownContainerAsync),
-            Outline = nameof(OutlineShutdown)
-        ),
-        Description("Shuts down a container gracefully. Can force a stop after the timeout.")
-    ]
+    [PowerTool(
+        Tier.Red,
+        Unrecorded = true,
+        Plan = nameof(PlanShutdownContainerAsync),
+        Outline = nameof(OutlineShutdown)
+    )]
+    [Description("Shuts down a container gracefully. Can force a stop after the timeout.")]
     [Examples(
         "shut down {guest}",
         "stop {guest}",
@@ -134,33 +101,23 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         "halt the CT {guest} cleanly",
         "take {guest} offline"
     )]
-    [ReadBack("the guest's status on its node")]
+    [ReadBack(StatusReadBack)]
     [Title("Shut down container")]
     [Phrase("shut down {guest}")]
-    [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesGuestPower | ToolTraits.SingleRequest | ToolTraits.EndsWithTask)]
+    [Traits(PowerTraits | ToolTraits.EndsWithTask)]
     [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Container)]
     public Task<UndoableTaskReport> ShutdownContainerAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         ToolRun run,
-        [Range(10, 600)] int timeoutS = 60,
+        [Range(10, 600)] int timeoutS = GuestPowerService.ShutdownSeconds,
         bool forceAfterTimeout = false,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     ) => ShutDownAsync(resolver.GetGuest(guest, cluster), timeoutS, forceAfterTimeout, run, cancellationToken);
 
-    [
-        Tool(
-            Tier.Red,
-            Outside = true,
-            Scope = ScopeAccess.AnyScope,
-            Unrecorded = true,
-            TimeoutSeconds = Hour,
-            Plan = nameof(PlanStopVmAsync),
-            Outline = nameof(OutlineStop)
-        ),
-        Description("Force stops (powers off) a virtual machine. Unsaved data is lost. Prefer shutdown_vm.")
-    ]
+    [PowerTool(Tier.Red, Unrecorded = true, Plan = nameof(PlanStopVmAsync), Outline = nameof(OutlineStop))]
+    [Description("Force stops (powers off) a virtual machine. Unsaved data is lost. Prefer shutdown_vm.")]
     [Examples(
         "force stop {guest}",
         "kill the VM {guest}",
@@ -168,10 +125,10 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         "pull the plug on {guest}",
         "{guest} hangs, force it off"
     )]
-    [ReadBack("the guest's status on its node")]
+    [ReadBack(StatusReadBack)]
     [Destructive]
     [Phrase("stop {guest}")]
-    [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesGuestPower | ToolTraits.SingleRequest | ToolTraits.EndsWithTask)]
+    [Traits(PowerTraits | ToolTraits.EndsWithTask)]
     [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Vm)]
     public Task<UndoableTaskReport> StopVmAsync(
@@ -181,18 +138,8 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         CancellationToken cancellationToken = default
     ) => StopAsync(resolver.GetGuest(guest, cluster), run, cancellationToken);
 
-    [
-        Tool(
-            Tier.Red,
-            Outside = true,
-            Scope = ScopeAccess.AnyScope,
-            Unrecorded = true,
-            TimeoutSeconds = Hour,
-            Plan = nameof(PlanStopContainerAsync),
-            Outline = nameof(OutlineStop)
-        ),
-        Description("Force stops (powers off) a container. Unsaved data is lost. Prefer shutdown_container.")
-    ]
+    [PowerTool(Tier.Red, Unrecorded = true, Plan = nameof(PlanStopContainerAsync), Outline = nameof(OutlineStop))]
+    [Description("Force stops (powers off) a container. Unsaved data is lost. Prefer shutdown_container.")]
     [Examples(
         "force stop {guest}",
         "kill the container {guest}",
@@ -200,10 +147,10 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         "pull the plug on {guest}",
         "{guest} hangs, force it off"
     )]
-    [ReadBack("the guest's status on its node")]
+    [ReadBack(StatusReadBack)]
     [Destructive]
     [Phrase("stop {guest}")]
-    [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesGuestPower | ToolTraits.SingleRequest | ToolTraits.EndsWithTask)]
+    [Traits(PowerTraits | ToolTraits.EndsWithTask)]
     [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Container)]
     public Task<UndoableTaskReport> StopContainerAsync(
@@ -213,17 +160,8 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         CancellationToken cancellationToken = default
     ) => StopAsync(resolver.GetGuest(guest, cluster), run, cancellationToken);
 
-    [
-        Tool(
-            Tier.Red,
-            Outside = true,
-            Scope = ScopeAccess.AnyScope,
-            TimeoutSeconds = Hour,
-            Plan = nameof(PlanRestartVmAsync),
-            Outline = nameof(OutlineRestartVm)
-        ),
-        Description("Restarts (reboots) a virtual machine.")
-    ]
+    [PowerTool(Tier.Red, Plan = nameof(PlanRestartVmAsync), Outline = nameof(OutlineRestartVm))]
+    [Description("Restarts (reboots) a virtual machine.")]
     [Examples(
         "restart {guest}",
         "reboot the VM {guest}",
@@ -232,10 +170,10 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         "give {guest} a kick",
         "power cycle {guest}"
     )]
-    [ReadBack("the guest's status and uptime")]
+    [ReadBack(UptimeReadBack)]
     [Title("Reboot VM")]
     [Phrase("reboot {guest}")]
-    [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesGuestPower | ToolTraits.SingleRequest)]
+    [Traits(PowerTraits)]
     [OfferedTo(Audiences.Chat | Audiences.SmallChat | Audiences.InvestigationFix)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Vm)]
     public Task<TaskReport> RestartVmAsync(
@@ -243,19 +181,10 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) => RestartAsync(resolver.GetGuest(guest, cluster), run, cancellationToken);
+    ) => power.RestartAsync(resolver.GetGuest(guest, cluster), run, cancellationToken);
 
-    [
-        Tool(
-            Tier.Red,
-            Outside = true,
-            Scope = ScopeAccess.AnyScope,
-            TimeoutSeconds = Hour,
-            Plan = nameof(PlanRestartContainerAsync),
-            Outline = nameof(OutlineRestartContainer)
-        ),
-        Description("Restarts (reboots) a container.")
-    ]
+    [PowerTool(Tier.Red, Plan = nameof(PlanRestartContainerAsync), Outline = nameof(OutlineRestartContainer))]
+    [Description("Restarts (reboots) a container.")]
     [Examples(
         "restart {guest}",
         "reboot the container {guest}",
@@ -264,10 +193,10 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         "give {guest} a kick",
         "power cycle the CT {guest}"
     )]
-    [ReadBack("the guest's status and uptime")]
+    [ReadBack(UptimeReadBack)]
     [Title("Reboot container")]
     [Phrase("reboot {guest}")]
-    [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesGuestPower | ToolTraits.SingleRequest | ToolTraits.EndsWithTask)]
+    [Traits(PowerTraits | ToolTraits.EndsWithTask)]
     [OfferedTo(Audiences.Chat | Audiences.SmallChat | Audiences.InvestigationFix)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Container)]
     public Task<TaskReport> RestartContainerAsync(
@@ -275,19 +204,10 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) => RestartAsync(resolver.GetGuest(guest, cluster), run, cancellationToken);
+    ) => power.RestartAsync(resolver.GetGuest(guest, cluster), run, cancellationToken);
 
-    [
-        Tool(
-            Tier.Red,
-            Outside = true,
-            Scope = ScopeAccess.AnyScope,
-            TimeoutSeconds = Hour,
-            Plan = nameof(PlanSuspendVmAsync),
-            Outline = nameof(OutlineSuspend)
-        ),
-        Description("Pauses a virtual machine in memory.")
-    ]
+    [PowerTool(Tier.Red, Plan = nameof(PlanSuspendVmAsync), Outline = nameof(OutlineSuspend))]
+    [Description("Pauses a virtual machine in memory.")]
     [Examples(
         "pause {guest}",
         "suspend {guest}",
@@ -295,10 +215,10 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         "put {guest} to sleep",
         "hibernate {guest}"
     )]
-    [ReadBack("the guest's status on its node")]
+    [ReadBack(StatusReadBack)]
     [Title("Pause VM")]
     [Phrase("pause {guest}")]
-    [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesGuestPower | ToolTraits.SingleRequest | ToolTraits.EndsWithTask)]
+    [Traits(PowerTraits | ToolTraits.EndsWithTask)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Vm)]
     public async Task<UndoableTaskReport> SuspendVmAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
@@ -319,17 +239,8 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         return UndoableTaskReport.From(report, UndoCall.Create("resume_vm", handle));
     }
 
-    [
-        Tool(
-            Tier.Yellow,
-            Outside = true,
-            Scope = ScopeAccess.AnyScope,
-            TimeoutSeconds = Hour,
-            Plan = nameof(PlanResumeVmAsync),
-            Outline = nameof(OutlineResume)
-        ),
-        Description("Resumes a paused virtual machine.")
-    ]
+    [PowerTool(Tier.Yellow, Plan = nameof(PlanResumeVmAsync), Outline = nameof(OutlineResume))]
+    [Description("Resumes a paused virtual machine.")]
     [Examples(
         "resume {guest}",
         "unpause {guest}",
@@ -337,9 +248,9 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         "wake {guest} from suspend",
         "let the paused VM continue"
     )]
-    [ReadBack("the guest's status on its node")]
+    [ReadBack(StatusReadBack)]
     [Phrase("resume {guest}")]
-    [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesGuestPower | ToolTraits.SingleRequest | ToolTraits.EndsWithTask)]
+    [Traits(PowerTraits | ToolTraits.EndsWithTask)]
     [OfferedTo(Audiences.InvestigationFix)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Vm)]
     public async Task<UndoableTaskReport> ResumeVmAsync(
@@ -416,7 +327,14 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         GuestRef guest,
         ClusterKey? cluster,
         CancellationToken cancellationToken
-    ) => PlanAsync(PowerTransition.RestartContainer(RestartTimeout), GuestType.Lxc, guest, cluster, cancellationToken);
+    ) =>
+        PlanAsync(
+            PowerTransition.RestartContainer(GuestPowerService.ShutdownTimeout),
+            GuestType.Lxc,
+            guest,
+            cluster,
+            cancellationToken
+        );
 
     private Task<Plan> PlanSuspendVmAsync(GuestRef guest, ClusterKey? cluster, CancellationToken cancellationToken) =>
         PlanAsync(PowerTransition.Suspend, GuestType.Qemu, guest, cluster, cancellationToken);
@@ -434,7 +352,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
     private static StepOutline OutlineRestartVm() => PowerTransition.Restart.CreateOutline();
 
     private static StepOutline OutlineRestartContainer() =>
-        PowerTransition.RestartContainer(RestartTimeout).CreateOutline();
+        PowerTransition.RestartContainer(GuestPowerService.ShutdownTimeout).CreateOutline();
 
     private static StepOutline OutlineSuspend() => PowerTransition.Suspend.CreateOutline();
 
@@ -486,13 +404,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         CancellationToken cancellationToken
     )
     {
-        var report = await taskRunner.RunAsync(
-            handle,
-            $"Starting {handle.DisplayName}",
-            token => handle.Client.StartGuestAsync(handle.Guest.Node, handle.Type, handle.Vmid, token),
-            run,
-            cancellationToken
-        );
+        var report = await power.StartAsync(handle, run, cancellationToken);
         var shutdown = handle.Type is GuestType.Qemu ? "shutdown_vm" : "shutdown_container";
         return UndoableTaskReport.From(report, UndoCall.Create(shutdown, handle));
     }
@@ -505,21 +417,7 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         CancellationToken cancellationToken
     )
     {
-        var report = await taskRunner.RunAsync(
-            handle,
-            $"Shutting down {handle.DisplayName}",
-            token =>
-                handle.Client.ShutDownGuestAsync(
-                    handle.Guest.Node,
-                    handle.Type,
-                    handle.Vmid,
-                    TimeSpan.FromSeconds(seconds),
-                    force,
-                    token
-                ),
-            run,
-            cancellationToken
-        );
+        var report = await power.ShutDownAsync(handle, TimeSpan.FromSeconds(seconds), force, run, cancellationToken);
         return UndoableTaskReport.From(report, CreateStartCall(handle));
     }
 
@@ -529,25 +427,10 @@ internal sealed class PowerTools(TargetResolver resolver, ProxmoxTaskRunner task
         CancellationToken cancellationToken
     )
     {
-        var report = await taskRunner.RunAsync(
-            handle,
-            $"Stopping {handle.DisplayName}",
-            token => HardStop.StartAsync(handle, token),
-            run,
-            cancellationToken
-        );
+        var report = await power.StopAsync(handle, run, cancellationToken);
         return UndoableTaskReport.From(report, CreateStartCall(handle));
     }
 
     private static UndoCall CreateStartCall(GuestHandle handle) =>
         UndoCall.Create(handle.Type is GuestType.Qemu ? "start_vm" : "start_container", handle);
-
-    private Task<TaskReport> RestartAsync(GuestHandle handle, ToolRun run, CancellationToken cancellationToken) =>
-        taskRunner.RunAsync(
-            handle,
-            $"Rebooting {handle.DisplayName}",
-            token => handle.Client.RebootGuestAsync(handle.Guest.Node, handle.Type, handle.Vmid, RestartTimeout, token),
-            run,
-            cancellationToken
-        );
 }

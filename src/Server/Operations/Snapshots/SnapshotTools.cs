@@ -14,6 +14,7 @@ namespace Jarvis.Server.Operations.Snapshots;
 internal sealed class SnapshotTools(
     IUndoSnapshotSource undoSnapshots,
     TargetResolver resolver,
+    SnapshotCreator creator,
     ProxmoxTaskRunner taskRunner
 )
 {
@@ -54,23 +55,7 @@ internal sealed class SnapshotTools(
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
-        var report = await taskRunner.RunAsync(
-            handle,
-            $"Creating a snapshot of {handle.DisplayName}",
-            token =>
-                handle.Client.CreateSnapshotAsync(
-                    handle.Guest.Node,
-                    handle.Type,
-                    handle.Vmid,
-                    name.Value,
-                    description,
-                    withMemory,
-                    token
-                ),
-            run,
-            cancellationToken
-        );
-        await run.RequireSnapshotAsync(handle, name.Value, exists: true);
+        var report = await creator.CreateAsync(handle, name.Value, description, withMemory, run, cancellationToken);
         return UndoableTaskReport.From(
             report,
             UndoCall.Create("delete_snapshot", handle, new() { ["name"] = name.Value })

@@ -66,6 +66,23 @@ public sealed class ChatJobTests
     }
 
     [Theory]
+    [InlineData("backup cache, dns and files", "backup_guest,backup_guest,backup_guest")]
+    [InlineData("back up cache and then start spare", "backup_guest,start_vm")]
+    [InlineData("start ci and back up cache", "start_vm,backup_guest")]
+    public async Task Changes_after_a_slow_or_needless_one_are_a_job_that_a_reply_confirms(string message, string tools)
+    {
+        await using var rig = await LlmRig.StartAsync(("Auth:AccessMinutes", "60"));
+
+        var answer = await rig.AskAsync(message);
+
+        Assert.Equal(tools, string.Join(',', GetSteps(rig)));
+        await rig.AskAsync("yes", answer);
+        await rig.Tools.Cluster.Server.Time.RunForAsync(TimeSpan.FromMinutes(10), TimeSpan.FromSeconds(5));
+        var lines = await rig.WaitForLinesAsync(answer, lines => lines.Count == 5);
+        Assert.Contains("The job is complete.", GetText(lines[^1]), StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("Claude")]
     [InlineData("Qwen")]
     public async Task Each_call_of_a_model_gets_a_result_and_its_reads_stay_outside_the_job(string provider)
@@ -173,7 +190,7 @@ public sealed class ChatJobTests
 
         var answer = await rig.AskAsync(message, provider: provider);
 
-        Assert.Equal(["awaitingApproval", "queued"], GetToolValues(answer, "status"));
+        Assert.Equal(["awaitingApproval", "refused"], GetToolValues(answer, "status"));
         Assert.Equal("stop_vm", Assert.Single(GetApprovals(rig)).Tool);
     }
 

@@ -86,18 +86,47 @@ public sealed class RequestContinuationTests
     }
 
     [Fact]
-    public async Task A_models_next_step_waits_for_the_approval_and_is_skipped_after_a_denial()
+    public async Task A_models_next_step_is_skipped_until_the_decision_and_asks_after_a_denial()
     {
         await using var rig = await LlmRig.StartAsync();
-        rig.Llm.Add(new LlmReply(StopCi), new LlmReply(StartSpare), Say("Nothing was changed."));
+        rig.Llm.Add(
+            new LlmReply(StopCi),
+            new LlmReply(StartSpare),
+            new LlmReply(StartSpare with { Id = "c3" }),
+            Say("Waiting.")
+        );
         var answer = await rig.AskAsync("stop ci and start spare", provider: "Claude");
-        Assert.Equal(["NEEDS_HUMAN", ActionStep.QueuedVerdict], GetVerdicts(answer));
+        Assert.Equal(["NEEDS_HUMAN", ActionSequence.SkippedVerdict], GetVerdicts(answer));
+        Assert.Equal(
+            "Waiting for approval: stop ci (104). Not run yet: start spare (105). I will report the result here.",
+            GetText(answer)
+        );
+        Assert.Empty(ClaimDetector.FindClaims(GetText(answer)!));
 
         await rig.DecideAsync(answer, "deny");
-        var lines = await rig.SettleAsync(answer);
 
-        Assert.StartsWith("Not run: start spare", GetText(lines[^2]), StringComparison.Ordinal);
-        Assert.Equal("Nothing was changed.", GetText(lines[^1]));
+        Assert.Equal(["NEEDS_HUMAN"], GetVerdicts((await rig.SettleAsync(answer))[^1]));
+    }
+
+    [Fact]
+    public async Task A_skipped_step_that_the_model_repeats_runs_and_counts_once()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        rig.Llm.Add(
+            new LlmReply(StopCi),
+            new LlmReply(StartSpare),
+            new LlmReply(StartSpare with { Id = "c3" }),
+            new LlmReply { Status = 400 }
+        );
+        var answer = await rig.AskAsync("stop ci, then start spare", provider: "Claude");
+        Assert.Contains(" stopped ", (await rig.Tools.GetGuestStatesAsync())[105], StringComparison.Ordinal);
+
+        await rig.DecideAsync(answer, "approve");
+
+        Assert.Equal(
+            "The model did not finish the request. Done and verified: stop ci (104); start spare (105).",
+            GetText((await rig.SettleAsync(answer))[^1])
+        );
     }
 
     [Fact]
@@ -122,21 +151,6 @@ public sealed class RequestContinuationTests
         Assert.StartsWith("A reply in the chat does not approve", GetText(refusal), StringComparison.Ordinal);
         Assert.Equal(2, GetService<SafetyKernel>(rig).Approvals.List().Count);
         Assert.Equal(before, await rig.Tools.GetGuestStatesAsync());
-    }
-
-    [Fact]
-    public async Task A_yes_to_a_later_answer_does_not_confirm_a_queued_step()
-    {
-        await using var rig = await LlmRig.StartAsync();
-        rig.Llm.Add(new LlmReply(StopCi), new LlmReply(StartSpare), Say("Once upon a time. More?"));
-        var answer = await rig.AskAsync(Job, provider: "Claude");
-        await rig.AskAsync("tell me a tale", answer, "Claude");
-        await rig.DecideAsync(answer, "approve");
-        await rig.SettleAsync(answer);
-
-        await rig.AskAsync("yes", answer, "built-in");
-
-        Assert.Equal("start_vm", Assert.Single(GetService<SafetyKernel>(rig).Approvals.List()).Tool);
     }
 
     [Fact]

@@ -42,6 +42,6 @@ public sealed class ApprovalWithdrawalTests
     [InlineData("""{"tool":"stop_vm","args":{"guest":104}}""", "jellyfin", true)]
     [InlineData("""{"guest":104,"target":"pve2"}""", "pve2", true)]
     [InlineData("""{"guest":104}""", "nas", false)]
-    public void A_name_matches_a_queued_step_by_its_arguments(string arguments, string name, bool expected) =>
+    public void A_name_matches_a_step_by_its_arguments(string arguments, string name, bool expected) =>
         Assert.Equal(expected, new CallDescriber(Lab.Clusters).ListNames(JsonElement.Parse(arguments)).Contains(name));
 }

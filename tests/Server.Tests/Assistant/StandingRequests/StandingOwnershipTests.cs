@@ -24,6 +24,7 @@ public sealed class StandingOwnershipTests
         var first = await rig.SetAsync(new { condition = "down", guest = 103 });
         var second = await rig.SetAsync(new { condition = "down", node = "pve2" });
         await rig.SayAsync("remind me in 2 hours to swap the tape");
+        var reminder = (await rig.Tools.ReadAsync("list_reminders")).GetProperty("items")[0].GetProperty("id");
 
         Assert.Equal(
             ["Swap the tape", "Report if cache (103) goes down", "Report if node pve2 goes down"],
@@ -39,12 +40,12 @@ public sealed class StandingOwnershipTests
             (await rig.Tools.ReadAsync("list_standing_requests", bearer: bob)).GetProperty("items").EnumerateArray()
         );
         Assert.Equal(HttpStatusCode.NotFound, await DeleteAsync($"{first}", bob));
-        Assert.Equal(HttpStatusCode.NotFound, await DeleteAsync("reminders/1", bob));
+        Assert.Equal(HttpStatusCode.NotFound, await DeleteAsync($"{reminder}", bob));
         var (_, refusal) = await rig.Tools.CallAsync("cancel_standing_request", new { id = first }, bearer: bob);
         Assert.Contains("You have no standing request", refusal.ToString(), StringComparison.Ordinal);
 
         Assert.Equal(HttpStatusCode.NoContent, await DeleteAsync($"{first}", null));
-        Assert.Equal(HttpStatusCode.NoContent, await DeleteAsync("reminders/1", null));
+        Assert.Equal(HttpStatusCode.NoContent, await DeleteAsync($"{reminder}", null));
         await rig.Tools.RunAsync("cancel_standing_request", new { id = second });
         Assert.Empty(await ListAsync(null));
 

@@ -94,7 +94,7 @@ public sealed class ClockJumpTests
         await SkewAsync(rig, TimeSpan.Zero, minutes: 2);
 
         Assert.Empty(await ListDueRemindersAsync());
-        Assert.Single(await ListRequestsAsync(rig));
+        Assert.Equal(2, (await ListRequestsAsync(rig)).Count);
 
         // A time that lasts is the right one.
         await SkewAsync(rig, TimeSpan.FromHours(2), minutes: 7);

@@ -161,6 +161,11 @@ public sealed class DataCompatibilityTests : IDisposable
             (await admin.GetAsync("/api/clusters")).AsArray().Any(c => $"{c!["key"]} {c["quorate"]}" == "lab true")
         );
 
+        if (data.Format == 4)
+        {
+            RenumberReminders(expected);
+        }
+
         await VerifyRecordsAsync(expected, users);
         await VerifyHistoryAsync(expected["history"]!, admin);
         await VerifyTokensAsync(expected, new(server.Http));
@@ -204,6 +209,20 @@ public sealed class DataCompatibilityTests : IDisposable
                 transport.Configure(handler);
             },
         };
+
+    /// <summary>Three standing requests have the IDs of the reminders, which the upgrade therefore numbers after them.</summary>
+    private static void RenumberReminders(JsonNode expected)
+    {
+        var listed = expected["reads"]!
+            .AsArray()
+            .Where(read => $"{read!["path"]}" is "/api/standing-requests")
+            .SelectMany(read => read!["expected"]!["items"]!.AsArray())
+            .Where(item => $"{item!["kind"]}" is "reminder");
+        foreach (var reminder in listed.Concat(expected["reminders"]!["items"]!.AsArray()))
+        {
+            reminder!["id"] = reminder["id"]!.GetValue<int>() + 3;
+        }
+    }
 
     private static async Task VerifyRecordsAsync(JsonNode expected, Dictionary<string, JsonClient> users)
     {

@@ -15,11 +15,6 @@ const REFRESH_MS = 10_000
 const formatRequest = ({ kind, description }: StandingRequestView) =>
   kind === 'reminder' ? `Reminder: ${description}` : description
 
-const cancel = ({ kind, id }: StandingRequestView): Promise<void> =>
-  kind === 'reminder'
-    ? api.delete('/api/standing-requests/reminders/{id}', { path: { id } })
-    : api.delete('/api/standing-requests/{id}', { path: { id } })
-
 const COLUMNS: readonly Column<StandingRequestView>[] = [
   {
     id: 'request',
@@ -70,7 +65,7 @@ const COLUMNS: readonly Column<StandingRequestView>[] = [
 function CancelButton({ request }: { readonly request: StandingRequestView }) {
   const client = useQueryClient()
   const { mutate, isPending, error } = useMutation({
-    mutationFn: () => cancel(request),
+    mutationFn: () => api.delete('/api/standing-requests/{id}', { path: { id: request.id } }),
     onSettled: () => client.invalidateQueries({ queryKey: QUERY_KEY }),
   })
   const label = request.kind === 'reminder' ? 'Cancel reminder' : 'Cancel request'
@@ -118,7 +113,7 @@ export default function StandingRequestsTab() {
               label="Standing requests"
               rows={items}
               columns={COLUMNS}
-              getRowId={({ kind, id }) => `${kind}/${id}`}
+              getRowId={({ id }) => String(id)}
               stackOnPhone
             />
           )

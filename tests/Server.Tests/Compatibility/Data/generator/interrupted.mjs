@@ -39,14 +39,14 @@ const startInBackground = (name, args) =>
 const getCallStatuses = async (chat) =>
   (await get(chat)).lines.flatMap(({ tools }) => tools ?? []).map(({ status }) => status)
 
-/** Leaves a pending approval with a step that is queued behind it. Returns the conversation's path. */
+/** Leaves a pending approval with a step that is skipped after it. Returns the conversation's path. */
 async function startChatRequest() {
   // The two calls do not become a job, because the stopped guest cannot be rebooted.
   const { sessionId } = await api('POST', '/api/chat', { message: 'force stop cache and then reboot files' })
   const chat = `/api/chat/sessions/${sessionId}`
   const statuses = await getCallStatuses(chat)
-  if (`${statuses}` !== 'awaitingApproval,queued') {
-    throw new Error(`The chat has no queued step: ${JSON.stringify(await get(chat))}`)
+  if (`${statuses}` !== 'awaitingApproval,refused') {
+    throw new Error(`The chat has no skipped step: ${JSON.stringify(await get(chat))}`)
   }
   return chat
 }
@@ -138,7 +138,6 @@ await until('the runs to be settled', async () => {
   return settled.every(({ outcome }) => outcome === 'failed')
 })
 await until('the scheduled run', async () => (await get(SCHEDULE_RUNS)).items[0].finishedAt)
-await until('the queued step', async () => !(await getCallStatuses(chat)).includes('queued'))
 const alert = await waitForAlert('shutdown-unfinished')
 
 const { reads, read } = createReader()

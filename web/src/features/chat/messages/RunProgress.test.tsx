@@ -63,12 +63,10 @@ it('shows why an action could not be cancelled', async () => {
   expect((await screen.findByRole('alert')).textContent).toBe('No such run.')
 })
 
-it.each([
-  [{ status: 'queued', verdict: 'QUEUED', auditId: '' }, 'Queued'],
-  [{ status: 'refused', verdict: 'SKIPPED', auditId: '' }, 'Skipped'],
-] as const)('labels a step that has not run: %o', (overrides, label) => {
+it('labels a step that was skipped', () => {
+  const skipped = backup({ status: 'refused', verdict: 'SKIPPED', auditId: '' })
   const requests = mockFetch({})
-  renderWithProviders(<ToolCard tool={backup(overrides)} progress={null} />)
-  expect(screen.getByText(label)).toBeTruthy()
+  renderWithProviders(<ToolCard tool={skipped} progress={null} />)
+  expect(screen.getByText('Skipped')).toBeTruthy()
   expect(requests).toEqual([])
 })

@@ -28,7 +28,6 @@ const callStatuses: Readonly<Record<string, StatusDisplay>> = {
   refused: ['Refused', 'cross', 'warn'],
   awaitingApproval: ['Awaiting approval', 'bars', 'warn'],
   running: ['Running', 'spin', 'info'],
-  queued: ['Queued', 'ring', 'off'],
   unknown: ['Result unknown', 'question', 'warn'],
 }
 
@@ -65,9 +64,9 @@ function getStatusDisplay(
   return callStatuses[status ?? ''] ?? ['Started', 'spin', 'info']
 }
 
-// The yellow tier's label says that a call runs immediately, which is wrong for one that waits or asks.
-const showsTier = ({ tier, status, approvalId }: ChatToolLine): boolean =>
-  tier !== 'green' && (tier !== 'yellow' || (approvalId === null && status !== 'queued'))
+// The yellow tier's label says that a call runs immediately, which is wrong for one that asks.
+const showsTier = ({ tier, approvalId }: ChatToolLine): boolean =>
+  tier !== 'green' && (tier !== 'yellow' || approvalId === null)
 
 interface Props {
   readonly tool: ChatToolLine
@@ -80,7 +79,6 @@ export function ToolCard({ tool, progress }: Props) {
   const approvalId = status === 'awaitingApproval' ? tool.approvalId : null
   const approvalStatus = useApprovalStatus(approvalId)
   const [label, shape, tone] = getStatusDisplay(tool, approvalStatus)
-  const isPending = status === 'running' || status === 'queued'
   const needsPassphrase = approvalStatus.approval?.keywordRequired ?? verdict === 'NEEDS_FACTOR'
   return (
     <li data-error={isError}>
@@ -91,7 +89,7 @@ export function ToolCard({ tool, progress }: Props) {
           {tier !== null && showsTier(tool) && <TierBadge tier={tier} needsPassphrase={needsPassphrase} />}
           <span className="chat-tool-arguments truncate">{formatToolArguments(name, args)}</span>
           <span className="chat-tool-status">{status === null ? (progress ?? label) : label}</span>
-          {milliseconds !== null && !isPending && (
+          {milliseconds !== null && status !== 'running' && (
             <span className="chat-tool-duration dim">{formatElapsed(milliseconds)}</span>
           )}
         </summary>

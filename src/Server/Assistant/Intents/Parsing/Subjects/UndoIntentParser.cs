@@ -98,7 +98,7 @@ internal static class UndoIntentParser
             ToolStatus.Completed => $"I cannot undo “{action.Description}” automatically. Tell me what to do instead.",
             ToolStatus.AwaitingApproval =>
                 $"“{DisplayFormat.Capitalize(action.Description)}” is still waiting for approval. Deny the request to cancel it.",
-            ToolStatus.Running or ToolStatus.Queued =>
+            ToolStatus.Running =>
                 $"“{DisplayFormat.Capitalize(action.Description)}” has not finished yet. Ask again after I report the result.",
             ToolStatus.Unknown =>
                 $"The outcome of “{action.Description}” is unknown. Check the current state, then tell me what to do.",

@@ -4,12 +4,16 @@ using Jarvis.Safety;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
-namespace Jarvis.Server.Notifications;
+namespace Jarvis.Server.Assistant.StandingRequests;
+
+/// <summary>A message that a user has scheduled for later.</summary>
+public sealed record Reminder([Unit(UnitKind.Identifier)] long Id, DateTimeOffset At, string Text, string By);
 
 /// <summary>
-/// Tools for the caller's reminders. Administrators can also list and cancel those of other users.
+/// Tools for the caller's reminders, which are standing requests with a time and no question. Administrators can also
+/// list and cancel those of other users.
 /// </summary>
-internal sealed class ReminderTools(ReminderStore reminderStore, TimeProvider time)
+internal sealed class ReminderTools(StandingRequestStore store, TimeProvider time)
 {
     [
         Tool(Tier.Yellow, Outside = false, Sends = true, Plan = nameof(PlanSetReminder)),
@@ -34,13 +38,17 @@ internal sealed class ReminderTools(ReminderStore reminderStore, TimeProvider ti
         CancellationToken cancellationToken = default
     )
     {
-        var reminder = await reminderStore.AddAsync(text, at.At, ReminderStore.GetOwner(run.Caller), cancellationToken)
-            ?? throw new WrongStateException(
-                $"The limit of {ReminderStore.MaxRemindersPerUser} reminders per user, or {ReminderStore.MaxReminders} in total, "
-                    + "has been reached. Cancel some first."
+        var request = StandingRequestEntity.CreateReminder(GetOwner(run.Caller), text, at.At, time.GetUtcNow());
+        if (!await store.TryAddAsync(request, cancellationToken))
+        {
+            throw new WrongStateException(
+                $"The limit of {StandingRequestStore.MaxRemindersPerUser} reminders per user, or "
+                    + $"{StandingRequestStore.MaxRequests} in total, has been reached. Cancel some first."
             );
-        await VerifyPendingAsync(run, reminder.Id, expected: true);
-        return reminder;
+        }
+
+        await VerifyPendingAsync(run, request.Id, expected: true);
+        return ToReminder(request);
     }
 
     [Tool(Tier.Green, Outside = false), Description("Lists the user's pending reminders, soonest first.")]
@@ -52,7 +60,7 @@ internal sealed class ReminderTools(ReminderStore reminderStore, TimeProvider ti
         "upcoming reminders"
     )]
     public async Task<Rows<Reminder>> ListRemindersAsync(ToolRun run, CancellationToken cancellationToken = default) =>
-        new(await reminderStore.ListVisibleAsync(run.Caller, cancellationToken), 0, []);
+        new(await ListVisibleAsync(run.Caller, cancellationToken), 0, []);
 
     [
         Tool(Tier.Yellow, Outside = false, Plan = nameof(PlanCancelReminder)),
@@ -75,17 +83,31 @@ internal sealed class ReminderTools(ReminderStore reminderStore, TimeProvider ti
         CancellationToken cancellationToken = default
     )
     {
-        var reminder = (await reminderStore.ListVisibleAsync(run.Caller, cancellationToken)).Find(r => r.Id == id)
+        var reminder = (await ListVisibleAsync(run.Caller, cancellationToken)).Find(r => r.Id == id)
             ?? throw new WrongStateException($"You have no reminder {id}. List the pending reminders to find its ID.");
-        await reminderStore.RemoveAsync(id, cancellationToken);
+        await store.RemoveAsync(id, cancellationToken);
         await VerifyPendingAsync(run, id, expected: false);
         return reminder;
     }
 
+    private static string GetOwner(Caller caller) => caller.Person ?? caller.Actor;
+
+    private static Reminder ToReminder(StandingRequestEntity request) =>
+        new(request.Id, request.ExpiresAt, request.Description, request.UserName);
+
+    private async Task<List<Reminder>> ListVisibleAsync(Caller caller, CancellationToken cancellationToken) =>
+        [
+            .. (await store.ListAsync(cancellationToken))
+                .Where(request => request.Kind is StandingRequestKind.Reminder)
+                .Where(request => caller.Role is Role.Admin || request.UserName == GetOwner(caller))
+                .OrderBy(request => request.ExpiresAt)
+                .Select(ToReminder),
+        ];
+
     private Task<Verification> VerifyPendingAsync(ToolRun run, long id, bool expected) =>
         run.VerifyAsync(async token =>
         {
-            var isPending = (await reminderStore.ListAsync(token)).Any(reminder => reminder.Id == id);
+            var isPending = await store.FindAsync(id, token) is not null;
             return Verification.FromRead(
                 isPending == expected,
                 isPending ? "the reminder is pending" : "the reminder is not pending"

@@ -1,8 +1,9 @@
 using System.Net;
 using System.Text.Json;
+using Jarvis.Server.Tests.Notifications;
 using Jarvis.Server.Tests.Operations;
 
-namespace Jarvis.Server.Tests.Notifications;
+namespace Jarvis.Server.Tests.Assistant.StandingRequests;
 
 public sealed class ReminderToolsTests
 {

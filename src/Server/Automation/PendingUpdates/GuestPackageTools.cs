@@ -1,0 +1,155 @@
+using System.ComponentModel;
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Automation.GuestUpdates;
+using Jarvis.Server.Automation.GuestUpdates.Parts;
+using Jarvis.Server.Automation.GuestUpdates.Planning;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Operations.Packages;
+using Jarvis.Server.Platform.Tools;
+using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
+
+namespace Jarvis.Server.Automation.PendingUpdates;
+
+/// <summary>Lists and refreshes the package updates of one guest. <see cref="UpgradeTools"/> refreshes those of a container.</summary>
+internal sealed class GuestPackageTools(TargetResolver resolver, GuestAptRunner apt, PendingUpdateCache cache)
+{
+    private const int MaxListedPackages = 50;
+
+    [Tool(
+        Tier.Yellow,
+        Outside = true,
+        Scope = ScopeAccess.AnyScope,
+        TimeoutSeconds = 300,
+        Plan = nameof(PlanGetGuestUpdatesAsync)
+    )]
+    [Description(
+        "Lists the available package updates in one running Linux VM or container, from its own package lists. "
+            + "Does not refresh those lists."
+    )]
+    [Examples(
+        "which packages are upgradable inside {guest}",
+        "list the outdated packages of the VM {guest}",
+        "apt list --upgradable in {guest}",
+        "name the security updates waiting inside {guest}"
+    )]
+    [ChangesNothing]
+    [Phrase("list the updates of {guest}")]
+    [Traits(ToolTraits.Foreground)]
+    [OfferedTo(Audiences.LargeInvestigation)]
+    public async Task<GuestPackageUpdates> GetGuestUpdatesAsync(
+        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        var system = await InspectAsync(handle, cancellationToken);
+        var pending = await apt.ListAsync(handle, system, cancellationToken);
+        await cache.SaveUnrefreshedAsync(
+            handle.Cluster,
+            handle.Vmid,
+            apt.GetHost(handle),
+            pending,
+            system.OtherManager,
+            cancellationToken
+        );
+        var packages = pending.Steps.OrderByDescending(step => step.IsSecurity).Select(step => step.Package);
+        return new(
+            handle.Cluster.Key,
+            handle.Vmid,
+            handle.Guest.Name,
+            pending.Steps.Count,
+            pending.SecurityCount,
+            [.. packages.Take(MaxListedPackages)],
+            "Updates that were published after the guest last refreshed its package lists are missing."
+        );
+    }
+
+    [
+        Tool(
+            Tier.Yellow,
+            Outside = true,
+            Scope = ScopeAccess.AnyScope,
+            TimeoutSeconds = 1800,
+            Plan = nameof(PlanRefreshAsync)
+        ),
+        Description(
+            "Refreshes the package lists (apt update) of a running Linux VM through its guest agent, "
+                + "and counts its pending updates. Installs nothing."
+        )
+    ]
+    [Examples(
+        "check the VM {guest} for updates",
+        "count the pending updates of the VM {guest}",
+        "run apt update in the virtual machine {guest}",
+        "look for security updates through the guest agent of {guest}"
+    )]
+    [NoReadBack(UpgradeTools.NoRefreshReadBack)]
+    [Phrase("check {guest} for updates")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.Slow)]
+    public async Task<PendingGuestUpdates> RefreshVmUpdatesAsync(
+        [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
+        ToolRun run,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        cache.Invalidate(handle.Cluster, handle.Vmid);
+        var system = await InspectAsync(handle, cancellationToken);
+        var pending = await apt.CheckAsync(handle, system, run, cancellationToken);
+        return cache.Save(handle.Cluster, handle.Vmid, pending, system.OtherManager);
+    }
+
+    private static WrongStateException CreateRefusal(GuestHandle handle, string reason) =>
+        new($"Cannot check {handle.Guest.DisplayName} for updates. {reason}");
+
+    /// <summary>Refuses a guest that does not run, or in which Jarvis cannot run commands.</summary>
+    private static async Task RequireCommandsAsync(GuestHandle handle, CancellationToken cancellationToken)
+    {
+        var obstacle =
+            handle.Guest.Status is GuestStatus.Running
+                ? GuestUpdatePlanner.FindCommandObstacle(handle, await handle.ReadConfigAsync(cancellationToken))
+                : "It is not running.";
+        if (obstacle is not null)
+        {
+            throw CreateRefusal(handle, obstacle);
+        }
+    }
+
+    private async Task<GuestSystem> InspectAsync(GuestHandle handle, CancellationToken cancellationToken)
+    {
+        var system = await apt.InspectAsync(handle, cancellationToken);
+        if (!system.UsesApt && system.OtherManager is null)
+        {
+            cache.SaveError(handle.Cluster, handle.Vmid, GuestSystem.UnsupportedReason);
+            throw CreateRefusal(handle, GuestSystem.UnsupportedReason);
+        }
+
+        return system;
+    }
+
+    private async Task<Plan> PlanGetGuestUpdatesAsync(
+        GuestRef guest,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        await RequireCommandsAsync(handle, cancellationToken);
+        return new() { Summary = $"Query the package manager of {handle.DisplayName} for updates, as root." };
+    }
+
+    private async Task<Plan> PlanRefreshAsync(GuestRef guest, ClusterKey? cluster, CancellationToken cancellationToken)
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        if (handle.Type is not GuestType.Qemu)
+        {
+            throw CreateRefusal(handle, "It is a container. Check it on the Updates page.");
+        }
+
+        await RequireCommandsAsync(handle, cancellationToken);
+        return new() { Summary = $"Refresh the package lists of {handle.DisplayName}, and count its updates." };
+    }
+}
