@@ -15,6 +15,7 @@ const licenseFile = /^((un)?licen[cs]e|copying)/i
 const standardTexts = {
   MIT: readText(repo, 'LICENSE').replace(/^[^]*?(?=Permission is hereby)/, ''),
   'Apache-2.0': readText('/usr/share/common-licenses/Apache-2.0'),
+  'BSD-2-Clause': readText(repo, 'packaging/licenses/BSD-2-Clause.txt'),
 }
 
 /** Packages whose metadata names a licence file instead of an SPDX identifier. */
