@@ -61,7 +61,7 @@ internal static partial class ConfigurationPage
         }
         ```
 
-        A file can be UTF-8 or UTF-16, with any line endings, and at most 1 MiB. A `null` value is the same as a missing key.
+        A file can be UTF-8, or UTF-16 with a byte order mark. It can have any line endings and at most 1 MiB. A `null` value is the same as a missing key.
 
         ## Values
 
@@ -77,7 +77,7 @@ internal static partial class ConfigurationPage
 
         | Problem | Result |
         |---|---|
-        | A file is invalid, empty or unreadable, or a named file is missing | Every command prints the file, line and cause, and exits with 78. |
+        | A file is invalid, empty or unreadable, or a named file is missing | Every command prints the file, the cause and the line of a syntax error, and exits with 78. |
         | A value cannot be used | The server prints the key and the allowed values, and exits with 78. `doctor` prints the same and exits with 1. |
         | An unknown key under `Safety`, or one that resembles a protection, such as `JARVIS_SAFETY_PROTECTEDGUESTS` | The same, with the most similar key |
         | Any other unknown key, section or variable | A warning with the most similar key |

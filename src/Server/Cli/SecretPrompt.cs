@@ -31,7 +31,9 @@ internal static class SecretPrompt
             var password = PasswordText.FromText(await input.ReadLineAsync(cancellationToken) ?? "");
             if (password.Value.Any(c => c is '\0' or '\uFFFD'))
             {
-                throw new IOException($"Standard input is not valid UTF-8. Use {fileFlag} for other encodings.");
+                throw new IOException(
+                    $"Standard input is not valid UTF-8. Send UTF-8, or name a file with {fileFlag}."
+                );
             }
 
             return await WarnIfAmbiguousAsync(password, args.Console);

@@ -2,6 +2,8 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
+using Jarvis.Server.Platform.Hosting;
+using Jarvis.Server.Platform.Inputs;
 using YamlDotNet.Core;
 using YamlDotNet.RepresentationModel;
 
@@ -32,11 +34,7 @@ internal static class ScenarioReader
     ];
 
     /// <param name="id">One of <see cref="Ids"/>.</param>
-    public static Scenario Read(string id)
-    {
-        using var reader = new StreamReader(typeof(ScenarioReader).Assembly.GetManifestResourceStream(Prefix + id)!);
-        return Parse(id, reader.ReadToEnd());
-    }
+    public static Scenario Read(string id) => Parse(id, EmbeddedText.Read(typeof(ScenarioReader), Prefix + id));
 
     /// <summary>Reads the embedded scenarios, or the <c>.yaml</c> files of a folder, by their IDs.</summary>
     /// <exception cref="FormatException">A file is unreadable or invalid. The message says which and why.</exception>
@@ -87,7 +85,7 @@ internal static class ScenarioReader
     private static Scenario ReadFile(FileInfo file) =>
         file.Length > MaxFileBytes
             ? throw new FormatException($"{GetId(file)}: a scenario must not exceed {MaxFileBytes / 1024} KiB.")
-            : Parse(GetId(file), File.ReadAllText(file.FullName));
+            : Parse(GetId(file), TextFile.Read(file.FullName));
 
     private static IEnumerable<string> Validate(Scenario scenario)
     {

@@ -21,15 +21,15 @@ public sealed class PasswordFileTests : IDisposable
         );
 
     [Fact]
-    public void Invalid_bytes_on_a_later_line_do_not_change_the_password()
-    {
-        byte[] content = [.. Encoding.UTF8.GetBytes($"{Password}\n"), 0xFC];
-
-        var password = PasswordText.FromFile(_folder.Save("password", content));
-
-        Assert.Equal(Password, password.Value);
-        Assert.Null(password.Warning);
-    }
+    public void A_file_in_another_encoding_is_refused_instead_of_misread() =>
+        Assert.All(
+            SavedFiles.GetUnreadableEncodings(Password).Append(Encoding.Unicode.GetBytes("длинныйпароль")),
+            content =>
+                Assert.Equal(
+                    (null, "the password file is not valid UTF-8; save it as UTF-8"),
+                    new AdminPasswordFile(_folder.Save("password", content), "admin").Read()
+                )
+        );
 
     [Theory]
     [InlineData("  hunter2hunter2", "leading white space")]
@@ -67,31 +67,24 @@ public sealed class PasswordFileTests : IDisposable
         Assert.False(await IsAcceptedAsync(server, Password));
     }
 
-    [Theory]
-    [InlineData(null, "Grüße aus Köln")]
-    [InlineData("changed since", "changed since")]
+    [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
-    public async Task An_upgrade_corrects_a_misread_password_unless_it_was_changed(string? changedTo, string expected)
+    public async Task An_unreadable_password_file_leaves_the_account_unchanged()
     {
-        var content = Encoding.Latin1.GetBytes("Grüße aus Köln");
         var data = _folder.File("data");
-        await using (var before = await TestServer.StartAsync(data: data, password: Encoding.UTF8.GetString(content)))
+        await using (var before = await TestServer.StartAsync(data: data, password: Password))
         {
-            Assert.True(await IsAcceptedAsync(before, Encoding.UTF8.GetString(content)));
-        }
-
-        if (changedTo is not null)
-        {
-            Assert.NotNull(PasswordReset.Apply(new(data), "admin", changedTo, keepAccess: false, TimeProvider.System));
+            Assert.True(await IsAcceptedAsync(before, Password));
         }
 
         await using var after = await TestServer.StartAsync(
-            [("Auth:AdminPasswordFile", _folder.Save("password", content))],
+            [("Auth:AdminPasswordFile", _folder.Save("password", Encoding.Latin1.GetBytes("Grüße aus Köln")))],
             data,
             password: null
         );
 
-        Assert.True(await IsAcceptedAsync(after, expected));
+        Assert.True(await IsAcceptedAsync(after, Password));
+        Assert.Contains(after.Log.All, line => line.Contains("save it as UTF-8", StringComparison.Ordinal));
     }
 
     private static async Task<bool> IsAcceptedAsync(TestServer server, string password) =>

@@ -1,3 +1,5 @@
+using Jarvis.Server.Platform.Inputs;
+
 namespace Jarvis.Server.Auth.Accounts;
 
 /// <summary>The configured file that contains the administrator's password.</summary>
@@ -33,6 +35,10 @@ public sealed record AdminPasswordFile(string? File, string User)
                     $"the first line of the password file has {line.Length} characters; "
                         + $"it must have {MinLength} to {LoginRequest.MaxPasswordLength}"
                 );
+        }
+        catch (TextEncodingException)
+        {
+            return (null, "the password file is not valid UTF-8; save it as UTF-8");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

@@ -133,7 +133,7 @@ public sealed partial class PasswordAuthenticator(
                 }
 
                 _ambiguousPassword = password.UnwrappedValue is null ? null : password;
-                await SetAdminAsync(password, cancellationToken);
+                await SetAdminAsync(password.Value, cancellationToken);
             }
 
             _adminInitialized = true;
@@ -163,9 +163,8 @@ public sealed partial class PasswordAuthenticator(
         }
     }
 
-    private async Task SetAdminAsync(PasswordText fromFile, CancellationToken cancellationToken)
+    private async Task SetAdminAsync(string password, CancellationToken cancellationToken)
     {
-        var password = fromFile.Value;
         var existing = await store.FindAccountAsync(admin.User, cancellationToken);
         var now = time.GetUtcNow();
         var account = existing
@@ -190,16 +189,6 @@ public sealed partial class PasswordAuthenticator(
             return;
         }
 
-        // The file is unchanged but was decoded wrongly before. That must not undo a later change to the account.
-        if (
-            fromFile.Utf8Value != password
-            && appliedHashes.Any(hash => Matches(account, hash, fromFile.Utf8Value))
-            && !(existing is { Role: Role.Admin } && Matches(existing, existing.PasswordHash, fromFile.Utf8Value))
-        )
-        {
-            return;
-        }
-
         if (
             appliedHashes.Count == 0
             && existing is { Role: Role.Admin }
@@ -210,10 +199,7 @@ public sealed partial class PasswordAuthenticator(
             return;
         }
 
-        var isReset =
-            existing is not null
-            && !Matches(existing, existing.PasswordHash, password)
-            && !Matches(existing, existing.PasswordHash, fromFile.Utf8Value);
+        var isReset = existing is not null && !Matches(existing, existing.PasswordHash, password);
         account.Role = Role.Admin;
         account.Scope = null;
         account.PasswordHash = hasher.HashPassword(account, password);

@@ -59,7 +59,16 @@ internal static partial class SshKeyFile
             return [""];
         }
 
-        var exact = TextFile.Read(file).TrimEnd('\r', '\n');
+        string exact;
+        try
+        {
+            exact = TextFile.Read(file).TrimEnd('\r', '\n');
+        }
+        catch (TextEncodingException e)
+        {
+            throw new InvalidDataException($"the passphrase in {file} cannot be read. {e.Message}", e);
+        }
+
         var trimmed = PastedText.Trim(exact);
         var unquoted = PastedText.IsQuoted(trimmed) ? trimmed[1..^1] : trimmed;
         return [.. new[] { exact, exact.TrimEnd(), trimmed, unquoted }.Distinct(StringComparer.Ordinal)];

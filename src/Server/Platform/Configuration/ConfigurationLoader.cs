@@ -57,7 +57,8 @@ internal sealed class ConfigurationLoader(string programFolder, IReadOnlyDiction
         var namedFile = flags.Find(IsFileFlag)?.Value;
         flags.RemoveAll(IsFileFlag);
 
-        var merger = new SettingsMerger(new SettingsCatalog(SettingsClass.Discover(ServerAssemblies.All)));
+        var catalog = new SettingsCatalog(SettingsClass.Discover(ServerAssemblies.All));
+        var merger = new SettingsMerger(catalog);
         // An installation that relies on the general default, ./data, keeps its data.
         if (IsPackage && !File.Exists("data/jarvis.db"))
         {
@@ -68,8 +69,10 @@ internal sealed class ConfigurationLoader(string programFolder, IReadOnlyDiction
         var declared = new List<Setting>();
         foreach (var (path, namedBy) in FindFiles(namedFile, environmentName))
         {
-            if (ConfigurationFile.Read(path) is { } settings)
+            if (ConfigurationFile.Read(path) is { } content)
             {
+                // An empty list of entries, such as "Clusters": [], is read as an empty value.
+                var settings = content.Where(s => s.Value.Length > 0 || !catalog.IsParent(s.Key)).ToList();
                 files.Add(path);
                 declared.AddRange(settings);
                 merger.Add(settings);

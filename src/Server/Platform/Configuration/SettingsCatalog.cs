@@ -7,6 +7,12 @@ namespace Jarvis.Server.Platform.Configuration;
 internal sealed record KnownSetting(string Pattern, PropertyInfo Property, bool IsList)
 {
     public string[] Segments { get; } = Pattern.Split(':');
+
+    /// <summary>Whether the pattern and a key agree in all segments that both have.</summary>
+    public bool SharesPrefix(string[] keySegments) =>
+        Segments
+            .Zip(keySegments)
+            .All(p => p.First == "*" || p.First.Equals(p.Second, StringComparison.OrdinalIgnoreCase));
 }
 
 /// <summary>Looks up configuration keys in the options classes, and suggests a key for a misspelt one.</summary>
@@ -38,9 +44,15 @@ internal sealed class SettingsCatalog
         return _bySection[segments[0]]
             .FirstOrDefault(s =>
                 (segments.Length == s.Segments.Length || (s.IsList && segments.Length == s.Segments.Length + 1))
-                && s.Segments.Zip(segments)
-                    .All(p => p.First == "*" || p.First.Equals(p.Second, StringComparison.OrdinalIgnoreCase))
+                && s.SharesPrefix(segments)
             );
+    }
+
+    /// <summary>Whether the key has settings below it, as <c>Clusters</c> does.</summary>
+    public bool IsParent(string key)
+    {
+        var segments = key.Split(':');
+        return _bySection[segments[0]].Any(s => segments.Length < s.Segments.Length && s.SharesPrefix(segments));
     }
 
     /// <summary>Returns the pattern of the setting that a misspelt, misplaced or wrapped key most likely means.</summary>

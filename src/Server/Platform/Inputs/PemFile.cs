@@ -3,14 +3,25 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Jarvis.Server.Platform.Inputs;
 
-/// <summary>Reads certificates and keys regardless of encoding, line endings, indentation and surrounding quotes.</summary>
+/// <summary>Reads certificates and keys regardless of line endings, indentation and surrounding quotes.</summary>
 internal static class PemFile
 {
     /// <summary>Returns the text with LF line endings and no padding.</summary>
+    /// <exception cref="CryptographicException">The file is not text.</exception>
     public static string Read(string path)
     {
-        var lines = PastedText.Clean(TextFile.Read(path)).ReplaceLineEndings("\n").Split('\n');
-        return string.Join('\n', lines.Select(TrimLine)) + "\n";
+        try
+        {
+            var lines = PastedText.Clean(TextFile.Read(path)).ReplaceLineEndings("\n").Split('\n');
+            return string.Join('\n', lines.Select(TrimLine)) + "\n";
+        }
+        catch (TextEncodingException e)
+        {
+            throw new CryptographicException(
+                $"{path} is not PEM text. Save the file as UTF-8, or convert a DER or PKCS #12 file to PEM with openssl.",
+                e
+            );
+        }
     }
 
     /// <summary>Returns PEM text that contains at least one certificate.</summary>
@@ -23,7 +34,7 @@ internal static class PemFile
             throw new CryptographicException(
                 pem.Contains("PRIVATE KEY-----", StringComparison.Ordinal)
                     ? $"{path} contains a private key but no certificate."
-                    : $"{path} has no BEGIN CERTIFICATE line. Convert a DER or PKCS #12 file to PEM with openssl."
+                    : $"{path} has no BEGIN CERTIFICATE line."
             );
         }
 

@@ -1,14 +1,19 @@
 using System.Text;
-using System.Text.Unicode;
 
 namespace Jarvis.Server.Platform.Inputs;
 
-/// <summary>Reads a small text file in any encoding that common editors and shells write.</summary>
+/// <summary>Reads a small text file in UTF-8, or in the encoding that its byte order mark names.</summary>
 internal static class TextFile
 {
     public const int MaxBytes = 1024 * 1024;
 
-    /// <exception cref="IOException">The file cannot be read or is larger than <see cref="MaxBytes"/>.</exception>
+    // Without its own byte order mark, the reader would replace this encoding with a lenient one for a file that has it.
+    private static readonly UTF8Encoding StrictUtf8 = new(
+        encoderShouldEmitUTF8Identifier: true,
+        throwOnInvalidBytes: true
+    );
+
+    /// <exception cref="IOException">The file cannot be read or decoded, or is larger than <see cref="MaxBytes"/>.</exception>
     /// <exception cref="UnauthorizedAccessException">The file cannot be opened.</exception>
     public static string Read(string path) => Decode(ReadBytes(path));
 
@@ -24,53 +29,31 @@ internal static class TextFile
             content.Write(buffer[..count]);
             if (content.Length > MaxBytes)
             {
-                throw new IOException("The file is larger than 1 MiB.");
+                throw new IOException("The file is larger than the limit of 1 MiB.");
             }
         }
 
         return content.ToArray();
     }
 
-    /// <summary>Decodes UTF-8 and UTF-16 with or without a byte order mark, UTF-32 with one, and Windows-1252.</summary>
-    public static string Decode(ReadOnlySpan<byte> bytes)
+    /// <exception cref="TextEncodingException">The bytes are neither UTF-8 nor text with a byte order mark.</exception>
+    public static string Decode(byte[] bytes)
     {
-        var encoding = DetectEncoding(bytes);
-        if (encoding is UnicodeEncoding && bytes.Length % 2 == 1 && bytes[^1] == '\n')
+        try
         {
-            // A Unix tool appended a one-byte line break.
-            bytes = bytes[..^1];
+            using var reader = new StreamReader(new MemoryStream(bytes), StrictUtf8);
+            var text = reader.ReadToEnd();
+
+            // UTF-16 without a mark can be valid UTF-8, full of control characters. With a mark, half a character at
+            // its end is replaced instead of refused.
+            return text.AsSpan().ContainsAnyInRange('\0', '\u0006') || text.EndsWith('\uFFFD')
+                ? throw new TextEncodingException()
+                : text;
         }
-
-        return encoding.GetString(bytes).TrimStart('\uFEFF');
-    }
-
-    public static Encoding DetectEncoding(ReadOnlySpan<byte> bytes) =>
-        bytes switch
+        catch (DecoderFallbackException)
         {
-            [0xFF, 0xFE, 0, 0, ..] => Encoding.UTF32,
-            [0, 0, 0xFE, 0xFF, ..] => new UTF32Encoding(bigEndian: true, byteOrderMark: true),
-            [0xFF, 0xFE, ..] => Encoding.Unicode,
-            [0xFE, 0xFF, ..] => Encoding.BigEndianUnicode,
-            [0xEF, 0xBB, 0xBF, ..] => Encoding.UTF8,
-            _ when HasUtf16HighBytes(bytes, offset: 1) => Encoding.Unicode,
-            _ when HasUtf16HighBytes(bytes, offset: 0) => Encoding.BigEndianUnicode,
-            _ when Utf8.IsValid(bytes) => Encoding.UTF8,
-            _ => CodePagesEncodingProvider.Instance.GetEncoding(1252) ?? Encoding.Latin1,
-        };
-
-    // In UTF-16, the high byte of a Latin, Greek, Cyrillic, Hebrew or Arabic letter is below 7. Other encodings use
-    // those bytes only for control characters.
-    private static bool HasUtf16HighBytes(ReadOnlySpan<byte> bytes, int offset)
-    {
-        var count = 0;
-        for (var i = offset; i < bytes.Length; i += 2)
-        {
-            if (bytes[i] < 7)
-            {
-                count++;
-            }
+            // Its message quotes the bytes, which may be part of a secret.
+            throw new TextEncodingException();
         }
-
-        return count * 4 > bytes.Length;
     }
 }

@@ -58,6 +58,11 @@ internal sealed partial class ApiKeySource(
 
             key = PastedText.Clean(KeyPrefix().Replace(PastedText.Clean(text), ""));
         }
+        catch (TextEncodingException)
+        {
+            error = $"{Location} is not valid UTF-8; save it as UTF-8";
+            return false;
+        }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             error = $"{Location} cannot be read";

@@ -39,10 +39,14 @@ internal sealed record ExternalKey(string File, string Source)
             );
         }
 
-        byte[] content;
+        byte[] material;
         try
         {
-            content = TextFile.ReadBytes(File);
+            material = GetMaterial(TextFile.ReadBytes(File));
+        }
+        catch (TextEncodingException e)
+        {
+            throw new SecretUnavailableException($"The key file of {Source} cannot be read. {e.Message}");
         }
         catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
         {
@@ -58,9 +62,6 @@ internal sealed record ExternalKey(string File, string Source)
             );
         }
 
-        // A text key stays the same key when an editor or a password manager changes the padding around it.
-        var text = PastedText.Clean(TextFile.Decode(content));
-        var material = Ascii.IsValid(text) ? Encoding.ASCII.GetBytes(text) : content;
         if (material.Length < SecretKey.Length)
         {
             throw new SecretUnavailableException(
@@ -70,5 +71,20 @@ internal sealed record ExternalKey(string File, string Source)
         }
 
         return new(HKDF.DeriveKey(HashAlgorithmName.SHA256, material, SecretKey.Length, info: [.. "jarvis keyring"u8]));
+    }
+
+    /// <summary>A text key stays the same key when an editor or a password manager changes the padding around it.</summary>
+    private static byte[] GetMaterial(byte[] content)
+    {
+        try
+        {
+            var text = PastedText.Clean(TextFile.Decode(content));
+            return Ascii.IsValid(text) ? Encoding.ASCII.GetBytes(text) : content;
+        }
+        catch (TextEncodingException) when (!Ascii.IsValid(content))
+        {
+            // The key consists of random bytes.
+            return content;
+        }
     }
 }

@@ -143,7 +143,7 @@ public sealed class ErrorCatalogTests : IDisposable
     [InlineData("utf-8", "\r\n", "  ")]
     [InlineData("utf-16", "\r\n", "  ")]
     [InlineData("utf-16BE", "\r", "  ")]
-    [InlineData("iso-8859-1", "\n", "\t")]
+    [InlineData("utf-8", "\n", "\t")]
     public void Files_are_read_as_editors_save_them(string encoding, string lineEnd, string indentation)
     {
         var text = $"---\n# Größe\n{Widget.Replace("is jammed", "ist blöd")}".Replace("\n  ", $"\n{indentation}");

@@ -2,6 +2,8 @@ using System.Text;
 using Jarvis.Server.Gate;
 using Jarvis.Server.Platform.Configuration;
 using Jarvis.Server.Platform.Hosting;
+using Jarvis.Server.Platform.Inputs;
+using Jarvis.Server.Tests.Platform.Inputs;
 using Microsoft.Extensions.Configuration;
 
 namespace Jarvis.Server.Tests.Platform.Configuration;
@@ -87,15 +89,11 @@ public sealed class ConfigurationLoaderTests : IDisposable
     [InlineData("""{ "Jarvis": { "Safety": { "ProtectedGuests": [100] } } }""", "Safety:ProtectedGuests")]
     [InlineData("""{ "ProtectedGuests": [100] }""", "Safety:ProtectedGuests")]
     [InlineData("""{ "Cluster": [{ "Key": "main" }] }""", "Clusters:*:Key")]
-    public void An_unknown_section_is_reported_with_a_suggestion_and_its_line(string json, string suggestion)
+    public void An_unknown_section_is_reported_with_a_suggestion_and_its_file(string json, string suggestion)
     {
         var file = Write("appsettings.json", $"\n{json}");
 
-        Assert.EndsWith(
-            $"did you mean {suggestion}? ({file}, line 2)",
-            Assert.Single(Warnings()),
-            StringComparison.Ordinal
-        );
+        Assert.EndsWith($"did you mean {suggestion}? ({file})", Assert.Single(Warnings()), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -123,7 +121,7 @@ public sealed class ConfigurationLoaderTests : IDisposable
     {
         Write(
             "appsettings.json",
-            """{ "//": "a note", "Clusters": [], "Safety": { "ProtectedGuests": [], "PlanSeconds": null } }"""
+            """{ "//": "a note", "Clusters": [], "Agent": { "OpenAiCompatible": [] }, "Data": {}, "Safety": { "ProtectedGuests": [], "PlanSeconds": null } }"""
         );
         foreach (var name in new[] { "JARVIS_TOKEN", "JARVIS_LONG", "JARVIS_ADMIN_PASSWORD_FILE", "TERMINAL", "PATH" })
         {
@@ -261,9 +259,7 @@ public sealed class ConfigurationLoaderTests : IDisposable
     [InlineData("utf-8", true, "\r\n")]
     [InlineData("utf-8", false, "\r")]
     [InlineData("utf-16", true, "\r\n")]
-    [InlineData("utf-16", false, "\r\n")]
     [InlineData("utf-16BE", true, "\n")]
-    [InlineData("utf-16BE", false, "\n")]
     public void A_file_gives_the_same_settings_however_it_was_saved(string encodingName, bool bom, string newline)
     {
         var encoding = Encoding.GetEncoding(encodingName);
@@ -281,11 +277,11 @@ public sealed class ConfigurationLoaderTests : IDisposable
     [InlineData("{\n\"a\": 1\n\"b\": 2\n}", "line 3: a comma is missing")]
     [InlineData("{\r\n\u201Ca\u201D: 1\r\n}", "line 2: typographic quotes")]
     [InlineData("{\n'a': 1\n}", "line 2: single quotes")]
-    [InlineData("{\n\"a\": 1,\n\"A\": 2\n}", "line 3: duplicate key A, first set on line 2")]
     [InlineData("{\n\"a\": NaN\n}", "line 2: the value is not valid JSON")]
     [InlineData("{\n\"a\": \"x\"", "line 2: a closing quote, bracket or brace is missing")]
     [InlineData("{}\n}", "line 2: unexpected character")]
-    [InlineData("[]", "line 1: the settings must be a JSON object")]
+    [InlineData("Port = 1", "line 1: the settings must be a JSON object")]
+    [InlineData("{\n\"a\": \"C:\\data\"\n}", "line 2: a backslash")]
     [InlineData(" \n", "line 1: the file is empty")]
     public void An_invalid_file_is_reported_with_its_line_and_cause(string json, string cause)
     {
@@ -296,20 +292,36 @@ public sealed class ConfigurationLoaderTests : IDisposable
         Assert.StartsWith($"{file}, {cause}", error.Message, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public void A_value_in_a_legacy_encoding_is_refused()
+    [Theory]
+    [InlineData("""{ "a": 1, "A": 2 }""", "duplicate key 'A'")]
+    [InlineData("[]", "must be an object")]
+    [InlineData("""{ "a": thesecret, "b": "thesecret" }""", "unexpected character")]
+    public void An_invalid_file_is_reported_without_its_values(string json, string cause)
     {
-        File.WriteAllText(_folder.File("appsettings.json"), """{ "Data": { "Folder": "Büro" } }""", Encoding.Latin1);
+        var file = Write("appsettings.json", json);
 
         var error = Assert.Throws<ConfigurationException>(() => Load());
 
-        Assert.Contains("Data:Folder is not valid UTF-8", error.Message, StringComparison.Ordinal);
+        Assert.StartsWith(file, error.Message, StringComparison.Ordinal);
+        Assert.Contains(cause, error.Message, StringComparison.Ordinal);
+        Assert.DoesNotContain("thesecret", error.ToString(), StringComparison.Ordinal);
     }
+
+    [Fact]
+    public void A_file_in_another_encoding_is_refused() =>
+        Assert.All(SavedFiles.GetUnreadableEncodings("""{ "Data": { "Folder": "Büro" } }"""), content =>
+        {
+            var file = _folder.Save("appsettings.json", content);
+
+            var error = Assert.Throws<ConfigurationException>(() => Load());
+
+            Assert.Equal($"{file} cannot be read: The text is not valid UTF-8. Save the file as UTF-8.", error.Message);
+        });
 
     [Fact]
     public void An_oversized_file_is_refused()
     {
-        Write("appsettings.json", "{}" + new string(' ', ConfigurationFile.MaxBytes));
+        Write("appsettings.json", "{}" + new string(' ', TextFile.MaxBytes));
 
         var error = Assert.Throws<ConfigurationException>(() => Load());
 

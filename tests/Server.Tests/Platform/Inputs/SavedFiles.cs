@@ -7,14 +7,22 @@ internal static class SavedFiles
 {
     public static IEnumerable<byte[]> GetEncodings(string text)
     {
-        Encoding[] encodings = [Encoding.UTF8, Encoding.Unicode, Encoding.BigEndianUnicode];
-        foreach (var encoding in encodings)
+        yield return Encoding.UTF8.GetBytes(text);
+        foreach (var encoding in (Encoding[])[Encoding.UTF8, Encoding.Unicode, Encoding.BigEndianUnicode])
         {
-            yield return encoding.GetBytes(text);
             yield return encoding.GetBytes("\uFEFF" + text.ReplaceLineEndings("\r\n"));
         }
+    }
 
-        yield return CodePagesEncodingProvider.Instance.GetEncoding(1252)!.GetBytes(text);
+    /// <summary>The encodings that cannot be read without guessing. Windows-1252 needs text that is not ASCII.</summary>
+    public static IEnumerable<byte[]> GetUnreadableEncodings(string text)
+    {
+        var windows1252 = CodePagesEncodingProvider.Instance.GetEncoding(1252)!.GetBytes(text);
+        yield return windows1252;
+        yield return [.. Encoding.UTF8.Preamble, .. windows1252];
+        yield return Encoding.Unicode.GetBytes(text);
+        yield return Encoding.BigEndianUnicode.GetBytes(text);
+        yield return [.. Encoding.Unicode.GetBytes("\uFEFF" + text), (byte)'\n'];
     }
 
     public static IEnumerable<byte[]> GetVariants(string text)

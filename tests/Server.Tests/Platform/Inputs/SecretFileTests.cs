@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using System.Text;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Platform.Inputs;
@@ -50,6 +51,37 @@ public sealed class SecretFileTests : IDisposable
 
         Assert.Contains(cause, error, StringComparison.Ordinal);
         Assert.DoesNotContain("hunter2", error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Every_reader_asks_for_UTF_8_instead_of_guessing_an_encoding() =>
+        Assert.All(SavedFiles.GetUnreadableEncodings("“hunter2”"), content =>
+        {
+            var file = _folder.Save("secret", content);
+            var key = SaveEncryptedKey("hunter2");
+            string?[] errors =
+            [
+                ApiKeySource.ValidateFile(file),
+                Assert.Throws<TextEncodingException>(() => ApiToken.ReadFile(file)).Message,
+                Assert.Throws<CryptographicException>(() => PemFile.ReadCertificates(file)).Message,
+                Assert.Throws<InvalidDataException>(() => SshKeyFile.LoadPrivateKey(key, file)).Message,
+            ];
+
+            Assert.All(errors, error => Assert.Contains("as UTF-8", error, StringComparison.Ordinal));
+        });
+
+    [Fact]
+    public void A_key_file_can_be_binary_but_not_UTF_16_without_a_mark()
+    {
+        var binary = new ExternalKey(_folder.Save("binary", SHA256.HashData("key"u8)), "Secrets:KeyFile");
+        var text = new ExternalKey(
+            _folder.Save("text", Encoding.Unicode.GetBytes(new string('k', 44))),
+            "Secrets:KeyFile"
+        );
+
+        Assert.NotNull(binary.Load(_folder.File("data")));
+        var error = Assert.Throws<SecretUnavailableException>(() => text.Load(_folder.File("data")));
+        Assert.Contains("Save the file as UTF-8", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]
