@@ -8,6 +8,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events.Hubs;
 using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Realtime;
+using Jarvis.Server.Voice.Sessions;
 using MessagePack;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.AspNetCore.SignalR.Protocol;
@@ -106,6 +107,19 @@ public sealed class JsonContractFormatterResolverTests
         Jarvis.Architecture.Golden.Matches(
             "../../../../web/tests/contract/calls.golden.json",
             calls.ToJsonString(new() { WriteIndented = true }) + "\n"
+        );
+    }
+
+    [Theory]
+    [InlineData("7")]
+    [InlineData("\"7\"")]
+    [InlineData("\"shout\"")]
+    public void An_unknown_value_of_an_enum_is_refused(string json)
+    {
+        var packed = MessagePackSerializer.ConvertFromJson(json, PackOptions, TestContext.Current.CancellationToken);
+
+        Assert.Throws<MessagePackSerializationException>(() =>
+            MessagePackSerializer.Deserialize<VoiceMode>(packed, PackOptions, TestContext.Current.CancellationToken)
         );
     }
 
