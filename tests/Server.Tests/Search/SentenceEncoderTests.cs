@@ -10,11 +10,13 @@ public sealed class SentenceEncoderTests
     [InlineData("Hello, World!", "[CLS] hello , world ! [SEP]")]
     [InlineData("embeddings\tof\0", "[CLS] em ##bed ##ding ##s of [SEP]")]
     [InlineData("a 😀 b", "[CLS] a [UNK] b [SEP]")]
+    [InlineData("cpu > 90%\nnow [SEP]", "[CLS] cpu > 90 % now [ sep ] [SEP]")]
     public void Text_is_split_into_the_longest_known_pieces(string text, string expected)
     {
-        var vocabulary = File.ReadAllLines(Path.Combine(TestEncoderModel.Folder, SentenceEncoder.VocabularyFile));
+        var file = Path.Combine(TestEncoderModel.Folder, SentenceEncoder.VocabularyFile);
+        var vocabulary = File.ReadAllLines(file);
 
-        var ids = new WordPieceTokenizer(vocabulary).Tokenize(text, 128);
+        var ids = SentenceEncoder.OpenTokenizer(file).EncodeToIds(text);
 
         Assert.Equal(expected, string.Join(' ', ids.Select(id => vocabulary[id])));
     }

@@ -1,13 +1,15 @@
 using System.Numerics.Tensors;
+using System.Text.RegularExpressions;
 using Jarvis.Server.Platform.Onnx;
 using Microsoft.ML.OnnxRuntime;
+using Microsoft.ML.Tokenizers;
 
 namespace Jarvis.Server.Search.Embeddings;
 
 /// <summary>
 /// all-MiniLM-L6-v2 on ONNX Runtime. Maps a sentence to an embedding; similar sentences have a high cosine similarity.
 /// </summary>
-internal sealed class SentenceEncoder(InferenceSession session, WordPieceTokenizer tokenizer) : IDisposable
+internal sealed partial class SentenceEncoder(InferenceSession session, BertTokenizer tokenizer) : IDisposable
 {
     public const string Name = "all-MiniLM-L6-v2";
     public const string ModelFile = "minilm.onnx";
@@ -24,7 +26,7 @@ internal sealed class SentenceEncoder(InferenceSession session, WordPieceTokeniz
     /// <exception cref="DllNotFoundException">ONNX Runtime is missing or damaged.</exception>
     public static SentenceEncoder Open(string folder)
     {
-        var tokenizer = new WordPieceTokenizer(File.ReadLines(Path.Combine(folder, VocabularyFile)));
+        var tokenizer = OpenTokenizer(Path.Combine(folder, VocabularyFile));
         var file = Path.Combine(folder, ModelFile);
         // ONNX Runtime reports a missing file like a damaged one.
         File.OpenHandle(file).Dispose();
@@ -47,6 +49,27 @@ internal sealed class SentenceEncoder(InferenceSession session, WordPieceTokeniz
         }
     }
 
+    /// <exception cref="InvalidDataException">The file is not the vocabulary of a BERT model.</exception>
+    internal static BertTokenizer OpenTokenizer(string file)
+    {
+        // Unlike the model's reference, the library's basic tokenization drops symbols and joins words across lines.
+        var options = new BertOptions
+        {
+            ApplyBasicTokenization = false,
+            SplitOnSpecialTokens = false,
+            Normalizer = LowerCaseNormalizer.Instance,
+            PreTokenizer = new RegexPreTokenizer(WordOrSymbol, specialTokens: null),
+        };
+        try
+        {
+            return BertTokenizer.Create(file, options);
+        }
+        catch (ArgumentException e)
+        {
+            throw new InvalidDataException($"{file} is damaged or is not the vocabulary of {Name}.", e);
+        }
+    }
+
     /// <summary>Returns a unit vector, or all zeros for empty text.</summary>
     public float[] Encode(string text)
     {
@@ -56,7 +79,7 @@ internal sealed class SentenceEncoder(InferenceSession session, WordPieceTokeniz
             return embedding;
         }
 
-        var tokens = tokenizer.Tokenize(text, MaxTokens);
+        long[] tokens = [.. tokenizer.EncodeToIds(text, MaxTokens, out _, out _)];
         long[] shape = [1, tokens.Length];
         using var options = new RunOptions();
         using var ids = OrtValue.CreateTensorValueFromMemory(tokens, shape);
@@ -80,4 +103,7 @@ internal sealed class SentenceEncoder(InferenceSession session, WordPieceTokeniz
         session.Dispose();
         OnnxEnvironment.ReleaseFreeMemory();
     }
+
+    [GeneratedRegex(@"[\p{L}\p{Nd}]+|[\p{P}\p{S}]|\p{Cs}{1,2}")]
+    private static partial Regex WordOrSymbol { get; }
 }
