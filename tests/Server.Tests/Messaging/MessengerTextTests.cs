@@ -12,8 +12,20 @@ public sealed class MessengerTextTests
     [InlineData("| Name | CPU |\n|---|--:|\n| db | 4 |", "Name · CPU\ndb · 4")]
     [InlineData("```sh\nls **a**\n```", "ls **a**")]
     [InlineData("a\u202eb\n|", "ab\n|")]
+    [InlineData("Two:\n\n1. one\n   - nested\n2. two\n\nEnd", "Two:\n\n1. one\n  - nested\n2. two\n\nEnd")]
+    [InlineData("<none> __init__.py 2*3*4 a | b [x] &#x202e;", "<none> __init__.py 2*3*4 a | b [x] &#x202e;")]
+    [InlineData("[ERROR]: timeout", "[ERROR]: timeout")]
+    [InlineData("[a](https://b.example/c_(d)&#x202e;)", "a (https://b.example/c_(d))")]
     public void Markdown_becomes_plain_text_that_hides_nothing(string markdown, string expected) =>
         Assert.Equal(expected, MessengerText.FromMarkdown(markdown, dashboard: null));
+
+    [Fact]
+    public void Text_that_is_nested_too_deeply_is_sent_as_it_is()
+    {
+        var text = new string('>', 20_000) + " text";
+
+        Assert.Equal(text, MessengerText.FromMarkdown(text, dashboard: null));
+    }
 
     [Fact]
     public void A_link_to_a_dashboard_page_gets_the_address_or_is_left_out()

@@ -54,6 +54,18 @@ public sealed partial class ManualTests
         Assert.EndsWith("| one | two |\n\n…", passage, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_long_list_of_steps_is_cut_after_a_whole_step()
+    {
+        const string step = "1. Run:\n\n   ```sh\n   ls\n   ```";
+        var steps = string.Join("\n\n", Enumerable.Repeat(step, 100));
+
+        var passage = ManualParser.Parse("a.md", $"# A\n\n{steps}").Sections[0].Passage;
+
+        Assert.InRange(passage.Length, 100, 1_000);
+        Assert.EndsWith(step, passage, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("a.md", "# A\n<!-- not indexed -->\nText.")]
     [InlineData("development/decisions/a.md", "# A\nText.")]

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using System.Threading.Channels;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Conversations;
@@ -6,6 +5,7 @@ using Jarvis.Server.Events;
 using Jarvis.Server.Notifications;
 using Jarvis.Server.Notifications.Outbox;
 using Jarvis.Server.Platform.Callers;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Workers;
 
@@ -15,7 +15,7 @@ namespace Jarvis.Server.Assistant.StandingRequests;
 /// Delivers the stored reports, one at a time and at least once: a server stop in between causes a duplicate, not a loss.
 /// It has no timer. A report can wait for a model, which the timer of the reminders must not.
 /// </summary>
-internal sealed partial class StandingReportWorker(
+internal sealed class StandingReportWorker(
     StandingRequestStore store,
     StandingQuestionRunner questions,
     ConversationStore conversations,
@@ -109,7 +109,7 @@ internal sealed partial class StandingReportWorker(
             Kind = NotificationKind.Message,
             Severity = Severity.Info,
             Title = report[..titleEnd],
-            Text = $"{report[titleEnd..]}\n{Markup.Replace(answer, "${label}")}",
+            Text = $"{report[titleEnd..]}\n{new MarkdownText((label, _) => label).ToPlainText(answer)}",
             Path = DashboardLinks.Conversation(conversation),
             Cluster = request.Cluster.Length > 0 ? request.Cluster : null,
             At = time.GetUtcNow(),
@@ -126,8 +126,4 @@ internal sealed partial class StandingReportWorker(
         var end = report.IndexOf(". ", quoteStart < 0 ? 0 : quoteStart + quoted.Length, StringComparison.Ordinal);
         return end > 0 ? end + 1 : report.Length;
     }
-
-    /// <summary>The links and emphasis of Markdown, which channels would show as typed.</summary>
-    [GeneratedRegex(@"!?\[(?<label>[^\[\]]*)\]\([^()]*\)|\*\*|`", RegexOptions.ExplicitCapture)]
-    private static partial Regex Markup { get; }
 }

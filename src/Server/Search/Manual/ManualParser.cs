@@ -1,5 +1,8 @@
 using System.Text.RegularExpressions;
 using Jarvis.Server.Platform.Http;
+using Markdig;
+using Markdig.Syntax;
+using Markdig.Syntax.Inlines;
 
 namespace Jarvis.Server.Search.Manual;
 
@@ -16,6 +19,10 @@ internal static partial class ManualParser
     /// <summary>The folder of the pages for contributors, which the search leaves out.</summary>
     private const string DevelopmentFolder = "development/";
 
+    private static readonly MarkdownPipeline Pipeline = new MarkdownPipelineBuilder()
+        .UsePreciseSourceLocation()
+        .Build();
+
     /// <param name="path">The file's path below the manual's folder, with forward slashes.</param>
     /// <param name="content">The file's text.</param>
     public static ManualPage Parse(string path, string content)
@@ -23,8 +30,10 @@ internal static partial class ManualParser
         var isIndexed = !path.StartsWith(DevelopmentFolder, StringComparison.Ordinal);
         var sections = new List<(string Heading, List<string> Blocks, List<string> Examples)>();
         var blocks = new List<string>();
-        foreach (var source in SplitBlocks(content))
+        content = content.ReplaceLineEndings("\n");
+        foreach (var node in Markdown.Parse(content, Pipeline).SelectMany(GetParts))
         {
+            var source = GetSource(content, node.Span);
             if (source == "<!-- not indexed -->")
             {
                 isIndexed = false;
@@ -43,14 +52,13 @@ internal static partial class ManualParser
                 continue;
             }
 
-            var isCode = source.TrimStart().StartsWith(Fence, StringComparison.Ordinal);
-            var block = isCode ? source : Link.Replace(source, link => RewriteLink(path, link));
+            var block = RewriteLinks(path, content, node);
             blocks.Add(block);
-            if (Heading.Match(block) is { Success: true } heading)
+            if (node is HeadingBlock)
             {
-                sections.Add((heading.Groups[1].Value, [], []));
+                sections.Add((block.TrimStart('#', ' '), [], []));
             }
-            else if (sections.Count > 0 && !block.StartsWith("<!--", StringComparison.Ordinal))
+            else if (sections.Count > 0 && node is not HtmlBlock { Type: HtmlBlockType.Comment })
             {
                 sections[^1].Blocks.Add(block);
             }
@@ -82,38 +90,14 @@ internal static partial class ManualParser
     private static string GetAnchor(string heading) =>
         NotInAnchor.Replace(heading.ToLowerInvariant(), "").Replace(' ', '-');
 
-    /// <summary>Splits at blank lines, except in code. A heading or a comment is a block of its own.</summary>
-    private static IEnumerable<string> SplitBlocks(string content)
-    {
-        var lines = new List<string>();
-        var isInCode = false;
-        foreach (var line in content.ReplaceLineEndings("\n").Split('\n'))
+    /// <summary>A passage can end between the items of a list that has blank lines, such as steps with commands.</summary>
+    private static IEnumerable<Block> GetParts(Block block) =>
+        block switch
         {
-            isInCode ^= line.TrimStart().StartsWith(Fence, StringComparison.Ordinal);
-            var standsAlone = Heading.IsMatch(line) || line.StartsWith("<!--", StringComparison.Ordinal);
-            if (isInCode || (line.Length > 0 && !standsAlone))
-            {
-                lines.Add(line);
-                continue;
-            }
-
-            if (lines.Count > 0)
-            {
-                yield return string.Join('\n', lines);
-                lines.Clear();
-            }
-
-            if (standsAlone)
-            {
-                yield return line;
-            }
-        }
-
-        if (lines.Count > 0)
-        {
-            yield return string.Join('\n', lines);
-        }
-    }
+            ListBlock { IsLoose: true } list => list,
+            LinkReferenceDefinitionGroup => [],
+            _ => [block],
+        };
 
     /// <summary>Takes whole blocks, and also the list or command that a colon announces.</summary>
     private static string GetPassage(List<string> blocks)
@@ -145,17 +129,27 @@ internal static partial class ManualParser
             ? ""
             : block[..Math.Max(0, block.LastIndexOf('\n', Math.Max(0, maxLength)))];
 
-    /// <summary>A link to another page becomes a path of the web UI. A link to any other local file becomes text.</summary>
-    private static string RewriteLink(string path, Match link)
+    /// <summary>Returns the block's text with the links that <see cref="RewriteLink"/> changes.</summary>
+    private static string RewriteLinks(string path, string content, Block block)
     {
-        const string Root = "/docs/";
-        var text = link.Groups["text"].Value;
-        var target = link.Groups["target"].Value;
-        if (target.Contains(':', StringComparison.Ordinal))
+        var text = GetSource(content, block.Span);
+        var links = block is LeafBlock { Inline: { } inline }
+            ? inline.Descendants<LinkInline>()
+            : block.Descendants<LinkInline>();
+        foreach (var link in links.Where(link => link.Url?.Contains(':', StringComparison.Ordinal) is false).Reverse())
         {
-            return link.Value;
+            var start = link.Span.Start - block.Span.Start;
+            var rewritten = RewriteLink(path, GetSource(content, link.LabelSpan), link.Url!);
+            text = text.Remove(start, link.Span.Length).Insert(start, rewritten);
         }
 
+        return text;
+    }
+
+    /// <summary>A link to another page becomes a path of the web UI. A link to any other local file becomes text.</summary>
+    private static string RewriteLink(string path, string text, string target)
+    {
+        const string Root = "/docs/";
         var url = new Uri(new Uri($"http://localhost{Root}{path}"), target);
         var file = url.AbsolutePath;
         return file.StartsWith(Root, StringComparison.Ordinal) && file.EndsWith(".md", StringComparison.Ordinal)
@@ -163,14 +157,11 @@ internal static partial class ManualParser
             : text;
     }
 
-    [GeneratedRegex(@"^#{1,6} +(.+)$")]
-    private static partial Regex Heading { get; }
+    private static string GetSource(string content, SourceSpan span) =>
+        content.Substring(span.Start, span.Length).TrimEnd('\n');
 
     [GeneratedRegex(@"^<!-- examples: (.+) -->$")]
     private static partial Regex ExamplesComment { get; }
-
-    [GeneratedRegex(@"!?\[(?<text>[^\[\]]*)\]\((?<target>[^)\s]+)\)")]
-    private static partial Regex Link { get; }
 
     [GeneratedRegex(@"[^\w\- ]")]
     private static partial Regex NotInAnchor { get; }

@@ -1,0 +1,68 @@
+using Markdig;
+using Markdig.Extensions.Tables;
+using Markdig.Syntax;
+using Markdig.Syntax.Inlines;
+
+namespace Jarvis.Server.Platform.Formatting;
+
+/// <summary>
+/// Converts Markdown for a channel that shows plain text. Markdig's own conversion omits list markers and the targets of links.
+/// </summary>
+/// <param name="formatLink">Returns the text for a link's label and target.</param>
+internal sealed class MarkdownText(Func<string, string, string> formatLink)
+{
+    private static readonly MarkdownPipeline Pipeline = new MarkdownPipelineBuilder()
+        .UsePipeTables()
+        .DisableHtml()
+        .Build();
+
+    public string ToPlainText(string markdown)
+    {
+        try
+        {
+            return Render(Markdown.Parse(markdown, Pipeline)).Trim();
+        }
+        catch (ArgumentException)
+        {
+            // Markdig refuses text that is nested too deeply, such as a line of 200 ">" from a log.
+            return markdown;
+        }
+    }
+
+    private string Render(MarkdownObject? node) =>
+        node switch
+        {
+            CodeBlock code => code.Lines.ToString(),
+            LinkReferenceDefinition definition =>
+                $"[{definition.Label}]: {definition.Url} {definition.Title}".TrimEnd(),
+            LeafBlock leaf => Render(leaf.Inline),
+            TableRow row => Join(" · ", row),
+            ListItemBlock item =>
+                $"{GetMarker(item)} {Join("\n", item).Replace("\n", "\n  ", StringComparison.Ordinal)}",
+            Table or ListBlock => Join("\n", (ContainerBlock)node),
+            ContainerBlock blocks => Join("\n\n", blocks),
+            LinkInline link => formatLink(Join("", link), link.Url ?? ""),
+            EmphasisInline emphasis => RenderEmphasis(emphasis),
+            DelimiterInline unmatched => unmatched.ToLiteral() + Join("", unmatched),
+            ContainerInline inlines => Join("", inlines),
+            LiteralInline literal => literal.Content.ToString(),
+            CodeInline code => code.Content,
+            AutolinkInline link => link.Url,
+            HtmlEntityInline entity => entity.Original.ToString(),
+            LineBreakInline => "\n",
+            _ => "",
+        };
+
+    // Only bold text loses its markers. Other emphasis is often part of a name or a formula, as in __init__.py or 2*3*4.
+    private string RenderEmphasis(EmphasisInline emphasis)
+    {
+        var marker = new string(emphasis.DelimiterChar, emphasis.DelimiterCount);
+        return marker == "**" ? Join("", emphasis) : marker + Join("", emphasis) + marker;
+    }
+
+    private static string GetMarker(ListItemBlock item) =>
+        item.Parent is ListBlock { IsOrdered: true } ? $"{item.Order}." : "-";
+
+    private string Join(string separator, IEnumerable<MarkdownObject> nodes) =>
+        string.Join(separator, nodes.Select(Render));
+}
