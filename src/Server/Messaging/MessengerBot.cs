@@ -1,12 +1,24 @@
 using Jarvis.Server.Notifications.Channels;
+using Polly;
 
 namespace Jarvis.Server.Messaging;
 
 /// <summary>The configured bot. Splits long texts, and waits briefly when the service limits its requests.</summary>
 internal sealed class MessengerBot(IMessenger messenger, ChannelValues channel, TimeProvider time)
 {
-    private const int MaxAttempts = 3;
+    private const int MaxRetries = 2;
     private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromSeconds(15);
+
+    private readonly ResiliencePipeline _retry = new ResiliencePipelineBuilder { TimeProvider = time }
+        .AddRetry(
+            new()
+            {
+                ShouldHandle = new PredicateBuilder().Handle<MessengerException>(e => e.RetryAfter <= MaxRetryDelay),
+                MaxRetryAttempts = MaxRetries,
+                DelayGenerator = retry => new((retry.Outcome.Exception as MessengerException)?.RetryAfter),
+            }
+        )
+        .Build();
 
     public IMessenger Messenger => messenger;
 
@@ -94,20 +106,6 @@ internal sealed class MessengerBot(IMessenger messenger, ChannelValues channel, 
         }
     }
 
-    private async Task RetryAsync(Func<Task> call, CancellationToken cancellationToken)
-    {
-        for (var attempt = 1; ; attempt++)
-        {
-            try
-            {
-                await call();
-                return;
-            }
-            catch (MessengerException e)
-                when (attempt < MaxAttempts && e.RetryAfter is { } delay && delay <= MaxRetryDelay)
-            {
-                await Task.Delay(delay, time, cancellationToken);
-            }
-        }
-    }
+    private async Task RetryAsync(Func<Task> call, CancellationToken cancellationToken) =>
+        await _retry.ExecuteAsync(_ => new ValueTask(call()), cancellationToken);
 }

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Microsoft.Extensions.AI;
+using Polly;
 
 namespace Jarvis.Server.LanguageModels.Providers.Middleware;
 
@@ -11,6 +12,8 @@ internal sealed class RetryingClient(IChatClient inner, AgentOptions limits, Tim
 {
     private static readonly TimeSpan InitialDelay = TimeSpan.FromMilliseconds(500);
 
+    private TimeSpan MaxDelay => TimeSpan.FromSeconds(limits.LongestRetryWaitSeconds);
+
     public override async IAsyncEnumerable<ChatResponseUpdate> GetStreamingResponseAsync(
         IEnumerable<ChatMessage> messages,
         ChatOptions? options = null,
@@ -18,52 +21,53 @@ internal sealed class RetryingClient(IChatClient inner, AgentOptions limits, Tim
     )
     {
         var sent = messages as IReadOnlyList<ChatMessage> ?? [.. messages];
-        for (var attempt = 1; ; attempt++)
+        await using var updates = await CreatePipeline()
+            .ExecuteAsync(token => StartAsync(sent, options, token), cancellationToken);
+        if (updates is null)
         {
-            TimeSpan delay;
-            await using (
-                var updates = base.GetStreamingResponseAsync(sent, options, cancellationToken)
-                    .GetAsyncEnumerator(cancellationToken)
-            )
-            {
-                for (var streamed = false; ; streamed = true)
-                {
-                    try
-                    {
-                        if (!await updates.MoveNextAsync())
-                        {
-                            yield break;
-                        }
-                    }
-                    catch (ProviderException e) when (!streamed && attempt < limits.Attempts && ShouldRetry(e))
-                    {
-                        delay = GetDelay(attempt, e.RetryAfter);
-                        break;
-                    }
-
-                    yield return updates.Current;
-                }
-            }
-
-            await Task.Delay(delay, time, cancellationToken);
+            yield break;
         }
+
+        do
+        {
+            yield return updates.Current;
+        } while (await updates.MoveNextAsync());
     }
+
+    /// <summary>Returns the response at its first update, or null if it is empty.</summary>
+    private async ValueTask<IAsyncEnumerator<ChatResponseUpdate>?> StartAsync(
+        IReadOnlyList<ChatMessage> messages,
+        ChatOptions? options,
+        CancellationToken cancellationToken
+    )
+    {
+        // An iterator that ends or throws has released its resources.
+        var updates = base.GetStreamingResponseAsync(messages, options, cancellationToken)
+            .GetAsyncEnumerator(cancellationToken);
+        return await updates.MoveNextAsync() ? updates : null;
+    }
+
+    private ResiliencePipeline CreatePipeline() =>
+        limits.Attempts == 1
+            ? ResiliencePipeline.Empty
+            : new ResiliencePipelineBuilder { TimeProvider = time }
+                .AddRetry(
+                    new()
+                    {
+                        ShouldHandle = new PredicateBuilder().Handle<ProviderException>(ShouldRetry),
+                        MaxRetryAttempts = limits.Attempts - 1,
+                        BackoffType = DelayBackoffType.Exponential,
+                        Delay = InitialDelay,
+                        MaxDelay = MaxDelay,
+                        DelayGenerator = retry => new(GetRetryAfter(retry.Outcome.Exception)),
+                    }
+                )
+                .Build();
 
     // After a timeout the user has waited long enough, so fall back to the next provider.
     private bool ShouldRetry(ProviderException e) =>
-        e.IsTransient
-        && e.Kind != ProviderErrorKind.TimedOut
-        && (e.RetryAfter ?? TimeSpan.Zero) <= TimeSpan.FromSeconds(limits.LongestRetryWaitSeconds);
+        e.IsTransient && e.Kind != ProviderErrorKind.TimedOut && (e.RetryAfter ?? TimeSpan.Zero) <= MaxDelay;
 
-    private TimeSpan GetDelay(int attempt, TimeSpan? retryAfter)
-    {
-        var backoff = InitialDelay * (1 << (attempt - 1)) * (0.5 + Random.Shared.NextDouble() / 2);
-        var maxDelay = TimeSpan.FromSeconds(limits.LongestRetryWaitSeconds);
-        if (backoff > maxDelay)
-        {
-            backoff = maxDelay;
-        }
-
-        return retryAfter > backoff ? retryAfter.Value : backoff;
-    }
+    private static TimeSpan? GetRetryAfter(Exception? failure) =>
+        failure is ProviderException e && e.RetryAfter > InitialDelay ? e.RetryAfter : null;
 }
