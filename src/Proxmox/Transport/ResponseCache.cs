@@ -1,30 +1,43 @@
 namespace Jarvis.Proxmox;
 
-/// <summary>Short-lived response cache. Concurrent callers of the same path share one request.</summary>
-internal sealed class ResponseCache(TimeProvider time)
+/// <summary>Short-lived response cache. Concurrent callers of the same key share one request.</summary>
+/// <param name="time">The clock for the age of responses.</param>
+/// <param name="maxEntries">The size at which the older half of the entries is removed.</param>
+public sealed class ResponseCache(TimeProvider time, int maxEntries = 512)
 {
-    private const int MaxEntries = 512;
     private readonly Lock gate = new();
-    private readonly Dictionary<string, Entry> entries = [];
+    private readonly Dictionary<(string Key, Type Result), (Task Response, long Started)> entries = [];
 
-    public Task<T> GetAsync<T>(string path, TimeSpan maxAge, Func<Task<T>> fetch)
+    /// <summary>Returns the request that is in flight, or that succeeded and is recent enough. Otherwise null.</summary>
+    public Task<T>? Find<T>(string key, TimeSpan maxAge)
     {
         lock (gate)
         {
-            if (
-                entries.TryGetValue(path, out var cached)
-                && cached.Response is Task<T> response
-                && IsUsable(cached, maxAge)
-            )
+            if (!entries.TryGetValue((key, typeof(T)), out var entry))
             {
-                return response;
+                return null;
+            }
+
+            var isFresh = entry.Response.IsCompletedSuccessfully && time.GetElapsedTime(entry.Started) <= maxAge;
+            return isFresh || !entry.Response.IsCompleted ? (Task<T>)entry.Response : null;
+        }
+    }
+
+    /// <summary>Returns what <see cref="Find"/> does, or else starts a new request.</summary>
+    public Task<T> GetAsync<T>(string key, TimeSpan maxAge, Func<Task<T>> fetch)
+    {
+        lock (gate)
+        {
+            if (Find<T>(key, maxAge) is { } cached)
+            {
+                return cached;
             }
 
             EvictOldestIfFull();
-            var entry = entries[path] = new Entry(time.GetTimestamp());
-            var fetched = FetchAsync(path, entry, fetch);
-            entry.Response = fetched;
-            return fetched;
+            var started = time.GetTimestamp();
+            var response = Task.Run(fetch);
+            entries[(key, typeof(T))] = (response, started);
+            return response;
         }
     }
 
@@ -37,48 +50,16 @@ internal sealed class ResponseCache(TimeProvider time)
         }
     }
 
-    private bool IsUsable(Entry entry, TimeSpan maxAge) =>
-        !entry.Response!.IsCompleted
-        || (entry.Response.IsCompletedSuccessfully && time.GetElapsedTime(entry.Started) <= maxAge);
-
-    private async Task<T> FetchAsync<T>(string path, Entry entry, Func<Task<T>> fetch)
-    {
-        await Task.Yield();
-        try
-        {
-            return await fetch();
-        }
-        catch
-        {
-            lock (gate)
-            {
-                if (entries.TryGetValue(path, out var cached) && cached == entry)
-                {
-                    entries.Remove(path);
-                }
-            }
-
-            throw;
-        }
-    }
-
     private void EvictOldestIfFull()
     {
-        if (entries.Count < MaxEntries)
+        if (entries.Count < maxEntries)
         {
             return;
         }
 
-        foreach (var (path, _) in entries.OrderBy(pair => pair.Value.Started).Take(MaxEntries / 2).ToArray())
+        foreach (var (key, _) in entries.OrderBy(pair => pair.Value.Started).Take(maxEntries / 2).ToArray())
         {
-            entries.Remove(path);
+            entries.Remove(key);
         }
-    }
-
-    private sealed class Entry(long started)
-    {
-        public long Started { get; } = started;
-
-        public Task? Response { get; set; }
     }
 }

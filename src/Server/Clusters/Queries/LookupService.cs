@@ -1,5 +1,5 @@
+using System.Runtime.CompilerServices;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
@@ -19,11 +19,7 @@ internal sealed class LookupService(ClusterClients clients, TimeProvider clock)
     private const int MaxCacheEntries = 128;
     private static readonly TimeSpan BudgetRetryDelay = TimeSpan.FromSeconds(10);
 
-    private readonly Dictionary<
-        (LiveCluster Cluster, string Query, Type Result),
-        (Task Response, Freshness Age)
-    > _cache = [];
-    private readonly Lock _lock = new();
+    private readonly ConditionalWeakTable<LiveCluster, ResponseCache> _caches = [];
 
     /// <param name="cluster">The cluster to query.</param>
     /// <param name="cacheKey">Identifies the query among those with the same result type.</param>
@@ -94,49 +90,14 @@ internal sealed class LookupService(ClusterClients clients, TimeProvider clock)
             cacheKey = $"[{AmbientScope.Current}] {cacheKey}";
         }
 
-        Task<T> pending;
-        lock (_lock)
+        var cache = _caches.GetValue(cluster, _ => new(clock, MaxCacheEntries));
+        var pending = cache.Find<T>(cacheKey, maxAge);
+        if (pending is null && FindRefusal(cluster, connection, calls) is { } refusal)
         {
-            if (
-                _cache.TryGetValue((cluster, cacheKey, typeof(T)), out var cached)
-                && (
-                    !cached.Response.IsCompleted
-                    || cached.Response.IsCompletedSuccessfully && cached.Age.IsWithin(maxAge)
-                )
-            )
-            {
-                pending = (Task<T>)cached.Response;
-            }
-            else if (cluster.Entry.Paused)
-            {
-                return ApiError.Conflict(
-                    "CLUSTER_PAUSED",
-                    $"{cluster.Entry.Name} is paused, so it is not queried. Resume it first."
-                );
-            }
-            else if (!connection.Budget.AllowsCalls(cluster.Unfiltered.View.Nodes.Count, calls))
-            {
-                return new ApiError(
-                    StatusCodes.Status429TooManyRequests,
-                    OverBudgetCode,
-                    "The budget for background calls is used up for this minute."
-                );
-            }
-            else
-            {
-                if (_cache.Count >= MaxCacheEntries)
-                {
-                    EvictCompleted();
-                }
-
-                pending = Task.Run(
-                    () => FetchAsync(connection, selectSlots(connection), query),
-                    CancellationToken.None
-                );
-                _cache[(cluster, cacheKey, typeof(T))] = (pending, Freshness.FromNow(clock));
-            }
+            return refusal;
         }
 
+        pending ??= cache.GetAsync(cacheKey, maxAge, () => FetchAsync(connection, selectSlots(connection), query));
         try
         {
             return await pending.WaitAsync(cancellationToken);
@@ -186,15 +147,25 @@ internal sealed class LookupService(ClusterClients clients, TimeProvider clock)
         guest.Type is GuestType.Vm ? Jarvis.Proxmox.GuestType.Qemu : Jarvis.Proxmox.GuestType.Lxc;
 
     /// <summary>Clears the cached results of a cluster that was removed or has a new token.</summary>
-    public void Invalidate(LiveCluster cluster)
+    public void Invalidate(LiveCluster cluster) => _caches.Remove(cluster);
+
+    private static ApiError? FindRefusal(LiveCluster cluster, ClusterConnection connection, int calls)
     {
-        lock (_lock)
+        if (cluster.Entry.Paused)
         {
-            foreach (var key in _cache.Keys.Where(k => k.Cluster == cluster).ToList())
-            {
-                _cache.Remove(key);
-            }
+            return ApiError.Conflict(
+                "CLUSTER_PAUSED",
+                $"{cluster.Entry.Name} is paused, so it is not queried. Resume it first."
+            );
         }
+
+        return connection.Budget.AllowsCalls(cluster.Unfiltered.View.Nodes.Count, calls)
+            ? null
+            : new ApiError(
+                StatusCodes.Status429TooManyRequests,
+                OverBudgetCode,
+                "The budget for background calls is used up for this minute."
+            );
     }
 
     private static async Task<T> FetchAsync<T>(
@@ -216,14 +187,6 @@ internal sealed class LookupService(ClusterClients clients, TimeProvider clock)
         finally
         {
             slots.Release();
-        }
-    }
-
-    private void EvictCompleted()
-    {
-        foreach (var key in _cache.Where(k => k.Value.Response.IsCompleted).Select(k => k.Key).ToList())
-        {
-            _cache.Remove(key);
         }
     }
 
