@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Hosting;
 
 namespace Jarvis.Server.Apps;
 
@@ -46,9 +47,5 @@ internal static partial class AppText
     public static string GetShortName(string service) =>
         service.EndsWith(".service", StringComparison.Ordinal) ? service[..^".service".Length] : service;
 
-    public static string ReadResource(string name)
-    {
-        using var reader = new StreamReader(typeof(AppText).Assembly.GetManifestResourceStream(name)!);
-        return reader.ReadToEnd();
-    }
+    public static string ReadResource(string name) => EmbeddedText.Read(typeof(AppText), name);
 }

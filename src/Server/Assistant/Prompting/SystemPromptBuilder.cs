@@ -6,6 +6,7 @@ using Jarvis.Server.LanguageModels.Requests;
 using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Hosting;
 
 namespace Jarvis.Server.Assistant.Prompting;
 
@@ -31,11 +32,8 @@ internal sealed class SystemPromptBuilder(LiveClusters clusters, HealthSource he
     private readonly ConditionalWeakTable<ClusterView, string> _descriptions = [];
 
     private static readonly Lazy<string> Rules = new(() =>
-    {
-        using var stream = typeof(SystemPromptBuilder).Assembly.GetManifestResourceStream("SystemPrompt.md")!;
-        using var reader = new StreamReader(stream);
-        return reader.ReadToEnd().ReplaceLineEndings("\n").TrimEnd();
-    });
+        EmbeddedText.Read(typeof(SystemPromptBuilder), "SystemPrompt.md").ReplaceLineEndings("\n").TrimEnd()
+    );
 
     /// <summary>Builds the prompt for the current cluster state.</summary>
     /// <param name="memory">Relevant memories, one per line.</param>

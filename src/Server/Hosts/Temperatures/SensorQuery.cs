@@ -1,4 +1,5 @@
 using Jarvis.Server.Hosts.Commands;
+using Jarvis.Server.Platform.Hosting;
 
 namespace Jarvis.Server.Hosts.Temperatures;
 
@@ -23,9 +24,5 @@ internal sealed record SensorQuery(IReadOnlyList<string> Disks, bool Ipmi)
             Timeout = TimeSpan.FromSeconds(15 + 4 * Disks.Count + (Ipmi ? 16 : 0)),
         };
 
-    private static string LoadScript()
-    {
-        using var reader = new StreamReader(typeof(SensorQuery).Assembly.GetManifestResourceStream("read-sensors.sh")!);
-        return reader.ReadToEnd();
-    }
+    private static string LoadScript() => EmbeddedText.Read(typeof(SensorQuery), "read-sensors.sh");
 }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Voice.Sessions;
 
 namespace Jarvis.Server.Voice.Recognition;
@@ -26,17 +27,13 @@ internal static class PhraseTemplates
     private const char ReplyMarker = '>';
 
     private static readonly Lazy<IReadOnlyList<string>> Lines = new(() =>
-    {
-        using var stream = typeof(PhraseTemplates).Assembly.GetManifestResourceStream("phrases.txt")!;
-        using var reader = new StreamReader(stream);
-        return
         [
-            .. reader
-                .ReadToEnd()
+            .. EmbeddedText
+                .Read(typeof(PhraseTemplates), "phrases.txt")
                 .Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
                 .Where(l => l[0] != '#'),
-        ];
-    });
+        ]
+    );
 
     /// <summary>The templates as written in the file, with their alternatives.</summary>
     public static IReadOnlyList<string> Templates => [.. Lines.Value.Select(RemoveMarker)];

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Jarvis.Server.Platform.Hosting;
 
 namespace Jarvis.Server.Operations.Provisioning.OperatingSystems;
 
@@ -64,18 +65,14 @@ internal static partial class OperatingSystemCatalog
             DiskGib = int.Parse(row[8], CultureInfo.InvariantCulture),
         };
 
-    private static List<string[]> ReadRows(string file)
-    {
-        using var reader = new StreamReader(typeof(OperatingSystemCatalog).Assembly.GetManifestResourceStream(file)!);
-        return
+    private static List<string[]> ReadRows(string file) =>
         [
-            .. reader
-                .ReadToEnd()
+            .. EmbeddedText
+                .Read(typeof(OperatingSystemCatalog), file)
                 .Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
                 .Where(line => !line.StartsWith('#'))
                 .Select(line => line.Split('\t')),
         ];
-    }
 
     [GeneratedRegex("[A-Za-z]+|[0-9]+")]
     private static partial Regex Word();
