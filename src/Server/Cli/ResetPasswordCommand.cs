@@ -138,9 +138,8 @@ internal static class ResetPasswordCommand
             using (var writer = new StreamWriter(tempFile, options))
             {
                 writer.Write(password + "\n");
-                using var oldLines = new StringReader(TextFile.Read(file));
-                oldLines.ReadLine();
-                while (oldLines.ReadLine() is { } line)
+                // The first line may be in an encoding that Jarvis refuses, which is a reason to reset it.
+                foreach (var line in File.ReadLines(file).Skip(1))
                 {
                     writer.Write(line + "\n");
                 }

@@ -82,10 +82,22 @@ internal static class ScenarioReader
 
     private static string GetId(FileInfo file) => Path.GetFileNameWithoutExtension(file.Name);
 
-    private static Scenario ReadFile(FileInfo file) =>
-        file.Length > MaxFileBytes
-            ? throw new FormatException($"{GetId(file)}: a scenario must not exceed {MaxFileBytes / 1024} KiB.")
-            : Parse(GetId(file), TextFile.Read(file.FullName));
+    private static Scenario ReadFile(FileInfo file)
+    {
+        if (file.Length > MaxFileBytes)
+        {
+            throw new FormatException($"{GetId(file)}: a scenario must not exceed {MaxFileBytes / 1024} KiB.");
+        }
+
+        try
+        {
+            return Parse(GetId(file), TextFile.Read(file.FullName));
+        }
+        catch (TextEncodingException e)
+        {
+            throw new FormatException($"{GetId(file)}: {e.Message}", e);
+        }
+    }
 
     private static IEnumerable<string> Validate(Scenario scenario)
     {

@@ -14,6 +14,9 @@ public sealed class MessengerTextTests
     [InlineData("a\u202eb\n|", "ab\n|")]
     [InlineData("Two:\n\n1. one\n   - nested\n2. two\n\nEnd", "Two:\n\n1. one\n  - nested\n2. two\n\nEnd")]
     [InlineData("<none> __init__.py 2*3*4 a | b [x] &#x202e;", "<none> __init__.py 2*3*4 a | b [x] &#x202e;")]
+    [InlineData("+ memory: 4096", "+ memory: 4096")]
+    [InlineData(@"Open \\nas\backup", @"Open \\nas\backup")]
+    [InlineData("> 90% used", "> 90% used")]
     [InlineData("[ERROR]: timeout", "[ERROR]: timeout")]
     [InlineData("[a](https://b.example/c_(d)&#x202e;)", "a (https://b.example/c_(d))")]
     public void Markdown_becomes_plain_text_that_hides_nothing(string markdown, string expected) =>

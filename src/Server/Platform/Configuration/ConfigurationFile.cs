@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Jarvis.Server.Platform.Inputs;
 
 namespace Jarvis.Server.Platform.Configuration;
@@ -10,6 +11,14 @@ internal sealed record Setting(string Key, string Value, string Origin);
 /// <summary>Reads a JSON configuration file into flat keys.</summary>
 internal static class ConfigurationFile
 {
+    private static readonly JsonSerializerOptions UniqueKeys = new()
+    {
+        AllowDuplicateProperties = false,
+        PropertyNameCaseInsensitive = true,
+        AllowTrailingCommas = true,
+        ReadCommentHandling = JsonCommentHandling.Skip,
+    };
+
     /// <summary>Returns the file's settings, or null if the file does not exist.</summary>
     /// <exception cref="ConfigurationException">The file cannot be read or is not valid.</exception>
     public static IReadOnlyList<Setting>? Read(string path)
@@ -46,9 +55,11 @@ internal static class ConfigurationFile
         try
         {
             using var stream = new MemoryStream(Encoding.UTF8.GetBytes(json));
+            var configuration = new ConfigurationBuilder().AddJsonStream(stream).Build();
+            RefuseDuplicateKeys(path, json);
             return
             [
-                .. from pair in new ConfigurationBuilder().AddJsonStream(stream).Build().AsEnumerable()
+                .. from pair in configuration.AsEnumerable()
                 let names = pair.Key.Split(':', StringSplitOptions.TrimEntries)
                 where pair.Value is not null && !names.Any(IsComment)
                 select new Setting(string.Join(':', names), pair.Value ?? "", path),
@@ -61,6 +72,19 @@ internal static class ConfigurationFile
         catch (Exception e) when (e is FormatException or InvalidOperationException)
         {
             throw new ConfigurationException($"{path}: {e.Message}", e);
+        }
+    }
+
+    /// <summary>The configuration provider lets an empty list or object replace an earlier value of the same key.</summary>
+    private static void RefuseDuplicateKeys(string path, string json)
+    {
+        try
+        {
+            _ = JsonSerializer.Deserialize<JsonNode>(json, UniqueKeys);
+        }
+        catch (JsonException e)
+        {
+            throw new ConfigurationException($"{path}, line {e.LineNumber + 1}: duplicate key. Remove one of the two.");
         }
     }
 

@@ -40,11 +40,14 @@ internal sealed class MarkdownText(Func<string, string, string> formatLink)
             ListItemBlock item =>
                 $"{GetMarker(item)} {Join("\n", item).Replace("\n", "\n  ", StringComparison.Ordinal)}",
             Table or ListBlock => Join("\n", (ContainerBlock)node),
+            QuoteBlock quote => "> " + Join("\n\n", quote).Replace("\n", "\n> ", StringComparison.Ordinal),
             ContainerBlock blocks => Join("\n\n", blocks),
             LinkInline link => formatLink(Join("", link), link.Url ?? ""),
             EmphasisInline emphasis => RenderEmphasis(emphasis),
             DelimiterInline unmatched => unmatched.ToLiteral() + Join("", unmatched),
             ContainerInline inlines => Join("", inlines),
+            // A doubled backslash is more often the start of a network path than an escape.
+            LiteralInline { IsFirstCharacterEscaped: true, Content.CurrentChar: '\\' } path => $"\\{path.Content}",
             LiteralInline literal => literal.Content.ToString(),
             CodeInline code => code.Content,
             AutolinkInline link => link.Url,
@@ -60,8 +63,14 @@ internal sealed class MarkdownText(Func<string, string, string> formatLink)
         return marker == "**" ? Join("", emphasis) : marker + Join("", emphasis) + marker;
     }
 
+    // A plus stays, because it can mark the added line of a comparison.
     private static string GetMarker(ListItemBlock item) =>
-        item.Parent is ListBlock { IsOrdered: true } ? $"{item.Order}." : "-";
+        item.Parent switch
+        {
+            ListBlock { IsOrdered: true } => $"{item.Order}.",
+            ListBlock { BulletType: '+' } => "+",
+            _ => "-",
+        };
 
     private string Join(string separator, IEnumerable<MarkdownObject> nodes) =>
         string.Join(separator, nodes.Select(Render));
