@@ -78,7 +78,7 @@ internal static class CameraEventBench
         var connection = new
         {
             address = frigate.Address,
-            untried = true,
+            skipTest = true,
             broker = new { address = $"mqtt://127.0.0.1:{brokerPort}" },
         };
         await PutAsync("rules", new { pauseMinutes = 0 });
@@ -117,7 +117,7 @@ internal static class CameraEventBench
             await client.PublishStringAsync("frigate/stats", "{}", cancellationToken: cancellationToken);
             await Rig.PauseAsync(Interval, cancellationToken);
             status = await server.Http.GetFromJsonAsync<JsonElement>("/api/cameras", cancellationToken);
-        } while (!status.GetProperty("told").GetBoolean());
+        } while (!status.GetProperty("usesMqtt").GetBoolean());
         return client;
     }
 

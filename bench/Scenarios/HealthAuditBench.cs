@@ -21,7 +21,7 @@ internal static class HealthAuditBench
         await WaitAsync(
             server,
             "/api/monitor/status",
-            s => s["clusters"]?[0]?["lookedAt"] is not null,
+            s => s["clusters"]?[0]?["lastEvaluatedAt"] is not null,
             cancellationToken
         );
 

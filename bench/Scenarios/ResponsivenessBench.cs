@@ -107,7 +107,7 @@ internal static class ResponsivenessBench
             cancellationToken
         );
         response.EnsureSuccessStatusCode();
-        await WaitAsync(http, "/api/findings", page => page["roundAt"] is not null, cancellationToken);
+        await WaitAsync(http, "/api/findings", page => page["lastCheckAt"] is not null, cancellationToken);
         return Stopwatch.GetElapsedTime(started).TotalSeconds;
     }
 

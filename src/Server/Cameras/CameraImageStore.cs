@@ -65,7 +65,7 @@ internal sealed class CameraImageStore(
     {
         if (
             result.ValueKind is not JsonValueKind.Object
-            || JsonFields.GetString(result, "picture") is not { } path
+            || JsonFields.GetString(result, "imageUrl") is not { } path
             || !path.StartsWith(Root, StringComparison.Ordinal)
             || !path.EndsWith(Extension, StringComparison.Ordinal)
         )

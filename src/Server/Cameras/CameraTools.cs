@@ -1,6 +1,5 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Cameras.Frigate;
 using Jarvis.Server.Cameras.Streaming;
@@ -237,13 +236,13 @@ internal sealed class CameraTools(
     }
 }
 
-/// <summary>A saved snapshot. <c>picture</c> is its URL on this server.</summary>
+/// <summary>A saved snapshot. <c>imageUrl</c> is its URL on this server.</summary>
 public sealed record CameraSnapshotResult(
     string Camera,
     string Title,
     DateTimeOffset At,
     [Unit(UnitKind.Bytes)] int Bytes,
-    [property: JsonPropertyName("picture")] string ImageUrl
+    string ImageUrl
 );
 
 /// <summary>

@@ -16,8 +16,8 @@ public sealed record CamerasView(
     bool SetUp,
     bool Simulated,
     string? Version,
-    [property: JsonPropertyName("trouble")] string? Error,
-    [property: JsonPropertyName("told")] bool UsesMqtt,
+    string? Error,
+    bool UsesMqtt,
     IReadOnlyList<CameraView> Cameras
 );
 
@@ -77,11 +77,7 @@ public sealed record DetectionPage(IReadOnlyList<DetectionView> Items, DateTimeO
 /// <param name="Name">The name in Frigate.</param>
 /// <param name="ImageCount">The number of training images; null before Frigate 0.16.</param>
 /// <param name="Last">The latest detection; null if there is none within Frigate's retention period.</param>
-public sealed record FaceView(
-    string Name,
-    [property: JsonPropertyName("pictures")] int? ImageCount,
-    DetectionView? Last
-);
+public sealed record FaceView(string Name, int? ImageCount, DetectionView? Last);
 
 /// <summary>Known faces and recent unrecognized people.</summary>
 /// <param name="Kept">False if face names are neither read nor stored.</param>
@@ -104,8 +100,8 @@ public sealed record CameraSettingsView(
     NvrView? Nvr,
     CameraRules Rules,
     IReadOnlyList<CameraView> Cameras,
-    [property: JsonPropertyName("told")] bool UsesMqtt,
-    [property: JsonPropertyName("brokerTrouble")] string? BrokerError
+    bool UsesMqtt,
+    string? BrokerError
 );
 
 /// <summary>
@@ -131,7 +127,6 @@ public sealed record NvrRequest
     public BrokerRequest? Broker { get; init; }
 
     /// <summary>Saves the settings without testing the connection.</summary>
-    [JsonPropertyName("untried")]
     public bool SkipTest { get; init; }
 }
 
@@ -177,11 +172,7 @@ internal sealed record CameraFaceEventData(string Name, string Camera, double? S
 /// Payload of the <c>camera.offline</c> and <c>camera.online</c> events. The camera is null if the event concerns
 /// Frigate itself. <c>Reason</c> is the error, if any.
 /// </summary>
-internal sealed record CameraStatusEventData(
-    string? Camera,
-    string Title,
-    [property: JsonPropertyName("why")] string? Reason
-);
+internal sealed record CameraStatusEventData(string? Camera, string Title, string? Reason);
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
 [JsonSerializable(typeof(CameraRules))]

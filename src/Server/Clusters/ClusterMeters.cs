@@ -30,7 +30,7 @@ internal sealed class ClusterMeters
             "Guests by status."
         );
         meter.CreateObservableGauge(
-            "jarvis.cluster.blind",
+            "jarvis.cluster.unreachable",
             () =>
                 clusters
                     .All.Where(c => !c.Entry.Paused)

@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Events;
@@ -62,7 +61,6 @@ public sealed record VerifyResult
     public long? BrokenAt { get; init; }
 
     /// <summary>A description of the problem.</summary>
-    [JsonPropertyName("why")]
     public string? Reason { get; init; }
 }
 

@@ -276,7 +276,9 @@ internal sealed class EventReader(SqliteFile file)
                         Target = GetNullableString(reader, 8),
                         Correlation = GetNullableString(reader, 9),
                         Summary = GetNullableString(reader, 10) ?? "(text deleted)",
-                        Data = GetNullableString(reader, 11) is { } data ? JsonElement.Parse(data) : null,
+                        Data = GetNullableString(reader, 11) is { } data
+                            ? JsonElement.Parse(EventDataUpgrade.Apply(reader.GetString(2), data))
+                            : null,
                     }
                 )
             );

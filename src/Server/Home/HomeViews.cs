@@ -48,8 +48,8 @@ public sealed record ThermostatView(
     string? Action,
     [Unit(UnitKind.StatedInResult)] double? Current,
     [Unit(UnitKind.StatedInResult)] double? Target,
-    [property: JsonPropertyName("least")] [Unit(UnitKind.StatedInResult)] double Min,
-    [property: JsonPropertyName("most")] [Unit(UnitKind.StatedInResult)] double Max,
+    [Unit(UnitKind.StatedInResult)] double Min,
+    [Unit(UnitKind.StatedInResult)] double Max,
     IReadOnlyList<string> Modes
 );
 
@@ -58,21 +58,16 @@ public sealed record LockView(string Id, string Name, LockState State, DateTimeO
 /// <summary>Any other exposed entity, with its raw state.</summary>
 public sealed record HomeEntityView(string Id, string Name, string State, string? Unit, DateTimeOffset Since);
 
-/// <summary>A resident. If the presence is unknown, the state is null and <c>why</c> gives the reason.</summary>
-public sealed record PersonView(
-    string Name,
-    PresenceState? State,
-    DateTimeOffset? Since,
-    [property: JsonPropertyName("why")] string? Reason
-);
+/// <summary>A resident. If the presence is unknown, the state is null and <c>reason</c> gives the reason.</summary>
+public sealed record PersonView(string Name, PresenceState? State, DateTimeOffset? Since, string? Reason);
 
 /// <summary>
-/// The state of the Home Assistant connection and when it last changed. <c>why</c> is the error, if any.
+/// The state of the Home Assistant connection and when it last changed. <c>reason</c> is the error, if any.
 /// </summary>
 public sealed record HomeLinkView(
     HomeLink State,
     DateTimeOffset Since,
-    [property: JsonPropertyName("why")] string? Reason,
+    string? Reason,
     string Name,
     string Version,
     bool Simulated
@@ -84,7 +79,7 @@ public sealed record HomeView(
     string Unit,
     IReadOnlyList<ThermostatView> Thermostats,
     IReadOnlyList<LockView> Locks,
-    [property: JsonPropertyName("things")] IReadOnlyList<HomeEntityView> Entities,
+    IReadOnlyList<HomeEntityView> Entities,
     IReadOnlyList<PersonView> People,
     bool Presence
 );

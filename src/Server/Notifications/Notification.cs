@@ -78,14 +78,12 @@ internal sealed record Notification
     public required DateTimeOffset At { get; init; }
 
     /// <summary>The problem is resolved, or the approval is decided.</summary>
-    [JsonPropertyName("over")]
     public bool IsResolved { get; init; }
 
     /// <summary>An operator is needed now, so notify even if the severity is unchanged.</summary>
     public bool Urgent { get; init; }
 
     /// <summary>A fix is running, and its result is expected soon.</summary>
-    [JsonPropertyName("mending")]
     public bool IsBeingFixed { get; init; }
 
     /// <summary>A proposed fix awaits approval.</summary>
@@ -93,7 +91,6 @@ internal sealed record Notification
     public bool AwaitsApproval { get; init; }
 
     /// <summary>The notification is acknowledged or needs no reminder.</summary>
-    [JsonPropertyName("known")]
     public bool NeedsNoReminder { get; init; }
 
     /// <summary>The time until which the thread is silenced.</summary>

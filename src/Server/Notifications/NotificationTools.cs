@@ -1,6 +1,5 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Notifications.Outbox;
 using Jarvis.Server.Platform.Tools;
@@ -84,4 +83,4 @@ internal sealed class NotificationTools(MessagePublisher sender)
     }
 }
 
-public sealed record NotifyResultRow(string Channel, [property: JsonPropertyName("taken")] bool Accepted);
+public sealed record NotifyResultRow(string Channel, bool Accepted);

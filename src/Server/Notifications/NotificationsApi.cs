@@ -59,8 +59,8 @@ public sealed record NotificationsView(
     string PushKey
 );
 
-/// <summary>The result of a successful test: the service's response (<c>said</c>) and the duration.</summary>
-public sealed record ChannelTestResult([property: JsonPropertyName("said")] string Response, long Milliseconds);
+/// <summary>The result of a successful test: the service's response and the duration.</summary>
+public sealed record ChannelTestResult(string Response, long Milliseconds);
 
 internal static class NotificationsApi
 {

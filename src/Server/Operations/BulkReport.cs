@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
@@ -25,13 +24,8 @@ public sealed record BulkReport(IReadOnlyList<BulkStep> Guests)
             : ResourceRef.FormatGuest(step.Name, step.Vmid);
 }
 
-/// <summary>The outcome for one guest. <c>told</c> is the UPID of its task, or the error message.</summary>
-public sealed record BulkStep(
-    [Unit(UnitKind.GuestId)] int Vmid,
-    string Name,
-    string Outcome,
-    [property: JsonPropertyName("told")] string? Detail
-)
+/// <summary>The outcome for one guest. <c>detail</c> is the UPID of its task, or the error message.</summary>
+public sealed record BulkStep([Unit(UnitKind.GuestId)] int Vmid, string Name, string Outcome, string? Detail)
 {
     internal const string Done = "done";
     internal const string Failed = "failed";

@@ -77,7 +77,7 @@ public sealed class OnDemandAppTests
 
         Assert.StartsWith(
             "Cannot read the guest now: it did not respond in time.",
-            Assert.Single(report.GetProperty("unread").EnumerateArray()).GetProperty("why").GetString(),
+            Assert.Single(report.GetProperty("unread").EnumerateArray()).GetProperty("reason").GetString(),
             StringComparison.Ordinal
         );
         Assert.True(report.GetProperty("ageSeconds").GetInt32() >= 15, report.ToString());

@@ -58,7 +58,7 @@ public sealed class CameraToolsTests
         var image = await rig.ReadAsync("get_camera_snapshot", new { camera = "front_door" });
         using var stored = await rig.Cluster.Server.SendAsync(
             HttpMethod.Get,
-            image.GetProperty("picture").GetString()!,
+            image.GetProperty("imageUrl").GetString()!,
             (await rig.Cluster.Server.SignInAsync()).Access
         );
         Assert.Equal(
@@ -176,7 +176,7 @@ public sealed class CameraToolsTests
         );
         Assert.StartsWith(
             "/api/cameras/pictures/",
-            withheld.GetProperty("structuredContent").GetProperty("result").GetProperty("picture").GetString(),
+            withheld.GetProperty("structuredContent").GetProperty("result").GetProperty("imageUrl").GetString(),
             StringComparison.Ordinal
         );
 
@@ -289,7 +289,7 @@ public sealed class CameraToolsTests
                     address,
                     model,
                     key,
-                    untried = true,
+                    skipTest = true,
                 }
             ),
             path: "/api/models"

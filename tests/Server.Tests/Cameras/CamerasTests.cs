@@ -269,7 +269,7 @@ public sealed class CamerasTests
         await rig.Server.Services.GetRequiredService<NvrConnectionProvider>().ReloadAsync();
 
         await rig.UntilAsync(async () =>
-            $"{(await rig.RequestAsync("/api/cameras")).GetProperty("trouble")}".Contains(
+            $"{(await rig.RequestAsync("/api/cameras")).GetProperty("error")}".Contains(
                 "Cannot read the Frigate connection settings",
                 StringComparison.Ordinal
             )
@@ -287,7 +287,7 @@ public sealed class CamerasTests
         await rig.UntilAsync(async () => (await rig.GetEventsAsync("camera.offline")).Count == 1);
         Assert.Contains(
             "cannot be reached",
-            (await rig.RequestAsync("/api/cameras")).GetProperty("trouble").GetString(),
+            (await rig.RequestAsync("/api/cameras")).GetProperty("error").GetString(),
             StringComparison.Ordinal
         );
 
@@ -297,7 +297,7 @@ public sealed class CamerasTests
             TestContext.Current.CancellationToken
         );
         await rig.UntilAsync(async () => (await rig.GetEventsAsync("camera.online")).Count == 1);
-        Assert.Equal(JsonValueKind.Null, (await rig.RequestAsync("/api/cameras")).GetProperty("trouble").ValueKind);
+        Assert.Equal(JsonValueKind.Null, (await rig.RequestAsync("/api/cameras")).GetProperty("error").ValueKind);
     }
 
     [Fact]

@@ -100,10 +100,10 @@ public sealed class FrigateMqttTests
         await publisher.PublishStringAsync("frigate/available", "online", retain: true, cancellationToken: Stop);
         await using var rig = await CameraRig.StartAsync(connection: broker.ConnectionSettings);
         await rig.AdvanceAsync(TimeSpan.FromSeconds(20));
-        Assert.False((await rig.RequestAsync("/api/cameras")).GetProperty("told").GetBoolean());
+        Assert.False((await rig.RequestAsync("/api/cameras")).GetProperty("usesMqtt").GetBoolean());
 
         await rig.UntilAsync(async () =>
-            $"{(await rig.RequestAsync(CameraRig.SettingsPath)).GetProperty("brokerTrouble")}".StartsWith(
+            $"{(await rig.RequestAsync(CameraRig.SettingsPath)).GetProperty("brokerError")}".StartsWith(
                 "Connected",
                 StringComparison.Ordinal
             )
@@ -133,7 +133,7 @@ public sealed class FrigateMqttTests
         await rig.UntilAsync(async () =>
         {
             await frigate.PublishStringAsync("frigate/stats", "{}", cancellationToken: Stop);
-            return (await rig.RequestAsync("/api/cameras")).GetProperty("told").GetBoolean();
+            return (await rig.RequestAsync("/api/cameras")).GetProperty("usesMqtt").GetBoolean();
         });
         string[] malformed =
         [
@@ -273,7 +273,7 @@ public sealed class FrigateMqttTests
     private static async Task WaitForMqttStateAsync(CameraRig rig, bool isActive, TimeSpan? step = null)
     {
         var startedAt = TimeProvider.System.GetTimestamp();
-        while ((await rig.RequestAsync("/api/cameras")).GetProperty("told").GetBoolean() != isActive)
+        while ((await rig.RequestAsync("/api/cameras")).GetProperty("usesMqtt").GetBoolean() != isActive)
         {
             Assert.True(
                 TimeProvider.System.GetElapsedTime(startedAt) < TestTimeout.Hang,

@@ -133,7 +133,7 @@ public sealed class ClusterMonitoringTests(SharedServers shared) : IClassFixture
             Assert.True(
                 JsonDocument
                     .Parse(await response.Content.ReadAsStringAsync(Cancellation))
-                    .RootElement.GetProperty("blind")
+                    .RootElement.GetProperty("isUnreachable")
                     .GetBoolean()
             );
         }

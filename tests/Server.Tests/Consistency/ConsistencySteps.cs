@@ -190,9 +190,9 @@ internal static class ConsistencySteps
 
     private static async Task<string?> RunHealthCheckAsync(ConsistencyWorld world)
     {
-        var before = (await world.GetAsync("/api/findings")).GetProperty("roundAt").ToString();
+        var before = (await world.GetAsync("/api/findings")).GetProperty("lastCheckAt").ToString();
         await world.SendAsync(HttpMethod.Post, "/api/findings/round");
-        while ((await world.GetAsync("/api/findings")).GetProperty("roundAt").ToString() == before)
+        while ((await world.GetAsync("/api/findings")).GetProperty("lastCheckAt").ToString() == before)
         {
             await world.Rig.AdvanceAsync(TimeSpan.FromSeconds(2));
         }

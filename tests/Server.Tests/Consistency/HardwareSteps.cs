@@ -39,7 +39,7 @@ internal static class HardwareSteps
 
         var chosen = world.Pick(fixes);
         return await world.TryRunAsync(chosen.GetText("tool")!, JsonElement.Parse(chosen.GetText("arguments")!))
-            ? $"a user applies a recommendation: {chosen.GetText("inWords")}"
+            ? $"a user applies a recommendation: {chosen.GetText("description")}"
             : null;
     }
 }

@@ -36,13 +36,13 @@ public sealed class BreakGlassTests
             (
                 listed.GetProperty("user").GetString(),
                 listed.GetProperty("reason").GetString(),
-                listed.GetProperty("yours").GetBoolean()
+                listed.GetProperty("isOwnSession").GetBoolean()
             )
         );
         Assert.True(
             Assert
                 .Single((await rig.Cluster.RequestAsync("/api/break-glass")).EnumerateArray())
-                .GetProperty("yours")
+                .GetProperty("isOwnSession")
                 .GetBoolean()
         );
         await rig.RunAsync("stop_vm", new { guest = 104 });

@@ -99,7 +99,7 @@ public sealed class SelfProtectionTests
             await TickAsync(rig);
         }
 
-        Assert.Empty((await rig.Cluster.RequestAsync("/api/policy")).GetProperty("own").EnumerateArray());
+        Assert.Empty((await rig.Cluster.RequestAsync("/api/policy")).GetProperty("selfProtected").EnumerateArray());
         Assert.Equal(HttpStatusCode.Accepted, (await rig.CallAsync("stop_vm", new { guest = 104 })).Status);
     }
 
@@ -144,7 +144,7 @@ public sealed class SelfProtectionTests
         while (true)
         {
             if (
-                (await rig.Cluster.RequestAsync("/api/policy")).GetProperty("own").EnumerateArray().ToList()
+                (await rig.Cluster.RequestAsync("/api/policy")).GetProperty("selfProtected").EnumerateArray().ToList()
                 is [var single]
             )
             {

@@ -163,7 +163,7 @@ internal sealed class NotificationRig : IAsyncDisposable
                 name = "web (101)",
                 alerts = new[] { $"a-{id}" },
                 openedAt = Server.Time.GetUtcNow(),
-                evidence = new[] { new { what = "Exit code of QEMU", seen = "137" } },
+                evidence = new[] { new { label = "Exit code of QEMU", value = "137" } },
             },
             severity is "Critical" ? Severity.Critical : Severity.Warning,
             state is "Resolved" ? "web (101): Recovered after restart-crashed-vm." : summary,

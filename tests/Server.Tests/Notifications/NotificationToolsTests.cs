@@ -40,7 +40,7 @@ public sealed class NotificationToolsTests
             result
                 .GetProperty("items")
                 .EnumerateArray()
-                .Select(r => (r.GetProperty("channel").GetString()!, r.GetProperty("taken").GetBoolean()))
+                .Select(r => (r.GetProperty("channel").GetString()!, r.GetProperty("accepted").GetBoolean()))
         );
         Assert.Equal("The backup disk is changed", $"{Assert.Single(working.Requests).Body!["title"]}");
         Assert.Contains(

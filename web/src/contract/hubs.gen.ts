@@ -7,7 +7,7 @@ export interface ChatHub {
 }
 
 export interface ChatClient {
-  Told(told: RunEvent): void;
+  RunEventReceived(runEvent: RunEvent): void;
   Changed(change: ChatChange): void;
   Failed(code: string, message: string, traceId: string): void;
 }
@@ -22,7 +22,7 @@ export interface ClusterClient {
   Guests(cluster: string, sequence: number, guests: readonly GuestView[]): void;
   Snapshot(view: ClusterView, sequence: number): void;
   Delta(cluster: string, sequence: number, delta: ClusterDelta): void;
-  Heartbeat(cluster: string, sequence: number, serverTime: string, blindSince: string | null): void;
+  Heartbeat(cluster: string, sequence: number, serverTime: string, unreachableSince: string | null): void;
   TaskProgress(cluster: string, upid: string, percent: number | null, line: string): void;
   Failed(code: string, message: string, traceId: string): void;
 }
@@ -80,7 +80,7 @@ export interface AccessView {
   readonly canSeeGuests: boolean;
   readonly canSeeStorage: boolean;
   readonly missing: readonly string[];
-  readonly cure: readonly string[];
+  readonly fixCommands: readonly string[];
 }
 
 export interface ApiUsageView {
@@ -175,8 +175,8 @@ export interface ClusterHeader {
   readonly name: string;
   readonly instance: string;
   readonly observedAt: string | null;
-  readonly blindSince: string | null;
-  readonly trouble: string | null;
+  readonly unreachableSince: string | null;
+  readonly error: string | null;
   readonly quorate: boolean | null;
   readonly version: string | null;
   readonly access: AccessView | null;

@@ -22,7 +22,7 @@ export interface ProblemDetails {
   /** The reason for a refusal of the safety gate. */
   readonly cause?: CauseCode | null
   /** Commands that fix the error when run on a node. */
-  readonly cure?: readonly string[]
+  readonly fixCommands?: readonly string[]
   /** Sent with `SECOND_FACTOR_REQUIRED`. */
   readonly secondFactor?: SecondFactorPrompt
 }

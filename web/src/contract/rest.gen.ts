@@ -12291,7 +12291,7 @@ export interface components {
             /** @description A one-sentence description for users. */
             readonly summary: string;
             /** @description The measurements and facts that raised the alert. */
-            readonly why: readonly components["schemas"]["Evidence"][];
+            readonly evidence: readonly components["schemas"]["Evidence"][];
             readonly facts?: null | components["schemas"]["JsonElement"];
             /** @description Identifies the unrelated causes that share this alert, such as apps or sensors. Missing in data formats 1 to 3. */
             readonly causeKeys?: null | readonly string[];
@@ -12323,7 +12323,7 @@ export interface components {
         readonly AlertPage: {
             readonly items: readonly components["schemas"]["Alert"][];
             readonly next: null | string;
-            readonly trouble: null | string;
+            readonly error: null | string;
         };
         /** @enum {string} */
         readonly AlertSeverity: "warning" | "critical";
@@ -12557,7 +12557,7 @@ export interface components {
             readonly plan: components["schemas"]["ShownPlan"];
             readonly seen: string;
             /** Format: date-time */
-            readonly askedAt: string;
+            readonly requestedAt: string;
             /** Format: date-time */
             readonly expiresAt: string;
             /** Format: date-time */
@@ -12859,7 +12859,7 @@ export interface components {
             readonly reason: string;
             /** Format: date-time */
             readonly until: string;
-            readonly yours: boolean;
+            readonly isOwnSession: boolean;
         };
         /** @description A bridge or an SDN vnet. */
         readonly BridgeOption: {
@@ -12940,9 +12940,9 @@ export interface components {
             /** @description All cameras, with their display names and whether each is an entrance. */
             readonly cameras: readonly components["schemas"]["CameraView"][];
             /** @description Whether Frigate pushes events over MQTT. */
-            readonly told: boolean;
+            readonly usesMqtt: boolean;
             /** @description Why no events arrive over MQTT. */
-            readonly brokerTrouble: null | string;
+            readonly brokerError: null | string;
         };
         /**
          * @description A camera. `Still`, `Live` and `Playlist` are signed URLs that need no token and are valid for at
@@ -12977,9 +12977,9 @@ export interface components {
             /** @description The Frigate version. */
             readonly version: null | string;
             /** @description Why the cameras are unavailable; null if they are available. */
-            readonly trouble: null | string;
+            readonly error: null | string;
             /** @description True if Frigate pushes events over MQTT; otherwise it is polled every five seconds. */
-            readonly told: boolean;
+            readonly usesMqtt: boolean;
             /** @description The cameras, in Frigate's order. */
             readonly cameras: readonly components["schemas"]["CameraView"][];
         };
@@ -13105,7 +13105,7 @@ export interface components {
         };
         /** @description The result of a successful test: the service's response (`said`) and the duration. */
         readonly ChannelTestResult: {
-            readonly said: string;
+            readonly response: string;
             /** Format: int64 */
             readonly milliseconds: number;
         };
@@ -13256,7 +13256,7 @@ export interface components {
             readonly name: string;
             /** Format: date-time */
             readonly observedAt: null | string;
-            readonly blind: boolean;
+            readonly isUnreachable: boolean;
             readonly quorate: null | boolean;
             /** Format: int32 */
             readonly nodes: number;
@@ -13287,10 +13287,10 @@ export interface components {
             readonly sequence: number;
             /** Format: date-time */
             readonly observedAt: null | string;
-            readonly blind: boolean;
+            readonly isUnreachable: boolean;
             /** Format: date-time */
-            readonly blindSince: null | string;
-            readonly trouble: null | string;
+            readonly unreachableSince: null | string;
+            readonly error: null | string;
             readonly quorate: null | boolean;
             readonly version: null | string;
             readonly access: null | components["schemas"]["AccessView"];
@@ -13362,7 +13362,7 @@ export interface components {
             readonly canSeeGuests: boolean;
             readonly canSeeStorage: boolean;
             readonly missing: readonly string[];
-            readonly cure: readonly string[];
+            readonly fixCommands: readonly string[];
             readonly access: components["schemas"]["TokenAccess"];
             /**
              * Format: int32
@@ -13495,7 +13495,7 @@ export interface components {
             readonly at: string;
             /** Format: date-time */
             readonly dueAt: null | string;
-            readonly said: null | string;
+            readonly response: null | string;
         };
         readonly DemoPowerRequest: {
             /** @description True cuts the simulated mains power, and false restores it. */
@@ -13710,9 +13710,9 @@ export interface components {
          *     formatted for display.
          */
         readonly Evidence: {
-            readonly what: string;
-            readonly seen: string;
-            readonly limit: null | string;
+            readonly label: string;
+            readonly value: string;
+            readonly expected: null | string;
             /** Format: date-time */
             readonly at: null | string;
             /** @description What the value is. The label is only for display. */
@@ -13750,7 +13750,7 @@ export interface components {
              * Format: int32
              * @description The number of training images; null before Frigate 0.16.
              */
-            readonly pictures: null | number;
+            readonly imageCount: null | number;
             readonly last: null | components["schemas"]["DetectionView"];
         };
         /** @description Known faces and recent unrecognized people. */
@@ -13774,7 +13774,7 @@ export interface components {
             /** @description A one-sentence description for users. */
             readonly summary: string;
             /** @description The evidence for the finding. */
-            readonly why: readonly components["schemas"]["Evidence"][];
+            readonly evidence: readonly components["schemas"]["Evidence"][];
             /** @description The kind of finding in a few words. Null for a kind that this version does not know. */
             readonly title: null | string;
             /** @description Why the finding matters. Null for a kind that this version does not know. */
@@ -13812,7 +13812,7 @@ export interface components {
         readonly FindingPage: {
             readonly items: readonly components["schemas"]["Finding"][];
             /** Format: date-time */
-            readonly roundAt: null | string;
+            readonly lastCheckAt: null | string;
             readonly reports: readonly components["schemas"]["HealthScanReport"][];
         };
         /** @enum {string} */
@@ -14157,7 +14157,7 @@ export interface components {
             /** Format: int32 */
             readonly alerts: number;
             /** @description A summary of the most important points, in a few sentences. */
-            readonly words: string;
+            readonly summary: string;
             /** @description The language model that wrote the summary, or null if none was used. */
             readonly model: null | string;
             /**
@@ -14236,7 +14236,7 @@ export interface components {
             /** Format: date-time */
             readonly observedFrom: string;
             /** Format: date-time */
-            readonly blindSince: null | string;
+            readonly unreachableSince: null | string;
             readonly quorate: null | boolean;
             readonly nodes: {
                 readonly [key: string]: string;
@@ -14281,7 +14281,7 @@ export interface components {
             readonly state: components["schemas"]["HomeLink"];
             /** Format: date-time */
             readonly since: string;
-            readonly why: null | string;
+            readonly reason: null | string;
             readonly name: string;
             readonly version: string;
             readonly simulated: boolean;
@@ -14336,7 +14336,7 @@ export interface components {
             readonly unit: string;
             readonly thermostats: readonly components["schemas"]["ThermostatView"][];
             readonly locks: readonly components["schemas"]["LockView"][];
-            readonly things: readonly components["schemas"]["HomeEntityView"][];
+            readonly entities: readonly components["schemas"]["HomeEntityView"][];
             readonly people: readonly components["schemas"]["PersonView"][];
             readonly presence: boolean;
         };
@@ -14465,7 +14465,7 @@ export interface components {
             /** @description What to do about the likely cause. */
             readonly nextStep?: null | string;
             /** @description The cause and confidence from a language model's investigation. It is always labeled as model output. */
-            readonly guess: null | string;
+            readonly modelCause: null | string;
             readonly runbook: null | string;
             readonly proposal: null | components["schemas"]["ProposedCall"];
             /** @description Alternative tool calls that users can run under their own account. */
@@ -14667,8 +14667,8 @@ export interface components {
         readonly LastDeliveryAttempt: {
             /** Format: date-time */
             readonly at: string;
-            readonly taken: boolean;
-            readonly said: string;
+            readonly accepted: boolean;
+            readonly response: string;
         };
         /** @enum {string} */
         readonly LockState: "locked" | "unlocked" | "locking" | "unlocking" | "jammed" | "open" | "unknown";
@@ -14975,7 +14975,7 @@ export interface components {
             readonly dailyTokens?: null | number;
             readonly key?: null | string;
             /** @description Saves the model without testing it. */
-            readonly untried?: boolean;
+            readonly skipTest?: boolean;
         };
         /** @description The result of a successful test conversation. Warnings name settings that probably need a change. */
         readonly ModelTestResult: {
@@ -15007,7 +15007,7 @@ export interface components {
             readonly outputPerMillion: null | number;
             readonly hasKey: boolean;
             readonly hideNames: boolean;
-            readonly trouble: null | string;
+            readonly error: null | string;
             readonly thinking: components["schemas"]["ThinkingMode"];
             /** Format: int32 */
             readonly dailyTokens: null | number;
@@ -15064,7 +15064,7 @@ export interface components {
          */
         readonly MonitorStatus: {
             readonly stopped: boolean;
-            readonly trouble: null | string;
+            readonly error: null | string;
             readonly clusters: readonly components["schemas"]["MonitoredCluster"][];
         };
         readonly MonitoredCluster: {
@@ -15097,7 +15097,7 @@ export interface components {
              * Format: date-time
              * @description When nodes and guests were last evaluated, or null before the first evaluation.
              */
-            readonly lookedAt: null | string;
+            readonly lastEvaluatedAt: null | string;
         };
         /** @description A target with its name at the time of the call, as plans and the audit log record it. */
         readonly NamedTarget: {
@@ -15326,7 +15326,7 @@ export interface components {
             readonly fingerprint?: null | string;
             readonly broker?: null | components["schemas"]["BrokerRequest"];
             /** @description Saves the settings without testing the connection. */
-            readonly untried?: boolean;
+            readonly skipTest?: boolean;
         };
         /** @description The Frigate connection settings. Passwords are never returned. */
         readonly NvrView: {
@@ -15406,7 +15406,7 @@ export interface components {
         readonly OfferedFix: {
             readonly tool: string;
             readonly arguments: string;
-            readonly inWords: string;
+            readonly description: string;
         };
         /** @description The start of an authorization code flow. */
         readonly OidcAuthorization: {
@@ -15779,7 +15779,7 @@ export interface components {
             readonly state: null | components["schemas"]["PresenceState"];
             /** Format: date-time */
             readonly since: null | string;
-            readonly why: null | string;
+            readonly reason: null | string;
         };
         /** @description A guest, which need not exist anymore, or another item such as a backup job. */
         readonly PlanSubject: {
@@ -15796,7 +15796,7 @@ export interface components {
             readonly approvalId: string;
             /** Format: date-time */
             readonly expiresAt: string;
-            readonly inWords: string;
+            readonly description: string;
         };
         /**
          * @description The safety rules that administrators set at run time. Its protections add to those in the configuration, and its
@@ -15865,7 +15865,7 @@ export interface components {
             /** @description The two-person rules from the configuration. */
             readonly configuredTwoPersons: readonly components["schemas"]["TargetRule"][];
             /** @description The nodes or guests on which this server was detected to run. They are also protected. */
-            readonly own: readonly components["schemas"]["TargetRule"][];
+            readonly selfProtected: readonly components["schemas"]["TargetRule"][];
             /** @description Changes with any rule or tool. Requests made under another version can no longer run. */
             readonly version: string;
             /** @description The user who set the policy, or null if only the configuration applies. */
@@ -16200,7 +16200,7 @@ export interface components {
         readonly ProposedCall: {
             readonly tool: string;
             readonly arguments: string;
-            readonly inWords: string;
+            readonly description: string;
         };
         /** @description A protected node or guest that a shutdown affects. */
         readonly ProtectedResource: {
@@ -16477,7 +16477,7 @@ export interface components {
             readonly targets: string;
             readonly tier: components["schemas"]["Tier"];
             readonly actor: string;
-            readonly mine: boolean;
+            readonly isOwnRun: boolean;
             /** Format: date-time */
             readonly at: string;
             readonly progress: null | components["schemas"]["RunProgress"];
@@ -16506,7 +16506,7 @@ export interface components {
             /** @description The gate's verdict for the current user. */
             readonly verdict: null | string;
             /** @description The reason for the verdict. */
-            readonly why: null | string;
+            readonly reason: null | string;
             readonly plan: null | components["schemas"]["ShownPlan"];
             /** @description The facts that the call is based on. */
             readonly evidence: readonly components["schemas"]["Evidence"][];
@@ -16565,7 +16565,7 @@ export interface components {
          */
         readonly RunbookStarted: {
             readonly verdict: string;
-            readonly why: string;
+            readonly reason: string;
             readonly auditId: string;
             readonly approvalId: null | string;
         };
@@ -16579,7 +16579,7 @@ export interface components {
             readonly name: string;
             readonly summary: string;
             /** @description The kind of alert that the runbook fixes. */
-            readonly cures: string;
+            readonly alertKind: string;
             readonly tool: string;
             /**
              * Format: int32
@@ -17428,7 +17428,7 @@ export interface components {
             readonly acceptedAt: null | string;
             readonly offered: null | components["schemas"]["HostKey"];
             /** @description The last connection error, a warning from the last test, or null. */
-            readonly trouble: null | string;
+            readonly error: null | string;
             /**
              * @description A command to paste into a root shell on the node. It creates the account and prints the host keys for
              *     verification. Null unless the node's key is from the configuration.
@@ -17755,9 +17755,9 @@ export interface components {
             /** Format: double */
             readonly target: null | number;
             /** Format: double */
-            readonly least: number;
+            readonly min: number;
             /** Format: double */
-            readonly most: number;
+            readonly max: number;
             readonly modes: readonly string[];
         };
         /**
@@ -18080,7 +18080,7 @@ export interface components {
         /** @description Data that the health check could not read, so the checks that need it did not run. */
         readonly UnreadAuditData: {
             /** @description The data, such as `package repositories`. */
-            readonly what: string;
+            readonly source: string;
             /**
              * Format: int32
              * @description The number of failed reads.
@@ -18105,7 +18105,7 @@ export interface components {
         /** @description A storage (`NAME` when shared, else `NODE/NAME`) that could not be read. `why` is the error. */
         readonly UnreadableStorage: {
             readonly storage: string;
-            readonly why: string;
+            readonly reason: string;
         };
         /** @description The origin of untrusted text that a turn has read. */
         readonly UntrustedSource: {
@@ -18338,7 +18338,7 @@ export interface components {
              */
             readonly brokenAt: null | number;
             /** @description A description of the problem. */
-            readonly why: null | string;
+            readonly reason: null | string;
         };
         readonly VmTemplateOption: {
             /** Format: int32 */

@@ -11,9 +11,9 @@ async function runHealthCheck(): Promise<FindingPage> {
   const read = () => jarvis.request<FindingPage>('GET', `/api/findings?cluster=${setup.jarvis.cluster}`)
   // A health check that is already running may have read the cluster before the guests existed.
   for (let attempt = 0; attempt < 2; attempt++) {
-    const before = (await read()).roundAt
+    const before = (await read()).lastCheckAt
     await expect.poll(() => jarvis.request('POST', '/api/findings/round')).toBeNull()
-    await expect.poll(async () => (await read()).roundAt).not.toBe(before)
+    await expect.poll(async () => (await read()).lastCheckAt).not.toBe(before)
   }
   return read()
 }

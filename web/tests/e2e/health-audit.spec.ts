@@ -10,7 +10,7 @@ test.beforeEach(async () => {
   lab = await Simulator.start('--scenario', 'three-nodes')
   server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }])
   await expect
-    .poll(async () => (await server.api<MonitorStatus>('/api/monitor/status')).clusters[0]?.lookedAt)
+    .poll(async () => (await server.api<MonitorStatus>('/api/monitor/status')).clusters[0]?.lastEvaluatedAt)
     .toBeTruthy()
 })
 

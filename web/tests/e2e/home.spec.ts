@@ -54,7 +54,7 @@ test('sets a thermostat, and unlocks a door after confirmation', async ({ page }
   await expect(dialog(page)).toContainText('Turn on Porch light (currently off).')
   await dialog(page).getByRole('button', { name: 'Turn on Porch light' }).click()
   await expect(row('Porch light').getByRole('button', { name: 'Turn off' })).toBeVisible()
-  expect((await getHome()).things.find(({ name }) => name === 'Porch light')?.state).toBe('on')
+  expect((await getHome()).entities.find(({ name }) => name === 'Porch light')?.state).toBe('on')
 
   await expect(row('Movie night')).toContainText('never activated')
   await row('Movie night').getByRole('button', { name: 'Activate' }).click()
@@ -84,5 +84,5 @@ test('exposes an entity and reports a failed connection', async ({ page }) => {
   await page.getByLabel('Long-lived access token').fill('an-invalid-token')
   await page.getByRole('button', { name: 'Connect', exact: true }).click()
   await expect(page.getByRole('alert')).toContainText('cannot be reached')
-  expect((await getHome()).things.map(({ name }) => name)).toContain('Coffee machine')
+  expect((await getHome()).entities.map(({ name }) => name)).toContain('Coffee machine')
 })

@@ -14,7 +14,7 @@ test.beforeEach(async () => {
   server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }], clock.settings)
   // A guest that was never seen running has not crashed.
   await expect
-    .poll(async () => (await server.api<MonitorStatus>('/api/monitor/status')).clusters[0]?.lookedAt)
+    .poll(async () => (await server.api<MonitorStatus>('/api/monitor/status')).clusters[0]?.lastEvaluatedAt)
     .toBeTruthy()
 })
 

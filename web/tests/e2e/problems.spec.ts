@@ -30,7 +30,7 @@ test.beforeEach(async () => {
   server = await Server.start([{ key: 'lab', name: 'Lab', simulator: lab }], clock.settings)
   // A guest that was never seen running has not crashed.
   await expect
-    .poll(async () => (await server.api<MonitorStatus>('/api/monitor/status')).clusters[0]?.lookedAt)
+    .poll(async () => (await server.api<MonitorStatus>('/api/monitor/status')).clusters[0]?.lastEvaluatedAt)
     .toBeTruthy()
 })
 
@@ -138,7 +138,7 @@ test.describe('on a phone', () => {
       )
     await expect.poll(getProposedIncident).toBeTruthy()
     const incident = await getProposedIncident()
-    expect(incident?.proposal?.inWords).toContain('db (102)')
+    expect(incident?.proposal?.description).toContain('db (102)')
 
     await proxmoxRequest(lab, 'PUT', '/nodes/pve2/qemu/102/config', { name: 'db-renamed' })
     await server.kill()

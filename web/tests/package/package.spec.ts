@@ -68,7 +68,7 @@ async function waitForFirstCheck(page: Page): Promise<void> {
   const headers = { authorization: `Bearer ${(await session.json()).accessToken}` }
   const getStatus = async (): Promise<MonitorStatus> =>
     (await page.request.get(`${origin}/api/monitor/status`, { ...options, headers })).json()
-  await expect.poll(async () => (await getStatus()).clusters[0]?.lookedAt).toBeTruthy()
+  await expect.poll(async () => (await getStatus()).clusters[0]?.lastEvaluatedAt).toBeTruthy()
 }
 
 test('a new user sets up the package, is notified of a crash and approves the fix on a phone', async ({

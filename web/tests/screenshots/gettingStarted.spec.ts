@@ -63,7 +63,7 @@ async function finishWizard(page: Page): Promise<void> {
 async function crashGuest(server: Server, lab: Simulator): Promise<string> {
   // A guest that the monitor has never seen running has not crashed.
   await expect
-    .poll(async () => (await server.api<MonitorStatus>('/api/monitor/status')).clusters[0]?.lookedAt)
+    .poll(async () => (await server.api<MonitorStatus>('/api/monitor/status')).clusters[0]?.lastEvaluatedAt)
     .toBeTruthy()
   await lab.injectFault('guest-crash', VMID)
   const findIncident = async () =>

@@ -111,7 +111,7 @@ export const buildApproval = (change: Partial<ApprovalView> = {}): ApprovalView 
   channel: 'mcp',
   plan: buildPlan(),
   seen: 'digest',
-  askedAt: new Date(Date.now()).toISOString(),
+  requestedAt: new Date(Date.now()).toISOString(),
   expiresAt: new Date(Date.now() + 300_000).toISOString(),
   decidedAt: null,
   decidedBy: null,

@@ -34,6 +34,7 @@ internal sealed partial class ResultRenderer(IReadOnlyList<ClusterView> clusters
         "what",
         "storage",
         "node",
+        "source",
     ];
     private static readonly string[] UnitSuffixes =
     [

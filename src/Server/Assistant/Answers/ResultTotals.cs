@@ -27,7 +27,10 @@ internal static class ResultTotals
     /// <summary>Returns a sentence about the sources that the tool could not read, or an empty string.</summary>
     public static string DescribeUnavailable(this JsonElement result)
     {
-        var sources = result.ReadRows("unread").Select(r => $"{r.ReadString("what")}: {r.ReadString("why")}").ToList();
+        var sources = result
+            .ReadRows("unread")
+            .Select(r => $"{r.ReadString("source")}: {r.ReadString("reason")}")
+            .ToList();
         return sources.Count > 0 ? $" Could not read {JoinLimited(" ", sources, DisplayFormat.MaxListedProblems)}" : "";
     }
 

@@ -40,9 +40,9 @@ internal static class UnreadSourceNames
             Rewrite(value, clusters);
         }
 
-        if (row["what"] is JsonValue source && row["why"] is JsonValue)
+        if (row["source"] is JsonValue source && row["reason"] is JsonValue)
         {
-            row["what"] = ClusterNames.DescribeSource(clusters, source.ToString());
+            row["source"] = ClusterNames.DescribeSource(clusters, source.ToString());
         }
     }
 }

@@ -71,7 +71,7 @@ internal sealed class ChatBroadcaster : IDisposable
         async Task StreamAsync()
         {
             await PumpAsync(context, run.ReadAsync(cursor, context.ConnectionAborted), (client, runEvent) =>
-                client.Told(runEvent)
+                client.RunEventReceived(runEvent)
             );
             Interlocked.Decrement(ref connection.SubscriptionCount);
         }

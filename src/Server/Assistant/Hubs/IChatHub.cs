@@ -25,7 +25,7 @@ public interface IChatHub
 public interface IChatClient
 {
     /// <summary>An event of a run that this connection is attached to.</summary>
-    Task Told(RunEvent told);
+    Task RunEventReceived(RunEvent runEvent);
 
     /// <summary>One of the user's conversations changed, on any client.</summary>
     Task Changed(ChatChange change);

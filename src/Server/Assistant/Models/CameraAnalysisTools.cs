@@ -1,6 +1,5 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Cameras;
 using Jarvis.Server.Cameras.Streaming;
@@ -76,10 +75,4 @@ internal sealed class CameraAnalysisTools(
 }
 
 /// <summary>A model's answer about a snapshot.</summary>
-public sealed record SnapshotAnalysis(
-    string Camera,
-    DateTimeOffset At,
-    string Answer,
-    string Model,
-    [property: JsonPropertyName("picture")] string ImageUrl
-);
+public sealed record SnapshotAnalysis(string Camera, DateTimeOffset At, string Answer, string Model, string ImageUrl);

@@ -1,5 +1,4 @@
 using System.ComponentModel.DataAnnotations;
-using System.Text.Json.Serialization;
 using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.LanguageModels.Registry;
 using Jarvis.Server.Platform.Configuration;
@@ -13,7 +12,7 @@ namespace Jarvis.Server.Assistant.Models;
 public sealed record ModelsView(IReadOnlyList<ModelView> Models, CapsView Caps, IReadOnlyList<KnownModel> Known);
 
 /// <summary>
-/// A configured model. The API key is never returned. <c>trouble</c> is the reason why the model is unavailable, or
+/// A configured model. The API key is never returned. <c>error</c> is the reason why the model is unavailable, or
 /// null if it is available. <c>hideNamesByAddress</c> says that <c>hideNames</c> is the default for the address. A
 /// <c>hosted</c> model does background work only with <c>allowBackground</c>.
 /// </summary>
@@ -30,7 +29,7 @@ public sealed record ModelView(
     decimal? OutputPerMillion,
     bool HasKey,
     bool HideNames,
-    [property: JsonPropertyName("trouble")] string? Error,
+    string? Error,
     ThinkingMode Thinking,
     int? DailyTokens,
     int? ReportedContextTokens,
@@ -137,7 +136,6 @@ public sealed record ModelRequest
     public string? Key { get; init; }
 
     /// <summary>Saves the model without testing it.</summary>
-    [JsonPropertyName("untried")]
     public bool SkipTest { get; init; }
 }
 

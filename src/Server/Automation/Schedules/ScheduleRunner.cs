@@ -379,9 +379,9 @@ internal sealed partial class ScheduleRunner(
         while (outcome is ToolOutcome.Running && time.GetElapsedTime(startedAt) < maxDuration)
         {
             // Asking again at once leaves no gap in which an outcome that cannot be stored would be lost.
-            var askedAt = time.GetTimestamp();
+            var requestedAt = time.GetTimestamp();
             outcome = await kernel.Invoker.EndOfAsync(started.AuditId, cancellationToken);
-            if (outcome is ToolOutcome.Running && time.GetElapsedTime(askedAt) < PollInterval)
+            if (outcome is ToolOutcome.Running && time.GetElapsedTime(requestedAt) < PollInterval)
             {
                 await Task.Delay(PollInterval, time, cancellationToken);
             }

@@ -1,17 +1,16 @@
-using System.Text.Json.Serialization;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Clusters.History;
 
 /// <summary>
 /// The state of a cluster at a past time. <c>ObservedFrom</c> is the time of the baseline that it was reconstructed
-/// from, <c>blindSince</c> is set if the cluster was unreachable, and <c>Gaps</c> describes missing data.
+/// from, <c>unreachableSince</c> is set if the cluster was unreachable, and <c>Gaps</c> describes missing data.
 /// </summary>
 public sealed record HistoricalClusterState(
     string Cluster,
     DateTimeOffset At,
     DateTimeOffset ObservedFrom,
-    [property: JsonPropertyName("blindSince")] DateTimeOffset? UnreachableSince,
+    DateTimeOffset? UnreachableSince,
     bool? Quorate,
     IReadOnlyDictionary<string, string> Nodes,
     IReadOnlyDictionary<string, string> Storages,

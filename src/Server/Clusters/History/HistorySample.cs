@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace Jarvis.Server.Clusters.History;
 
 /// <summary>
@@ -81,10 +79,5 @@ public sealed record HistorySeries(
     }
 }
 
-/// <summary>The status of the metric history store. <c>trouble</c> is the current error, or null.</summary>
-public sealed record HistoryHealth(
-    bool Available,
-    [property: JsonPropertyName("trouble")] string? Error,
-    long LostBlocks,
-    int Targets
-);
+/// <summary>The status of the metric history store. <c>error</c> is the current error, or null.</summary>
+public sealed record HistoryHealth(bool Available, string? Error, long LostBlocks, int Targets);

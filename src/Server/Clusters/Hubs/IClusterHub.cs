@@ -43,7 +43,7 @@ public interface IClusterClient
     Task Delta(string cluster, long sequence, ClusterDelta delta);
 
     /// <summary>Sent every 10 s even if nothing changed. Clients use it to detect stale data.</summary>
-    Task Heartbeat(string cluster, long sequence, DateTimeOffset serverTime, DateTimeOffset? blindSince);
+    Task Heartbeat(string cluster, long sequence, DateTimeOffset serverTime, DateTimeOffset? unreachableSince);
 
     /// <summary>
     /// The progress of a running task. The percent is 0 to 100, or null if Proxmox does not report it.

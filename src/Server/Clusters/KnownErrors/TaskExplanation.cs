@@ -15,9 +15,5 @@ public sealed record TaskExplanation(string? Title, string? Cause, string? NextS
     public FixCommand? Command { get; init; }
 }
 
-/// <summary>A tool call with its JSON arguments and a description (<c>inWords</c>) in the imperative.</summary>
-public sealed record OfferedFix(
-    string Tool,
-    string Arguments,
-    [property: JsonPropertyName("inWords")] string Description
-);
+/// <summary>A tool call with its JSON arguments and a description in the imperative.</summary>
+public sealed record OfferedFix(string Tool, string Arguments, string Description);

@@ -1,11 +1,10 @@
-using System.Text.Json.Serialization;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Clusters.Queries;
 
 /// <summary>
 /// A cluster in the REST API. CPU is a fraction, sizes are in bytes and uptime is in seconds. Null means unknown.
-/// <c>blindSince</c> is the time since which the cluster has been unreachable. <c>trouble</c> is the current error, or
+/// <c>unreachableSince</c> is the time since which the cluster has been unreachable. <c>error</c> is the current error, or
 /// null.
 /// </summary>
 public sealed record ClusterResponse(
@@ -13,9 +12,9 @@ public sealed record ClusterResponse(
     string Name,
     long Sequence,
     DateTimeOffset? ObservedAt,
-    [property: JsonPropertyName("blind")] bool IsUnreachable,
-    [property: JsonPropertyName("blindSince")] DateTimeOffset? UnreachableSince,
-    [property: JsonPropertyName("trouble")] string? Error,
+    bool IsUnreachable,
+    DateTimeOffset? UnreachableSince,
+    string? Error,
     bool? Quorate,
     string? Version,
     AccessView? Access,
@@ -178,7 +177,7 @@ public sealed record ClusterListing(
     string Key,
     string Name,
     DateTimeOffset? ObservedAt,
-    [property: JsonPropertyName("blind")] bool IsUnreachable,
+    bool IsUnreachable,
     bool? Quorate,
     int Nodes,
     int Guests,

@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Jarvis.Server.Clusters.KnownErrors;
 
 namespace Jarvis.Server.Clusters.Queries;
@@ -39,9 +38,9 @@ public sealed record BackupList(IReadOnlyList<BackupView> Items, IReadOnlyList<U
 }
 
 /// <summary>
-/// A storage (<c>NAME</c> when shared, else <c>NODE/NAME</c>) that could not be read. <c>why</c> is the error.
+/// A storage (<c>NAME</c> when shared, else <c>NODE/NAME</c>) that could not be read. <c>reason</c> is the error.
 /// </summary>
-public sealed record UnreadableStorage(string Storage, [property: JsonPropertyName("why")] string Reason);
+public sealed record UnreadableStorage(string Storage, string Reason);
 
 /// <summary>A volume on a storage. <c>Kind</c> is images, rootdir, iso, vztmpl, backup, snippets or import.</summary>
 public sealed record VolumeView(string Volume, string Kind, string? Format, long? Bytes, DateTimeOffset? At, int? Vmid);

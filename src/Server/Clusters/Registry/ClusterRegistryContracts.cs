@@ -1,5 +1,4 @@
 using System.ComponentModel.DataAnnotations;
-using System.Text.Json.Serialization;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Configuration;
@@ -59,7 +58,7 @@ public sealed record ConnectionTestRequest
 }
 
 /// <summary>
-/// What a token can see of a cluster; a value is null if the token cannot see it. <c>cure</c> lists the commands that
+/// What a token can see of a cluster; a value is null if the token cannot see it. <c>fixCommands</c> lists the commands that
 /// grant the missing privileges.
 /// </summary>
 public sealed record ConnectionTestResponse(
@@ -74,7 +73,7 @@ public sealed record ConnectionTestResponse(
     bool CanSeeGuests,
     bool CanSeeStorage,
     IReadOnlyList<string> Missing,
-    [property: JsonPropertyName("cure")] IReadOnlyList<string> FixCommands,
+    IReadOnlyList<string> FixCommands,
     TokenAccess Access
 )
 {

@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Jarvis.Server.Platform.Realtime;
 using Jarvis.Server.Platform.Tools;
 
@@ -34,11 +33,9 @@ public sealed record ClusterHeader
     public required DateTimeOffset? ObservedAt { get; init; }
 
     /// <summary>The time since which the cluster has been unreachable; null while it is reachable.</summary>
-    [JsonPropertyName("blindSince")]
     public required DateTimeOffset? UnreachableSince { get; init; }
 
     /// <summary>The error of the last poll; null while polls succeed.</summary>
-    [JsonPropertyName("trouble")]
     public required string? Error { get; init; }
 
     /// <summary><see cref="Error"/> without the request that failed, for messages. Not sent to clients.</summary>
@@ -59,14 +56,14 @@ public sealed record ClusterHeader
 }
 
 /// <summary>
-/// The token's read access. <c>Missing</c> lists the missing privileges, and <c>cure</c> the commands that grant them.
+/// The token's read access. <c>Missing</c> lists the missing privileges, and <c>fixCommands</c> the commands that grant them.
 /// </summary>
 public sealed record AccessView(
     bool CanSeeNodes,
     bool CanSeeGuests,
     bool CanSeeStorage,
     IReadOnlyList<string> Missing,
-    [property: JsonPropertyName("cure")] IReadOnlyList<string> FixCommands
+    IReadOnlyList<string> FixCommands
 );
 
 /// <summary>The load that Jarvis put on the Proxmox API in the last minute.</summary>

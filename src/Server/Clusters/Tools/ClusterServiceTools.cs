@@ -1,5 +1,4 @@
 using System.ComponentModel;
-using System.Text.Json.Serialization;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
@@ -274,7 +273,7 @@ public sealed record CephProblem(string Check, string? Severity, string? Message
 public sealed record CephPoolRow(
     string Name,
     [Unit(UnitKind.Count)] int? Copies,
-    [property: JsonPropertyName("leastCopies")] [Unit(UnitKind.Count)] int? MinCopies,
+    [Unit(UnitKind.Count)] int? MinCopies,
     [Unit(UnitKind.Count)] int? PlacementGroups,
     [Unit(UnitKind.Bytes)] long? UsedBytes,
     [Unit(UnitKind.Fraction)] double? UsedFraction
@@ -307,8 +306,8 @@ public sealed record HaService(
     string? State,
     string? Wanted,
     string? ManagerState,
-    [property: JsonPropertyName("mostRestarts")] [Unit(UnitKind.Count)] int? MaxRestarts,
-    [property: JsonPropertyName("mostRelocations")] [Unit(UnitKind.Count)] int? MaxRelocations
+    [Unit(UnitKind.Count)] int? MaxRestarts,
+    [Unit(UnitKind.Count)] int? MaxRelocations
 );
 
 public sealed record ReplicationRow(

@@ -1,6 +1,5 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
@@ -142,7 +141,7 @@ public sealed partial record TaskRow(
     string Cluster,
     string Node,
     string Upid,
-    [property: JsonPropertyName("what")] string Description,
+    string Description,
     string Type,
     string Target,
     string? User,
@@ -191,7 +190,7 @@ public sealed partial record TaskRow(
 public sealed record TaskLogExcerpt(
     string Cluster,
     string Upid,
-    [property: JsonPropertyName("what")] string Description,
+    string Description,
     string User,
     string State,
     string? ExitStatus,

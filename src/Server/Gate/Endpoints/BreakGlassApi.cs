@@ -1,5 +1,4 @@
 using System.ComponentModel.DataAnnotations;
-using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
@@ -88,13 +87,8 @@ internal static class BreakGlassApi
         new(breakGlass.User, breakGlass.Reason, breakGlass.Until, breakGlass.Session == user.Session.ToString("N"));
 }
 
-/// <summary>An active break-glass session. <c>yours</c> is true if it is the current session.</summary>
-public sealed record BreakGlassView(
-    string User,
-    string Reason,
-    DateTimeOffset Until,
-    [property: JsonPropertyName("yours")] bool IsOwnSession
-);
+/// <summary>An active break-glass session. <c>isOwnSession</c> is true if it is the current session.</summary>
+public sealed record BreakGlassView(string User, string Reason, DateTimeOffset Until, bool IsOwnSession);
 
 public sealed record BreakGlassRequest
 {

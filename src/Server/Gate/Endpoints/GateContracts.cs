@@ -174,14 +174,14 @@ public sealed record ToolCallResponse
         };
 }
 
-/// <summary>A running call. <c>mine</c> is true if the current caller started it.</summary>
+/// <summary>A running call. <c>isOwnRun</c> is true if the current caller started it.</summary>
 public sealed record RunView(
     string AuditId,
     string Tool,
     string Targets,
     Tier Tier,
     string Actor,
-    [property: JsonPropertyName("mine")] bool IsOwnRun,
+    bool IsOwnRun,
     DateTimeOffset At,
     RunProgress? Progress
 )
@@ -204,7 +204,7 @@ public sealed record ApprovalView(
     string Channel,
     ShownPlan Plan,
     [property: JsonPropertyName("seen")] string PlanDigest,
-    [property: JsonPropertyName("askedAt")] DateTimeOffset RequestedAt,
+    DateTimeOffset RequestedAt,
     DateTimeOffset ExpiresAt,
     DateTimeOffset? DecidedAt,
     string? DecidedBy,

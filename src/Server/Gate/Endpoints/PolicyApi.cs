@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
@@ -76,7 +75,7 @@ public sealed record PolicyView(
     Policy Policy,
     IReadOnlyList<TargetRule> ConfiguredProtected,
     IReadOnlyList<TargetRule> ConfiguredTwoPersons,
-    [property: JsonPropertyName("own")] IReadOnlyList<TargetRule> SelfProtected,
+    IReadOnlyList<TargetRule> SelfProtected,
     string Version,
     string? By,
     DateTimeOffset? At

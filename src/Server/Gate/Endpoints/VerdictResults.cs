@@ -38,7 +38,7 @@ internal static class VerdictResults
 
         if (verdict.FixCommands is { } commands)
         {
-            extensions["cure"] = commands.ToArray();
+            extensions["fixCommands"] = commands.ToArray();
         }
 
         return TypedResults.Problem(verdict.Why, statusCode: GetStatusCode(verdict.Code), extensions: extensions);

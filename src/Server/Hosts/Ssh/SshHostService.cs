@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
-using System.Text.Json.Serialization;
 using Jarvis.Server.Hosts.Commands;
 
 namespace Jarvis.Server.Hosts.Ssh;
@@ -39,7 +38,6 @@ public sealed record SshHostView
     public HostKey? Offered { get; init; }
 
     /// <summary>The last connection error, a warning from the last test, or null.</summary>
-    [JsonPropertyName("trouble")]
     public string? Error { get; init; }
 
     /// <summary>

@@ -399,7 +399,6 @@ internal sealed record TerminalEventData
     public long? Seconds { get; init; }
     public long? BytesTyped { get; init; }
 
-    [JsonPropertyName("bytesSaid")]
     public long? OutputBytes { get; init; }
     public int? ExitCode { get; init; }
 
@@ -407,7 +406,6 @@ internal sealed record TerminalEventData
     public string? Recording { get; init; }
 
     /// <summary>Why the recording is incomplete.</summary>
-    [JsonPropertyName("recordingTrouble")]
     public string? RecordingError { get; init; }
 }
 

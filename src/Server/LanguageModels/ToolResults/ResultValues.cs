@@ -63,7 +63,7 @@ internal static partial class ResultValues
             label += $" on {node}";
         }
 
-        var hasReason = row.TryGetProperty("why", out var reason) && reason.ValueKind is JsonValueKind.String;
+        var hasReason = row.TryGetProperty("reason", out var reason) && reason.ValueKind is JsonValueKind.String;
         return Shorten(hasReason ? $"{label}: {reason.GetString()}" : label);
     }
 

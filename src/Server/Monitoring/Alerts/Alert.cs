@@ -40,7 +40,6 @@ public sealed record Alert : IProjectedEntry<Alert>, IAcknowledgeable
     public required string Summary { get; init; }
 
     /// <summary>The measurements and facts that raised the alert.</summary>
-    [JsonPropertyName("why")]
     public IReadOnlyList<Evidence> Evidence { get; init; } = [];
 
     /// <summary>Data for the monitor's own use. Its content depends on the kind.</summary>

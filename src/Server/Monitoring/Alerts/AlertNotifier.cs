@@ -1,5 +1,4 @@
 using System.Text.Json;
-using System.Text.Json.Serialization;
 using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Problems;
 using Jarvis.Server.Notifications;
@@ -94,7 +93,6 @@ internal sealed record AlertEventData
     public required string Summary { get; init; }
 
     /// <summary>The evidence for the alert.</summary>
-    [JsonPropertyName("why")]
     public IReadOnlyList<Evidence>? Evidence { get; init; }
     public DateTimeOffset? ClearedAt { get; init; }
     public string? AcknowledgedBy { get; init; }

@@ -19,14 +19,10 @@ using Microsoft.AspNetCore.Mvc;
 namespace Jarvis.Server.Monitoring.Alerts;
 
 /// <summary>
-/// A page of alerts, newest first. Pass <c>Next</c> as <c>before</c> to get the next page. <c>trouble</c> is the reason
+/// A page of alerts, newest first. Pass <c>Next</c> as <c>before</c> to get the next page. <c>error</c> is the reason
 /// why alerts cannot be raised, if any.
 /// </summary>
-public sealed record AlertPage(
-    IReadOnlyList<Alert> Items,
-    string? Next,
-    [property: JsonPropertyName("trouble")] string? Error
-);
+public sealed record AlertPage(IReadOnlyList<Alert> Items, string? Next, string? Error);
 
 /// <summary>Everything whose last check failed.</summary>
 public sealed record UncheckedPage(IReadOnlyList<UncheckedItem> Items);

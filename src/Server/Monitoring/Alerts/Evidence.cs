@@ -4,16 +4,10 @@ using Jarvis.Server.Events;
 
 namespace Jarvis.Server.Monitoring.Alerts;
 
-/// <summary>
-/// An observed value (<c>seen</c>) with its label (<c>what</c>) and its threshold or expected value (<c>limit</c>),
-/// formatted for display.
-/// </summary>
-public sealed record Evidence(
-    [property: JsonPropertyName("what")] string Label,
-    [property: JsonPropertyName("seen")] string Value,
-    [property: JsonPropertyName("limit")] string? Expected = null,
-    DateTimeOffset? At = null
-) : IJsonOnDeserializing, IJsonOnDeserialized
+/// <summary>An observed value with its label and its threshold or expected value, formatted for display.</summary>
+public sealed record Evidence(string Label, string Value, string? Expected = null, DateTimeOffset? At = null)
+    : IJsonOnDeserializing,
+        IJsonOnDeserialized
 {
     /// <summary>Null only during deserialization, until the JSON provides a kind.</summary>
     private EvidenceKind? _kind = EvidenceKind.Fact;

@@ -1,5 +1,4 @@
 using System.ComponentModel;
-using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
@@ -29,14 +28,14 @@ internal sealed class ClusterStatusTools(TargetResolver resolver, HealthSource h
         [.. resolver.GetClusters(cluster).Select(c => ClusterSummary.Create(c.Current.View, health.GetHealth(c)))];
 }
 
-/// <summary>A cluster overview. Unknown values are null. <c>trouble</c> is the current error, or null.</summary>
+/// <summary>A cluster overview. Unknown values are null. <c>error</c> is the current error, or null.</summary>
 public sealed record ClusterSummary(
     string Cluster,
     string Name,
     bool? Quorate,
     string? Version,
     DateTimeOffset? ObservedAt,
-    [property: JsonPropertyName("trouble")] string? Error,
+    string? Error,
     IReadOnlyList<NodeSummary> Nodes,
     [Unit(UnitKind.Count)] IReadOnlyDictionary<string, int> GuestsByStatus,
     IReadOnlyList<string> Problems

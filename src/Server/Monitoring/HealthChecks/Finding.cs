@@ -24,7 +24,6 @@ public sealed record Finding : IProjectedEntry<Finding>
     public required string Summary { get; init; }
 
     /// <summary>The evidence for the finding.</summary>
-    [JsonPropertyName("why")]
     public IReadOnlyList<Evidence> Evidence { get; init; } = [];
 
     /// <summary>The kind of finding in a few words. Null for a kind that this version does not know.</summary>

@@ -1,6 +1,5 @@
 using System.ComponentModel.DataAnnotations;
 using System.Security.Claims;
-using System.Text.Json.Serialization;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Platform.Callers;
@@ -11,12 +10,12 @@ using Microsoft.AspNetCore.Mvc;
 namespace Jarvis.Server.Monitoring.HealthChecks;
 
 /// <summary>
-/// The unfixed findings, most important first, and each cluster's latest report. <c>roundAt</c> is when the last health
+/// The unfixed findings, most important first, and each cluster's latest report. <c>lastCheckAt</c> is when the last health
 /// check finished, or null before the first.
 /// </summary>
 public sealed record FindingPage(
     IReadOnlyList<Finding> Items,
-    [property: JsonPropertyName("roundAt")] DateTimeOffset? LastCheckAt,
+    DateTimeOffset? LastCheckAt,
     IReadOnlyList<HealthScanReport> Reports
 );
 

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
-using System.Text.Json.Serialization;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
 using Jarvis.Server.LanguageModels.Requests;
@@ -22,7 +21,6 @@ public sealed record HealthScanReport
     public required int Alerts { get; init; }
 
     /// <summary>A summary of the most important points, in a few sentences.</summary>
-    [JsonPropertyName("words")]
     public required string Summary { get; init; }
 
     /// <summary>The language model that wrote the summary, or null if none was used.</summary>

@@ -69,7 +69,6 @@ public sealed record Incident : IProjectedEntry<Incident>, IAcknowledgeable
     /// <summary>
     /// The cause and confidence from a language model's investigation. It is always labeled as model output.
     /// </summary>
-    [JsonPropertyName("guess")]
     public string? ModelCause { get; init; }
     public string? Runbook { get; init; }
 
@@ -186,12 +185,8 @@ public enum EscalationReason
     Stopped,
 }
 
-/// <summary>A tool call with its JSON arguments and a description (<c>inWords</c>) in the imperative.</summary>
-public sealed record ProposedCall(
-    string Tool,
-    string Arguments,
-    [property: JsonPropertyName("inWords")] string Description
-);
+/// <summary>A tool call with its JSON arguments and a description in the imperative.</summary>
+public sealed record ProposedCall(string Tool, string Arguments, string Description);
 
 /// <summary>One run of a runbook for an incident. The audit ID identifies the tool call and its result.</summary>
 public sealed record RemediationAttempt(DateTimeOffset At, string Runbook, string? AuditId, string? Outcome)

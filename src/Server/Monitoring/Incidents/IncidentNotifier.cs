@@ -133,7 +133,6 @@ internal sealed record IncidentEventData
 
     public string? NextStep { get; init; }
 
-    [JsonPropertyName("guess")]
     public string? ModelCause { get; init; }
     public ProposalEventData? Proposal { get; init; }
 
@@ -155,4 +154,4 @@ internal sealed record IncidentEventData
     public bool IsProposed => string.Equals(State, "proposed", StringComparison.OrdinalIgnoreCase);
 }
 
-internal sealed record ProposalEventData([property: JsonPropertyName("inWords")] string Description);
+internal sealed record ProposalEventData(string Description);

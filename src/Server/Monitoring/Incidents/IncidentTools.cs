@@ -1,6 +1,5 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Monitoring.Alerts;
@@ -257,7 +256,7 @@ internal sealed class IncidentTools(
     }
 }
 
-/// <summary>An active alert. <c>Cause</c> is the alert that caused it. <c>why</c> is the evidence.</summary>
+/// <summary>An active alert. <c>Cause</c> is the alert that caused it.</summary>
 public sealed record AlertRow(
     string Id,
     string Cluster,
@@ -270,7 +269,7 @@ public sealed record AlertRow(
     string? AcknowledgedBy,
     DateTimeOffset? SilencedUntil,
     string? Cause,
-    [property: JsonPropertyName("why")] IReadOnlyList<string> Evidence
+    IReadOnlyList<string> Evidence
 ) : IQuotingResult
 {
     public bool QuotesUntrustedText() => ProblemKind.Get(Kind).Trusted is not TrustedAlertText.All;
@@ -295,7 +294,7 @@ public sealed record IncidentRow(
     IReadOnlyList<string> Tried,
     string? Proposal,
     string? Blocked,
-    [property: JsonPropertyName("modelGuess")] string? ModelCause
+    string? ModelCause
 );
 
 public sealed record AcknowledgeResult(string Id, string Name, string By);

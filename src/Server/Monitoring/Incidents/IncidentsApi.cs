@@ -1,7 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using System.Data.Common;
 using System.Security.Claims;
-using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Alerts;
@@ -25,11 +24,7 @@ public sealed record IncidentPage(IReadOnlyList<Incident> Items, string? Next);
 public sealed record IncidentDetails(Incident Incident, IReadOnlyList<EventView> Events);
 
 /// <summary>The approval request for a proposed fix. Read and decide it under <c>/api/approvals</c>.</summary>
-public sealed record PlannedFix(
-    string ApprovalId,
-    DateTimeOffset ExpiresAt,
-    [property: JsonPropertyName("inWords")] string Description
-);
+public sealed record PlannedFix(string ApprovalId, DateTimeOffset ExpiresAt, string Description);
 
 /// <summary>Endpoints for incidents.</summary>
 internal static class IncidentsApi

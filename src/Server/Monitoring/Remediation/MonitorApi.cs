@@ -1,6 +1,5 @@
 using System.ComponentModel.DataAnnotations;
 using System.Security.Claims;
-using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Queries;
@@ -17,14 +16,10 @@ using Microsoft.AspNetCore.Mvc;
 namespace Jarvis.Server.Monitoring.Remediation;
 
 /// <summary>
-/// The monitor's status per cluster. <c>Stopped</c> is the kill switch. <c>trouble</c> is the reason why alerts and
+/// The monitor's status per cluster. <c>Stopped</c> is the kill switch. <c>error</c> is the reason why alerts and
 /// fixes are suspended, if any.
 /// </summary>
-public sealed record MonitorStatus(
-    bool Stopped,
-    [property: JsonPropertyName("trouble")] string? Error,
-    IReadOnlyList<MonitoredCluster> Clusters
-);
+public sealed record MonitorStatus(bool Stopped, string? Error, IReadOnlyList<MonitoredCluster> Clusters);
 
 /// <param name="Cluster">The cluster key.</param>
 /// <param name="Demo">Whether this is the simulated demo cluster.</param>
@@ -46,7 +41,7 @@ public sealed record MonitoredCluster(
     bool? MayAct,
     int Alerts,
     int Incidents,
-    [property: JsonPropertyName("lookedAt")] DateTimeOffset? LastEvaluatedAt
+    DateTimeOffset? LastEvaluatedAt
 );
 
 /// <summary>

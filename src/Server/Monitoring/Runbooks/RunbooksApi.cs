@@ -1,6 +1,5 @@
 using System.ComponentModel.DataAnnotations;
 using System.Security.Claims;
-using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
@@ -23,7 +22,6 @@ public sealed record RunbookView
     public required string Summary { get; init; }
 
     /// <summary>The kind of alert that the runbook fixes.</summary>
-    [JsonPropertyName("cures")]
     public required string AlertKind { get; init; }
     public required string Tool { get; init; }
 
@@ -68,21 +66,16 @@ public sealed record RunbookPlan(
     string? Hindered,
     ProposedCall? Call,
     string? Verdict,
-    [property: JsonPropertyName("why")] string? Reason,
+    string? Reason,
     ShownPlan? Plan,
     IReadOnlyList<Evidence> Evidence
 );
 
 /// <summary>
-/// The result of starting a runbook manually. It either runs under the audit ID or waits for the approval. <c>why</c>
+/// The result of starting a runbook manually. It either runs under the audit ID or waits for the approval. <c>reason</c>
 /// is the reason for the verdict.
 /// </summary>
-public sealed record RunbookStarted(
-    string Verdict,
-    [property: JsonPropertyName("why")] string Reason,
-    string AuditId,
-    string? ApprovalId
-);
+public sealed record RunbookStarted(string Verdict, string Reason, string AuditId, string? ApprovalId);
 
 /// <summary>Endpoints to list, enable, dry-run and start runbooks.</summary>
 internal static class RunbooksApi

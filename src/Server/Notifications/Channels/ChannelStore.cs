@@ -1,6 +1,5 @@
 using System.Data.Common;
 using System.Text.Json;
-using System.Text.Json.Serialization;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
 
@@ -22,12 +21,8 @@ internal sealed record StoredChannel(
     LastDeliveryAttempt? LastAttempt
 );
 
-/// <summary>Whether a channel accepted its last message (<c>taken</c>), and its response (<c>said</c>).</summary>
-public sealed record LastDeliveryAttempt(
-    DateTimeOffset At,
-    [property: JsonPropertyName("taken")] bool Accepted,
-    [property: JsonPropertyName("said")] string Response
-);
+/// <summary>Whether a channel accepted its last message, and its response.</summary>
+public sealed record LastDeliveryAttempt(DateTimeOffset At, bool Accepted, string Response);
 
 /// <summary>
 /// Stores channels and notification settings. Every method throws <see cref="DbException"/> if the database is

@@ -34,7 +34,7 @@ internal sealed record Delivery(
     string? PreviousMessageId
 );
 
-/// <summary>A delivery as shown to users. <c>said</c> is the service's last response.</summary>
+/// <summary>A delivery as shown to users. <c>response</c> is the service's last response.</summary>
 public sealed record DeliveryView(
     long Id,
     string Title,
@@ -44,7 +44,7 @@ public sealed record DeliveryView(
     int Attempts,
     DateTimeOffset At,
     DateTimeOffset? DueAt,
-    [property: JsonPropertyName("said")] string? Response
+    string? Response
 )
 {
     internal Notification? Notification { get; init; }

@@ -738,14 +738,14 @@ public sealed record EvacuationReport(string Node, IReadOnlyList<EvacuationStep>
 }
 
 /// <summary>
-/// The outcome and target node of one guest. <c>told</c> is the UPID of its task, or the error message.
+/// The outcome and target node of one guest. <c>detail</c> is the UPID of its task, or the error message.
 /// </summary>
 public sealed record EvacuationStep(
     [Unit(UnitKind.GuestId)] int Vmid,
     string Name,
     string? Target,
     string Outcome,
-    [property: JsonPropertyName("told")] string? Detail
+    string? Detail
 )
 {
     /// <summary>The snapshots of Jarvis that were deleted, because they blocked the migration.</summary>

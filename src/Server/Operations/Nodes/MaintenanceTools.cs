@@ -367,11 +367,8 @@ internal sealed class MaintenanceTools(
 /// <summary>The steps of a node's maintenance, in order.</summary>
 public sealed record MaintenanceReport(string Cluster, string Node, IReadOnlyList<MaintenanceStep> Steps);
 
-/// <summary>A maintenance step. <c>what</c> is its name and <c>told</c> its result.</summary>
-public sealed record MaintenanceStep(
-    [property: JsonPropertyName("what")] string Description,
-    [property: JsonPropertyName("told")] string Detail
-)
+/// <summary>A maintenance step and its result.</summary>
+public sealed record MaintenanceStep(string Description, string Detail)
 {
     /// <summary>Whether the step was requested, but could not run.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]

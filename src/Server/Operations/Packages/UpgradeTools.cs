@@ -1,5 +1,4 @@
 using System.ComponentModel;
-using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
@@ -412,7 +411,7 @@ internal sealed class UpgradeTools(
 public sealed record ContainerUpdates(string Cluster, string Node, IReadOnlyList<ContainerUpdate> Containers);
 
 /// <summary>
-/// The updates of one container: the total, the security updates and the first package names. <c>why</c> is the error
+/// The updates of one container: the total, the security updates and the first package names. <c>reason</c> is the error
 /// if they could not be read.
 /// </summary>
 public sealed record ContainerUpdate(
@@ -421,5 +420,5 @@ public sealed record ContainerUpdate(
     [Unit(UnitKind.Count)] int? Total,
     [Unit(UnitKind.Count)] int? Security,
     IReadOnlyList<string> Packages,
-    [property: JsonPropertyName("why")] string? Reason
+    string? Reason
 );

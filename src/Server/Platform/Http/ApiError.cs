@@ -33,7 +33,7 @@ internal sealed record ApiError(int Status, string Code, string Detail, IReadOnl
         var extensions = new Dictionary<string, object?> { ["code"] = Code };
         if (FixCommands is not null)
         {
-            extensions["cure"] = FixCommands;
+            extensions["fixCommands"] = FixCommands;
         }
 
         return TypedResults.Problem(Detail, statusCode: Status, title: Title, extensions: extensions);

@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Jarvis.Safety;
 
 namespace Jarvis.Server.Platform.Tools;
@@ -18,9 +17,6 @@ public sealed record Rows<T>(
         Unread.Count > 0 || Items.Any(item => item is not IQuotingResult row || row.QuotesUntrustedText());
 }
 
-/// <summary>A node, storage or cluster (<c>what</c>) that could not be read, and the error (<c>why</c>).</summary>
+/// <summary>A node, storage or cluster that could not be read, and the error.</summary>
 /// <remarks>A cluster is given by its key, and a part of it by a path such as <c>lab/pve1</c>.</remarks>
-public sealed record UnreadSource(
-    [property: JsonPropertyName("what")] string Source,
-    [property: JsonPropertyName("why")] string Reason
-);
+public sealed record UnreadSource(string Source, string Reason);

@@ -58,7 +58,11 @@ public sealed class AnswerTotalsTests
     [Fact]
     public void A_full_page_of_failed_tasks_is_a_lower_bound()
     {
-        var page = new { items = Enumerable.Repeat(new { what = "backup", startedAt = Lab.Now }, 50), more = true };
+        var page = new
+        {
+            items = Enumerable.Repeat(new { description = "backup", startedAt = Lab.Now }, 50),
+            more = true,
+        };
 
         var answer = Answer("get_recent_tasks", Topic.FailedTasks, page);
 

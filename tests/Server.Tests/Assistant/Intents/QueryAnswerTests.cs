@@ -163,7 +163,7 @@ public sealed class QueryAnswerTests
                 node = "pve2",
                 upid,
                 type,
-                what = type,
+                description = type,
                 startedAt = Lab.Now.AddHours(-hoursAgo),
                 endedAt = Lab.Now.AddHours(-hoursAgo),
                 exitStatus = "job errors",

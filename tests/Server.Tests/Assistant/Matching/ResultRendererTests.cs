@@ -10,7 +10,7 @@ public sealed class ResultRendererTests
     [Theory]
     [InlineData("""{"items":[],"notShown":0,"unread":[]}""", "No results.")]
     [InlineData(
-        """{"items":[],"unread":[{"what":"pico","why":"The node is offline."}]}""",
+        """{"items":[],"unread":[{"source":"pico","reason":"The node is offline."}]}""",
         "No results.\n\nCould not read pico: The node is offline."
     )]
     [InlineData(

@@ -105,7 +105,7 @@ public sealed class ModelSetupTests
             (
                 saved.GetProperty("inputPerMillion").ValueKind,
                 saved.GetProperty("dailyTokens").GetInt32(),
-                saved.GetProperty("trouble").ValueKind
+                saved.GetProperty("error").ValueKind
             )
         );
         Assert.Collection(

@@ -48,7 +48,7 @@ public sealed class ModelsApiTests(SharedServers shared) : IClassFixture<SharedS
                     claude.GetProperty("configured").GetBoolean(),
                     claude.GetProperty("hasKey").GetBoolean(),
                     claude.GetProperty("inputPerMillion").GetDecimal(),
-                    claude.GetProperty("trouble").ValueKind
+                    claude.GetProperty("error").ValueKind
                 )
             );
             Assert.Equal("Once upon a time.", (await AskAsync(server, admin)).GetProperty("text").GetString());
@@ -76,7 +76,7 @@ public sealed class ModelsApiTests(SharedServers shared) : IClassFixture<SharedS
             kind = "claude",
             model = "claude-sonnet-5-5",
             key = WrongKey,
-            untried = false,
+            skipTest = false,
         };
 
         var refused = await SendAsync(server, HttpMethod.Post, "/api/models", 422, claude, admin);
@@ -87,7 +87,7 @@ public sealed class ModelsApiTests(SharedServers shared) : IClassFixture<SharedS
             StringComparison.Ordinal
         );
         Assert.Empty(FindFilesContaining(data, WrongKey));
-        await SendAsync(server, HttpMethod.Post, "/api/models", 200, claude with { untried = true }, admin);
+        await SendAsync(server, HttpMethod.Post, "/api/models", 200, claude with { skipTest = true }, admin);
         Assert.Contains(
             "Settings → Models",
             (await SendAsync<object>(server, HttpMethod.Post, "/api/models/claude/test", 422, null, admin))
@@ -279,7 +279,7 @@ public sealed class ModelsApiTests(SharedServers shared) : IClassFixture<SharedS
         );
         Assert.Contains(
             "set in Settings → Models",
-            capped.GetProperty("models")[0].GetProperty("trouble").GetString(),
+            capped.GetProperty("models")[0].GetProperty("error").GetString(),
             StringComparison.Ordinal
         );
         Assert.Equal("built-in", (await AskAsync(server, admin)).GetProperty("provider").GetString());
@@ -306,7 +306,7 @@ public sealed class ModelsApiTests(SharedServers shared) : IClassFixture<SharedS
             name = "qwen",
             model = "m",
             address = "http://127.0.0.1:1/v1",
-            untried = true,
+            skipTest = true,
         };
 
         var models = await SendAsync<object>(server, HttpMethod.Get, "/api/models", 200, null, admin);

@@ -26,7 +26,7 @@ public sealed class BulkPreflightTests
             ["105 done", "106 left alone"],
             steps.Select(s => $"{s.GetProperty("vmid")} {s.GetProperty("outcome")}")
         );
-        Assert.Contains("no container snapshots", steps[1].GetProperty("told").GetString(), StringComparison.Ordinal);
+        Assert.Contains("no container snapshots", steps[1].GetProperty("detail").GetString(), StringComparison.Ordinal);
         var after = await rig.GetGuestStatesAsync();
         Assert.Contains("bulk-", after[105], StringComparison.Ordinal);
         Assert.Equal(before[106], after[106]);

@@ -121,5 +121,5 @@ public sealed class PendingUpdateToolsTests
         report.GetProperty("items").EnumerateArray().ToDictionary(row => row.GetProperty("name").GetString()!);
 
     private static List<string> GetUnknown(JsonElement report) =>
-        [.. report.GetProperty("unread").EnumerateArray().Select(source => source.GetProperty("what").GetString()!)];
+        [.. report.GetProperty("unread").EnumerateArray().Select(source => source.GetProperty("source").GetString()!)];
 }

@@ -92,8 +92,12 @@ public sealed class ClusterHubConnectionTests
 
         public Task Delta(string cluster, long sequence, ClusterDelta delta) => RecordMessage($"Delta {sequence}");
 
-        public Task Heartbeat(string cluster, long sequence, DateTimeOffset serverTime, DateTimeOffset? blindSince) =>
-            RecordMessage("Heartbeat");
+        public Task Heartbeat(
+            string cluster,
+            long sequence,
+            DateTimeOffset serverTime,
+            DateTimeOffset? unreachableSince
+        ) => RecordMessage("Heartbeat");
 
         public Task TaskProgress(string cluster, string upid, double? percent, string line) =>
             RecordMessage("TaskProgress");

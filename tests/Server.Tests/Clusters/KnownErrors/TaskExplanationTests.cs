@@ -28,7 +28,7 @@ public sealed class TaskExplanationTests
         var guess = await ReadAsync(unknown);
 
         Assert.Contains("lock", explanation.GetProperty("cause").GetString(), StringComparison.Ordinal);
-        Assert.Equal("Unlock guest db (102)", explanation.GetProperty("fix").GetProperty("inWords").GetString());
+        Assert.Equal("Unlock guest db (102)", explanation.GetProperty("fix").GetProperty("description").GetString());
         var result = await rig.ReadAsync("get_task_log", new { upid = locked });
         Assert.Equal(
             explanation.GetProperty("line").GetString(),

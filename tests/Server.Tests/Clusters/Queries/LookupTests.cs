@@ -130,7 +130,7 @@ public sealed class LookupTests(SharedServers shared) : IClassFixture<SharedServ
             ["nfs"],
             partial.GetProperty("unread").EnumerateArray().Select(u => u.GetProperty("storage").GetString())
         );
-        Assert.NotEqual("", partial.GetProperty("unread")[0].GetProperty("why").GetString());
+        Assert.NotEqual("", partial.GetProperty("unread")[0].GetProperty("reason").GetString());
 
         await rig.Simulators[0].AddFaultAsync("storage-offline", "local", null, Cancellation);
         await rig.WaitForViewAsync(cluster, v =>
@@ -259,7 +259,7 @@ public sealed class LookupTests(SharedServers shared) : IClassFixture<SharedServ
         var problem = await Problem.AssertAsync(HttpStatusCode.Forbidden, "PROXMOX_FORBIDDEN", response);
         Assert.Contains(
             "pveum acl modify / --roles PVEAuditor --users root@pam --tokens 'root@pam!bare'",
-            problem.GetProperty("cure").EnumerateArray().Select(c => c.GetString())
+            problem.GetProperty("fixCommands").EnumerateArray().Select(c => c.GetString())
         );
     }
 
@@ -275,7 +275,7 @@ public sealed class LookupTests(SharedServers shared) : IClassFixture<SharedServ
 
         using var hidden = await rig.RequestAsync(HttpMethod.Get, "/api/clusters/lab/guests/101/backups");
         var problem = await Problem.AssertAsync(HttpStatusCode.Forbidden, "PROXMOX_FORBIDDEN", hidden);
-        var role = problem.GetProperty("cure")[0].GetString()!.Split('\'')[1];
+        var role = problem.GetProperty("fixCommands")[0].GetString()!.Split('\'')[1];
         using (
             var created = await http.PostAsync(
                 new Uri("/api2/json/access/roles", UriKind.Relative),

@@ -212,7 +212,7 @@ public sealed class ClusterConnectionTesterTests(SharedServers shared) : IClassF
         );
         Assert.Contains(
             "pveum acl modify / --roles PVEAuditor --users root@pam --tokens 'root@pam!bare'",
-            result.GetProperty("cure").EnumerateArray().Select(m => m.GetString())
+            result.GetProperty("fixCommands").EnumerateArray().Select(m => m.GetString())
         );
 
         var cluster = await rig.AddAsync("lab", host, token);

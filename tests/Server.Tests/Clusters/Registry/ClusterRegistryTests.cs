@@ -226,7 +226,7 @@ public sealed class ClusterRegistryTests
             (true, false, observedAt),
             (
                 listed.GetProperty("paused").GetBoolean(),
-                listed.GetProperty("blind").GetBoolean(),
+                listed.GetProperty("isUnreachable").GetBoolean(),
                 listed.GetProperty("observedAt").GetDateTimeOffset()
             )
         );

@@ -27,7 +27,7 @@ public sealed class ClusterReadToolsTests
             (
                 tasks.GetProperty("more").GetBoolean(),
                 Text(Items(tasks)[0], "state"),
-                Text(Items(tasks)[0], "what"),
+                Text(Items(tasks)[0], "description"),
                 Text(Items(tasks)[1], "state")
             )
         );
@@ -141,7 +141,7 @@ public sealed class ClusterReadToolsTests
         await rig.AdvanceOneMinuteAsync();
         Assert.Equal(
             ["lab1/nfs"],
-            (await rig.ReadAsync("get_backups")).GetProperty("unread").EnumerateArray().Select(u => Text(u, "what"))
+            (await rig.ReadAsync("get_backups")).GetProperty("unread").EnumerateArray().Select(u => Text(u, "source"))
         );
         Assert.Contains(
             "storage nfs: it is not available",

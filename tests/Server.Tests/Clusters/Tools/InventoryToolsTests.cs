@@ -108,11 +108,11 @@ public sealed class InventoryToolsTests(SharedServers shared) : IClassFixture<Sh
         await rig.Cluster.WaitForViewAsync(rig.Cluster.Clusters.Only!, v => v.Header.UnreachableSince is not null);
 
         var unread = Assert.Single((await rig.ReadAsync(tool)).GetProperty("unread").EnumerateArray(), u =>
-            u.GetProperty("what").GetString() == "lab1"
+            u.GetProperty("source").GetString() == "lab1"
         );
         Assert.StartsWith(
             "The cluster has been unreachable since ",
-            unread.GetProperty("why").GetString(),
+            unread.GetProperty("reason").GetString(),
             StringComparison.Ordinal
         );
     }

@@ -231,7 +231,7 @@ public sealed class NodeReadToolsTests
         Assert.Equal(raw.GetProperty("fail_count").GetInt32(), job.GetProperty("failures").GetInt32());
         Assert.True(job.GetProperty("failures").GetInt32() > 0);
         Assert.Contains("No route to host", Text(job, "error"), StringComparison.Ordinal);
-        Assert.Equal(["lab1/pve3"], jobs.GetProperty("unread").EnumerateArray().Select(u => Text(u, "what")));
+        Assert.Equal(["lab1/pve3"], jobs.GetProperty("unread").EnumerateArray().Select(u => Text(u, "source")));
     }
 
     private static Task<string> FaultAsync(

@@ -137,7 +137,7 @@ public sealed class UnreadableSourceTests(UnreadableSourceRig unreadable) : ICla
         );
         Assert.Equal(
             "lab1/pve3",
-            Assert.Single(result.GetProperty("unread").EnumerateArray()).GetProperty("what").GetString()
+            Assert.Single(result.GetProperty("unread").EnumerateArray()).GetProperty("source").GetString()
         );
         Assert.Empty(
             (await unreadable.Tools.ReadAsync("get_vms", new { node = "pve1", cluster = "lab1" }))
@@ -152,11 +152,11 @@ public sealed class UnreadableSourceTests(UnreadableSourceRig unreadable) : ICla
         var backups = await unreadable.Tools.ReadAsync("get_backups");
         Assert.Contains(
             "onlooker",
-            backups.GetProperty("unread").EnumerateArray().Select(u => u.GetProperty("what").GetString())
+            backups.GetProperty("unread").EnumerateArray().Select(u => u.GetProperty("source").GetString())
         );
         Assert.Contains(
             "lab1/nfs",
-            backups.GetProperty("unread").EnumerateArray().Select(u => u.GetProperty("what").GetString())
+            backups.GetProperty("unread").EnumerateArray().Select(u => u.GetProperty("source").GetString())
         );
         var images = await unreadable.Tools.ReadAsync(
             "get_storage_content",

@@ -19,7 +19,12 @@ internal sealed class ReleasedData(string release)
     public string BackupArchive => PathOf("backup.tar.gz");
 
     /// <summary>The credentials, and what that release itself returned for the data.</summary>
-    public JsonNode ReadExpected() => JsonNode.Parse(File.ReadAllText(PathOf("expected.json")))!;
+    public JsonNode ReadExpected()
+    {
+        var expected = JsonNode.Parse(File.ReadAllText(PathOf("expected.json")))!;
+        RenamedFields.Apply(expected);
+        return expected;
+    }
 
     public void ExtractDataFolder(string target) => Extract("data-folder.tar.gz", target);
 

@@ -230,6 +230,6 @@ public sealed class SshAccessTests
     private static void AssertState(string state, string cause, JsonElement host)
     {
         Assert.Equal(state, host.GetProperty("state").GetString());
-        Assert.Contains(cause, host.GetProperty("trouble").GetString(), StringComparison.Ordinal);
+        Assert.Contains(cause, host.GetProperty("error").GetString(), StringComparison.Ordinal);
     }
 }

@@ -29,7 +29,7 @@ public sealed class UnpricedModelTests
                 address,
                 key,
                 model = "large",
-                untried = true,
+                skipTest = true,
             };
             var models = (await admin.PostAsync("/api/models", request))["models"]!.AsArray();
             return models.Single(model => $"{model!["name"]}" == name)!;

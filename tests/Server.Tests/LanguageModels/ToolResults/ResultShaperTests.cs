@@ -35,7 +35,7 @@ public sealed class ResultShaperTests
                    "cpuFraction":0.123456789,"startedAt":"2027-01-01T10:00:00.1234567+00:00","tags":[]},
                   {"cluster":"lab","vmid":102,"name":"ci","status":"stopped","memoryBytes":2621440000,"lock":null},
                   {"cluster":"lab","vmid":103,"name":"db","status":"unknown","memoryBytes":null,"lock":null}],
-                 "notShown":0,"unread":[{"what":"pico","why":"The node is offline."}]}
+                 "notShown":0,"unread":[{"source":"pico","reason":"The node is offline."}]}
                 """
             )
         );
@@ -207,7 +207,7 @@ public sealed class ResultShaperTests
                     state = i % 10 == 9 ? "failed" : "running",
                     volume = $"pbs:backup/vm/{1_000 + i}/2027-01-01T02:15:00Z-with-a-long-suffix",
                 }),
-            unread = new[] { new { what = "pico", why = "The node is offline." } },
+            unread = new[] { new { source = "pico", reason = "The node is offline." } },
         };
 
     private static void AssertHasProblems(string sent, int count)

@@ -27,9 +27,9 @@ public sealed class AlertCodeTests
         var json = JsonSerializer.Serialize(
             new
             {
-                what = label,
-                seen = "x",
-                limit,
+                label,
+                value = "x",
+                expected = limit,
             }
         );
 

@@ -67,12 +67,12 @@ public sealed class HealthScanTests
             (findings.Count - 1, true),
             (
                 report.GetProperty("findings").GetInt32(),
-                report.GetProperty("words").GetString()!.Contains("has no backup", StringComparison.Ordinal)
+                report.GetProperty("summary").GetString()!.Contains("has no backup", StringComparison.Ordinal)
             )
         );
         Assert.Equal(
             report.GetProperty("at").GetDateTimeOffset(),
-            (await rig.RequestAsync("/api/findings")).GetProperty("roundAt").GetDateTimeOffset()
+            (await rig.RequestAsync("/api/findings")).GetProperty("lastCheckAt").GetDateTimeOffset()
         );
     }
 
@@ -133,7 +133,7 @@ public sealed class HealthScanTests
             ("storage/atlas/tank", "tank:vm-119-disk-0 belongs to no guest of this cluster."),
             (disk.GetProperty("target").GetString(), disk.GetProperty("summary").GetString())
         );
-        Assert.Equal("200 GiB", disk.GetProperty("why")[0].GetProperty("seen").GetString());
+        Assert.Equal("200 GiB", disk.GetProperty("evidence")[0].GetProperty("value").GetString());
         Assert.Equal(JsonValueKind.Null, disk.GetProperty("proposal").ValueKind);
         Assert.Empty(findings["crashes"]);
     }
@@ -160,7 +160,7 @@ public sealed class HealthScanTests
         var report = Assert.Single(await GetReportsAsync(rig));
         Assert.Equal(
             ("See to the backups first.", "Claude"),
-            (report.GetProperty("words").GetString(), report.GetProperty("model").GetString())
+            (report.GetProperty("summary").GetString(), report.GetProperty("model").GetString())
         );
         Assert.Contains("has no backup", Assert.Single(llm.Requests).PromptText, StringComparison.Ordinal);
         var spent = Assert.Single((await rig.RequestAsync("/api/spend")).GetProperty("lines").EnumerateArray());
@@ -207,7 +207,7 @@ public sealed class HealthScanTests
     }
 
     private static async Task<string?> GetLastScanTimeAsync(ClusterRig rig) =>
-        (await rig.RequestAsync("/api/findings")).TryGetProperty("roundAt", out var at) ? at.ToString() : null;
+        (await rig.RequestAsync("/api/findings")).TryGetProperty("lastCheckAt", out var at) ? at.ToString() : null;
 
     private static async Task<List<JsonElement>> GetReportsAsync(ClusterRig rig) =>
         [.. (await rig.RequestAsync("/api/findings")).GetProperty("reports").EnumerateArray()];

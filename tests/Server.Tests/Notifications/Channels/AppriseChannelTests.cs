@@ -86,7 +86,7 @@ public sealed class AppriseChannelTests
         var result = await rig.SendAsync(HttpMethod.Post, $"/channels/{stored}/test");
         await rig.SendAsync(HttpMethod.Post, $"/channels/{direct}/test");
 
-        Assert.Equal("HTTP 200", result.GetProperty("said").GetString());
+        Assert.Equal("HTTP 200", result.GetProperty("response").GetString());
         Assert.Equal(
             [
                 ("/apprise/notify/secret-key", "Basic amFydmlzOnNlY3JldC13b3Jk", "admins", ""),

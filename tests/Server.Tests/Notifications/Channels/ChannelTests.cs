@@ -25,7 +25,7 @@ public sealed class ChannelTests
 
         var result = await rig.SendAsync(HttpMethod.Post, $"/channels/{mail}/test");
 
-        Assert.Contains("OK", result.GetProperty("said").GetString(), StringComparison.Ordinal);
+        Assert.Contains("OK", result.GetProperty("response").GetString(), StringComparison.Ordinal);
         await rig.WaitUntilAsync(() => smtp.Received.Count > 0, TimeSpan.Zero);
         Assert.Equal(
             "[Jarvis] Test notification for Mail",
@@ -257,7 +257,7 @@ public sealed class ChannelTests
 
             Assert.Equal(
                 "Success",
-                (await rig.SendAsync(HttpMethod.Post, $"/channels/{right}/test")).GetProperty("said").GetString()
+                (await rig.SendAsync(HttpMethod.Post, $"/channels/{right}/test")).GetProperty("response").GetString()
             );
             Assert.Contains(
                 "rejected the message",

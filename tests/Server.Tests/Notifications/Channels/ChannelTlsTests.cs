@@ -167,7 +167,7 @@ public sealed class ChannelTlsTests
         using var testResponse = await http.PostAsync($"/api/notifications/channels/{id}/test", null, Cancellation);
         var result = await testResponse.Content.ReadFromJsonAsync<JsonElement>(Cancellation);
         Assert.True(status == testResponse.StatusCode, $"{kind}: {testResponse.StatusCode} {result}");
-        return result.GetProperty(status is HttpStatusCode.OK ? "said" : "detail").GetString()!;
+        return result.GetProperty(status is HttpStatusCode.OK ? "response" : "detail").GetString()!;
     }
 
     private static async Task SignInAsync(HttpClient http)

@@ -300,7 +300,7 @@ public sealed class OutboxTests
             (await rig.SendAsync(HttpMethod.Get, "/"))
                 .GetProperty("channels")[0]
                 .GetProperty("last")
-                .GetProperty("said")
+                .GetProperty("response")
                 .GetString(),
             StringComparison.Ordinal
         );

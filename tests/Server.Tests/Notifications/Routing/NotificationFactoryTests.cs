@@ -102,12 +102,12 @@ public sealed class NotificationFactoryTests
             $$"""
             {
               "id": "i1", "state": "{{state}}", "severity": "critical", "summary": "{{incidentSummary}}",
-              "proposal": { "tool": "start_vm", "arguments": "{}", "inWords": "Start web (101) on pve1" },
+              "proposal": { "tool": "start_vm", "arguments": "{}", "description": "Start web (101) on pve1" },
               "blocked": "Approve only if needed.",
               "likelyCause": "The kernel killed web.",
               "evidence": [
-                { "what": "state", "seen": "stopped", "limit": "running" },
-                { "what": "memory", "seen": "97%", "limit": "90%" }
+                { "label": "state", "value": "stopped", "expected": "running" },
+                { "label": "memory", "value": "97%", "expected": "90%" }
               ]
             }
             """

@@ -388,7 +388,7 @@ public sealed class MaintenanceToolsTests
                 .GetProperty("result")
                 .GetProperty("steps")
                 .EnumerateArray()
-                .Select(s => s.GetProperty("told").GetString()!),
+                .Select(s => s.GetProperty("detail").GetString()!),
         ];
 
     private static async Task<long> GetBootTimeAsync(ToolRig rig)

@@ -64,7 +64,7 @@ public sealed class RebootToolsTests
                 run.GetProperty("auditId").GetString(),
                 run.GetProperty("tool").GetString(),
                 run.GetProperty("targets").GetString(),
-                run.GetProperty("mine").GetBoolean()
+                run.GetProperty("isOwnRun").GetBoolean()
             )
         );
         Assert.Equal("Rebooting pve3 in 300 s.", run.GetProperty("progress").GetProperty("text").GetString());

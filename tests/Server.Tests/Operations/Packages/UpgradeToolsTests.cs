@@ -127,7 +127,7 @@ public sealed class UpgradeToolsTests
             Assert.Equal(101, row.GetProperty("vmid").GetInt32());
             return (
                 row.GetProperty("total") is { ValueKind: JsonValueKind.Number } number ? number.GetInt32() : null,
-                row.GetProperty("why").GetString()
+                row.GetProperty("reason").GetString()
             );
         }
     }

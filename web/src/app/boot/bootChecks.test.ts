@@ -85,7 +85,7 @@ it('stays open while a cluster is unreachable', async () => {
   mockFetch(report())
   useConnectionStore.setState({ status: 'connected' })
   const cluster = clusterFromView(buildClusterView('lab', []), 1)
-  setCluster({ ...cluster, header: { ...cluster.header, blindSince: '2026-01-31T12:00:00Z' } })
+  setCluster({ ...cluster, header: { ...cluster.header, unreachableSince: '2026-01-31T12:00:00Z' } })
   const booting = runBootChecks(controller.signal)
   await vi.advanceTimersByTimeAsync(10_000)
   expect(stateOf('Lab')).toBe('bad')

@@ -91,7 +91,7 @@ async function waitForConnection(startedAt: number, signal: AbortSignal): Promis
 
 function reportClusters(startedAt: number): void {
   for (const cluster of Object.values(useClusterStore.getState().clusters)) {
-    const { name, observedAt, blindSince: unreachableSince, trouble: error } = cluster.header
+    const { name, observedAt, unreachableSince, error } = cluster.header
     const id = `cluster ${cluster.key}`
     const durationMs = Date.now() - startedAt
     if (useBootStore.getState().checks.some((check) => check.id === id && check.state === 'good')) {

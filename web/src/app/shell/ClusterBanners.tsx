@@ -41,7 +41,7 @@ function UnreachableBanner({ cluster, prefix }: Props) {
   const now = useClockStore((state) => Math.floor(state.now / 10_000) * 10_000)
   const shutdown = useClusterShutdown(cluster)
   const isShutDown = useHealthStore((store) => selectIsShutDown(store, cluster))
-  if (!header?.blindSince) {
+  if (!header?.unreachableSince) {
     return null
   }
   if (shutdown) {
@@ -59,25 +59,25 @@ function UnreachableBanner({ cluster, prefix }: Props) {
         }
       >
         {unconfirmed.length > 0 && `${unconfirmed.join(', ')} did not confirm the power-off and may be on. `}
-        No response since {formatTimestamp(header.blindSince)}. Showing the last known state.
+        No response since {formatTimestamp(header.unreachableSince)}. Showing the last known state.
       </Banner>
     )
   }
   if (isShutDown) {
     return (
       <Banner tone="warn" title={`${prefix}Cluster shut down.`}>
-        No response since {formatTimestamp(header.blindSince)}. Showing the last known state.
+        No response since {formatTimestamp(header.unreachableSince)}. Showing the last known state.
       </Banner>
     )
   }
-  const duration = formatDuration(secondsSince(header.blindSince, now))
+  const duration = formatDuration(secondsSince(header.unreachableSince, now))
   return (
     <Banner
       tone="bad"
-      title={`${prefix}Cluster unreachable since ${formatTimestamp(header.blindSince)} (${duration}).`}
+      title={`${prefix}Cluster unreachable since ${formatTimestamp(header.unreachableSince)} (${duration}).`}
     >
       {header.observedAt === null ? 'No data has been received yet.' : 'Showing the last known state.'}
-      {header.trouble && <ExpandableError text={header.trouble} />}
+      {header.error && <ExpandableError text={header.error} />}
     </Banner>
   )
 }
@@ -103,11 +103,11 @@ export function PrivilegeBanner({ cluster, prefix }: Props) {
     !access.canSeeStorage && 'storage',
   ].filter(Boolean)
   const problem = hidden.length > 0 ? `cannot see ${hidden.join(', ')}` : 'lacks privileges'
-  const action = access.cure.length > 0 && (
+  const action = access.fixCommands.length > 0 && (
     <Popover label="Show commands" trigger="Show commands" className="btn btn-small">
       <div className="stack">
         <p>Run these commands on a node to grant the privileges:</p>
-        <CommandSnippet commands={access.cure} />
+        <CommandSnippet commands={access.fixCommands} />
       </div>
     </Popover>
   )

@@ -115,7 +115,7 @@ it('stays in the section when the user selects all clusters, and shows the worst
   await screen.findByText('Page of all')
   expect(location.pathname).toBe('/guests')
   expect((await findRailLink(/^Datacenter/)).getAttribute('href')).toBe('/nodes')
-  const header = { ...clusterHeader, blindSince: '2026-01-31T12:00:00Z' }
+  const header = { ...clusterHeader, unreachableSince: '2026-01-31T12:00:00Z' }
   act(() => setCluster(clusterFromView(buildClusterView('west', [], { header }), 2)))
   await screen.findByText(/^west: Cluster unreachable since/)
   expect(screen.getByTestId('live').dataset.tone).toBe('bad')
@@ -131,7 +131,7 @@ async function openAfterShutdown(isPowerOffUnconfirmed: boolean) {
     'GET /api/power?cluster=east': { status: 200, body: { plan: null, sequences, powerOffId: 's1' } },
   })
   await open('/c/east/guests')
-  const header = { ...clusterHeader, blindSince: '2026-01-31T12:00:00Z' }
+  const header = { ...clusterHeader, unreachableSince: '2026-01-31T12:00:00Z' }
   act(() => setCluster(clusterFromView(buildClusterView('east', [], { header }), 2)))
 }
 
@@ -158,7 +158,7 @@ it('names the node that did not confirm its power-off', async () => {
 
 it('takes the shutdown from the health state if the Power page cannot be read', async () => {
   await open('/c/east/guests')
-  const header = { ...clusterHeader, blindSince: '2026-01-31T12:00:00Z' }
+  const header = { ...clusterHeader, unreachableSince: '2026-01-31T12:00:00Z' }
   act(() => {
     setCluster(clusterFromView(buildClusterView('east', [], { header }), 2))
     useHealthStore.setState({

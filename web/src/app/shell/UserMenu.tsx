@@ -55,7 +55,9 @@ export function UserMenu() {
 }
 
 function BreakGlassItem() {
-  const active = useGateStore(({ breakGlassSessions }) => breakGlassSessions.some(({ yours }) => yours))
+  const active = useGateStore(({ breakGlassSessions }) =>
+    breakGlassSessions.some(({ isOwnSession }) => isOwnSession),
+  )
   if (active) {
     return null
   }

@@ -20,7 +20,7 @@ export function useScopeStatus(scope: string): LiveStatus {
   // `getLiveStatus` does not subscribe. This renders again as soon as any cluster's reachability changes.
   useClusterStore((state) =>
     Object.values(state.clusters)
-      .map(({ header }) => header.blindSince)
+      .map(({ header }) => header.unreachableSince)
       .join(),
   )
   return useClockStore(({ now }) => {

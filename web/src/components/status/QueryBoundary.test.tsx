@@ -19,7 +19,7 @@ it('shows a missing privilege with its fix, not an empty list', async () => {
   const error = new ApiError(403, {
     code: 'PROXMOX_FORBIDDEN',
     detail: 'VM.Audit is missing.',
-    cure: [command],
+    fixCommands: [command],
   })
   renderWithProviders(<Backups load={() => Promise.reject(error)} />)
   expect(await screen.findByText('No permission to view backups')).toBeTruthy()

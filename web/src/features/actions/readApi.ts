@@ -17,7 +17,12 @@ export async function callReadOnlyTool<T>(tool: string, args: Readonly<Record<st
   }
   if (response.outcome !== 'completed') {
     const detail = response.why ?? `The tool ${tool} did not complete.`
-    throw new ApiError(409, { code: 'FAILED', detail, cause: response.cause, cure: response.commands ?? [] })
+    throw new ApiError(409, {
+      code: 'FAILED',
+      detail,
+      cause: response.cause,
+      fixCommands: response.commands ?? [],
+    })
   }
   return response.result as T
 }

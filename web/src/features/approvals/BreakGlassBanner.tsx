@@ -17,7 +17,11 @@ export function BreakGlassBanner() {
   ))
 }
 
-function SessionBanner({ session: { user, reason, until, yours } }: { readonly session: BreakGlassView }) {
+function SessionBanner({
+  session: { user, reason, until, isOwnSession },
+}: {
+  readonly session: BreakGlassView
+}) {
   const secondsLeft = useSecondsLeft(until)
   const isOperator = useHasRole('operator')
   const end = useMutation({ mutationFn: deleteBreakGlassSession, onSuccess: refreshGateState })
@@ -28,8 +32,8 @@ function SessionBanner({ session: { user, reason, until, yours } }: { readonly s
     <div className="banner" data-tone="bad">
       <TriangleAlert size={16} className="text-bad" />
       <p>
-        <strong>Break-glass is active.</strong> {yours ? 'Your' : `${user}’s`} actions run without approval
-        until {formatTime(until)}. Reason: “{reason}”{' '}
+        <strong>Break-glass is active.</strong> {isOwnSession ? 'Your' : `${user}’s`} actions run without
+        approval until {formatTime(until)}. Reason: “{reason}”{' '}
         {/* Hidden so that screen readers do not announce every second. */}
         <span className="dim" aria-hidden="true">
           {formatDuration(secondsLeft)} left

@@ -18,7 +18,7 @@ const buildSession = (change = {}) => ({
   user: 'ada',
   reason: 'the door is stuck',
   until: new Date(Date.now() + 65_000).toISOString(),
-  yours: false,
+  isOwnSession: false,
   ...change,
 })
 const type = (label: string, value: string) =>
@@ -39,11 +39,11 @@ afterEach(() => {
 it('shows an error at the reason or the password, and then the banner', async () => {
   const requests = mockFetch({
     ...gateRoutes,
-    'GET /api/break-glass': { status: 200, body: [buildSession({ yours: true })] },
+    'GET /api/break-glass': { status: 200, body: [buildSession({ isOwnSession: true })] },
     'POST /api/break-glass': [
       problemResponse(400, 'DENY_ARGS', 'Say why in 5 to 500 characters.'),
       problemResponse(403, 'PASSWORD_WRONG', 'This is not the current password.'),
-      { status: 200, body: buildSession({ yours: true }) },
+      { status: 200, body: buildSession({ isOwnSession: true }) },
     ],
   })
   openBreakGlassDialog()

@@ -23,7 +23,7 @@ export function RunbookDialog({ cluster, name, onClose }: Props) {
   const [target, setTarget] = useState('')
   const run = useMutation({
     mutationFn: async () => {
-      const { approvalId, why: message } = await runRunbook(name, cluster, target)
+      const { approvalId, reason: message } = await runRunbook(name, cluster, target)
       if (approvalId !== null) {
         openApprovalDialog(await getApproval(approvalId))
         onClose()
@@ -76,7 +76,7 @@ const Preview = ({ preview: { hindered, plan, call, evidence } }: { readonly pre
   <div className="stack" role="status">
     {hindered !== null && <p className="text-warn">Cannot run: {hindered}</p>}
     {plan && <PlanDetails plan={plan} />}
-    {!plan && call && <p>{call.inWords}</p>}
+    {!plan && call && <p>{call.description}</p>}
     <EvidenceList items={evidence} />
   </div>
 )

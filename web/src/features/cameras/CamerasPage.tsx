@@ -46,9 +46,9 @@ export default function CamerasPage({ params: { selection } }: PageProps) {
           view.setUp ? (
             <>
               <PageTabs label="Cameras" tabs={tabs} />
-              {view.trouble !== null && (
+              {view.error !== null && (
                 <Notice title="Cameras unavailable" tone="bad">
-                  <p>{view.trouble}</p>
+                  <p>{view.error}</p>
                 </Notice>
               )}
               {selection === EVENTS_TAB && <DetectionList cameras={view.cameras} />}

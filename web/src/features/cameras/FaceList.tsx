@@ -44,7 +44,7 @@ export function FaceList({ cameras }: { readonly cameras: readonly CameraView[] 
 }
 
 const KnownFace = ({
-  face: { name, pictures: imageCount, last },
+  face: { name, imageCount, last },
   cameras,
 }: {
   readonly face: FaceView

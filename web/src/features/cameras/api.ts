@@ -27,7 +27,7 @@ export interface ServerConnection {
 
 export interface NvrDraft extends ServerConnection {
   readonly broker: (ServerConnection & { readonly topic: string }) | null
-  readonly untried: boolean
+  readonly skipTest: boolean
 }
 
 export const getCameras = (): Promise<CamerasView> => api.get('/api/cameras')

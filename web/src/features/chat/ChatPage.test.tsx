@@ -53,7 +53,7 @@ let subscription = new AbortController()
 let requests: readonly RecordedRequest[] = []
 
 const emit = (cursor: number, event: TurnEvent) =>
-  act(() => client.Told({ runId: 'r1', cursor, happened: event }))
+  act(() => client.RunEventReceived({ runId: 'r1', cursor, happened: event }))
 const renderPage = (id?: string) =>
   renderWithProviders(<ChatPage cluster="" params={id === undefined ? {} : { id }} />)
 const sendMessage = (text: string) => {

@@ -30,7 +30,7 @@ export async function subscribeToChat(
     return
   }
   const client = createHubClient<ChatHub, ChatClient>('/hubs/chat')
-  client.on('Told', (event) => {
+  client.on('RunEventReceived', (event) => {
     if (!signal.aborted) {
       applyRunEvent(event)
     }

@@ -78,9 +78,9 @@ it('requests a resync when two heartbeats are ahead', () => {
 
 it('takes the unreachable state from heartbeats', () => {
   receive('Heartbeat', 'a', 7, '2026-01-31T12:00:00Z', '2026-01-31T11:59:00Z')
-  expect(cluster('a')?.header.blindSince).toBe('2026-01-31T11:59:00Z')
+  expect(cluster('a')?.header.unreachableSince).toBe('2026-01-31T11:59:00Z')
   receive('Heartbeat', 'a', 7, '2026-01-31T12:00:10Z', null)
-  expect(cluster('a')?.header.blindSince).toBeNull()
+  expect(cluster('a')?.header.unreachableSince).toBeNull()
 })
 
 it('separates clusters with the same names and IDs', () => {

@@ -103,8 +103,8 @@ export async function subscribeToClusters(
       laggingAt.delete(key)
     }
     markClusterUpdated(key)
-    if (current.header.blindSince !== unreachableSince) {
-      setCluster({ ...current, header: { ...current.header, blindSince: unreachableSince } })
+    if (current.header.unreachableSince !== unreachableSince) {
+      setCluster({ ...current, header: { ...current.header, unreachableSince } })
     }
   })
   hub.on('TaskProgress', (key, upid, percent, line) => setTaskProgress(key, upid, { percent, line }))

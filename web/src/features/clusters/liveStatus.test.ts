@@ -23,12 +23,12 @@ it('turns stale after two and a half cadences without a message', () => {
 
 it('reports a lost connection first', () => {
   expect(
-    computeLiveStatus('reconnecting', buildCluster({ blindSince: '2026-01-31T11:00:00Z' }), 90_000),
+    computeLiveStatus('reconnecting', buildCluster({ unreachableSince: '2026-01-31T11:00:00Z' }), 90_000),
   ).toBe('reconnecting')
 })
 
 it('is unreachable while messages arrive, and stale when they stop', () => {
-  const unreachable = buildCluster({ blindSince: '2026-01-31T11:00:00Z' })
+  const unreachable = buildCluster({ unreachableSince: '2026-01-31T11:00:00Z' })
   expect(computeLiveStatus('connected', unreachable, 5_000)).toBe('unreachable')
   expect(computeLiveStatus('connected', unreachable, 60_000)).toBe('stale')
 })
@@ -44,13 +44,13 @@ it('trusts an empty list only if the token may read it', () => {
     canSeeGuests: false,
     canSeeStorage: false,
     missing: ['VM.Audit'],
-    cure: [],
+    fixCommands: [],
   }
   expect(getDataAvailability(null, 'canSeeGuests')).toBe('loading')
   expect(getDataAvailability(buildCluster({ observedAt: null }), 'canSeeGuests')).toBe('waiting')
   expect(
     getDataAvailability(
-      buildCluster({ observedAt: null, blindSince: '2026-01-31T11:00:00Z' }),
+      buildCluster({ observedAt: null, unreachableSince: '2026-01-31T11:00:00Z' }),
       'canSeeGuests',
     ),
   ).toBe('unreachable')

@@ -28,7 +28,7 @@ export function computeLiveStatus(
   if (connection === 'connecting' || !cluster) {
     return 'connecting'
   }
-  const { blindSince: unreachableSince, observedAt, cadenceSeconds } = cluster.header
+  const { unreachableSince, observedAt, cadenceSeconds } = cluster.header
   if (silenceMs > MISSED_CADENCES * Math.max(cadenceSeconds, 10) * 1_000) {
     return 'stale'
   }
@@ -92,7 +92,7 @@ export function getDataAvailability(
     return 'hidden'
   }
   if (cluster.header.observedAt === null) {
-    return cluster.header.blindSince === null ? 'waiting' : 'unreachable'
+    return cluster.header.unreachableSince === null ? 'waiting' : 'unreachable'
   }
   // Proxmox returns empty lists to a token without privileges, so the privileges must be known first.
   if (!cluster.header.access && cluster[COLLECTIONS[kind]].size === 0) {

@@ -37,7 +37,7 @@ function StepButton({ label, run }: { readonly label: string; readonly run: () =
 }
 
 const runCall = (cluster: string, { call }: SceneCall) =>
-  runTool({ title: call.inWords, tool: call.tool, args: { ...JSON.parse(call.arguments), cluster } })
+  runTool({ title: call.description, tool: call.tool, args: { ...JSON.parse(call.arguments), cluster } })
 
 interface Props {
   readonly cluster: string

@@ -126,7 +126,7 @@ it('does not report "No guests" when the token cannot list them', () => {
     canSeeGuests: false,
     canSeeStorage: true,
     missing: ['VM.Audit'],
-    cure: [],
+    fixCommands: [],
   }
   setCluster(clusterFromView(buildClusterView('lab', [], { header: { ...clusterHeader, access } }), 1))
   renderWithProviders(<GuestTable cluster="lab" />, { path: '/c/lab/guests' })

@@ -24,7 +24,7 @@ export function GuestsUnavailable({
       subject={showName && cluster ? `guests of ${cluster.header.name}` : 'guests'}
       availability={availability}
       missingPrivileges={access?.missing ?? []}
-      fixCommands={access?.cure ?? []}
+      fixCommands={access?.fixCommands ?? []}
     />
   )
 }

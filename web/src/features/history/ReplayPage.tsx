@@ -95,16 +95,7 @@ function HistoricalState({
   readonly state: HistoricalClusterState
   readonly outdated: boolean
 }) {
-  const {
-    cluster,
-    nodes,
-    guests,
-    guestsByStatus,
-    quorate,
-    blindSince: unreachableSince,
-    gaps,
-    guestsNotShown,
-  } = state
+  const { cluster, nodes, guests, guestsByStatus, quorate, unreachableSince, gaps, guestsNotShown } = state
   const nodeNames = [...new Set([...Object.keys(nodes), ...guests.map(({ node }) => node ?? '')])].sort(
     (a, b) => a.localeCompare(b, 'en', { numeric: true }),
   )

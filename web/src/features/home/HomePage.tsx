@@ -81,7 +81,7 @@ function formatState(entity: Entity): string {
 }
 
 function HomePanels({ home }: { readonly home: HomeView }) {
-  const { link, thermostats, locks, things, unit } = home
+  const { link, thermostats, locks, entities, unit } = home
   const isAdmin = useHasRole('admin')
   const staleReason = getStaleReason(link)
   const live = link.state === 'online'
@@ -109,10 +109,10 @@ function HomePanels({ home }: { readonly home: HomeView }) {
       <PresenceList people={home.people} on={home.presence} />
       {locks.length > 0 && <DoorLocks locks={locks} live={live} />}
       {thermostats.length > 0 && <Thermostats thermostats={thermostats} unit={unit} live={live} />}
-      {things.length > 0 && (
+      {entities.length > 0 && (
         <Panel title="Other entities">
           <ul className="home-rows">
-            {things.map((entity) => (
+            {entities.map((entity) => (
               <li key={entity.id}>
                 <span className="home-name">{entity.name}</span>
                 <span>{formatState(entity)}</span>
@@ -122,7 +122,7 @@ function HomePanels({ home }: { readonly home: HomeView }) {
           </ul>
         </Panel>
       )}
-      {live && locks.length + thermostats.length + things.length === 0 && (
+      {live && locks.length + thermostats.length + entities.length === 0 && (
         <Notice title="No exposed entities">
           <p>An administrator can expose entities under Settings → Home.</p>
         </Notice>

@@ -30,7 +30,7 @@ export const PresenceList = ({ people, on }: Props) => (
               {text}
               <span className="dim">
                 {person.state !== null && person.since && ` since ${formatTimestamp(person.since)}`}
-                {person.why && `: ${person.why}`}
+                {person.reason && `: ${person.reason}`}
               </span>
             </span>
           </li>

@@ -30,7 +30,7 @@ const describeActivity = ({ mode, action, target }: ThermostatView, unit: string
 }
 
 function Thermostat({ thermostat, unit, live }: { thermostat: ThermostatView; unit: string; live: boolean }) {
-  const { id, name, current, target, least: min, most: max, mode, modes } = thermostat
+  const { id, name, current, target, min, max, mode, modes } = thermostat
   const canOperate = useHasRole('operator')
   const [input, setInput] = useState<string | null>(null)
   const temperature = Number(input ?? target ?? '')

@@ -32,7 +32,7 @@ export const presenceDisplay = ({ state }: PersonView): StateDisplay =>
   state === null ? unknownPresence : people[state]
 
 /** The reason why the data may be out of date, or null while Home Assistant is connected. */
-export const getStaleReason = ({ state, why: reason }: HomeLinkView): string | null =>
+export const getStaleReason = ({ state, reason }: HomeLinkView): string | null =>
   state === 'online' || state === 'none' ? null : (reason ?? 'Connecting to Home Assistant…')
 
 export const formatTemperature = (degrees: number | null, unit: string): string =>

@@ -47,7 +47,7 @@ it('connects the bot, tests it and offers the chat in one section', async () => 
     'GET /api/notifications': [ok({ kinds, channels: [mail] }), ok({ kinds, channels: [mail, phone] })],
     'GET /api/messenger/settings': [ok({ ...off, channels: [] }), ok(off)],
     'POST /api/notifications/channels': ok({}),
-    'POST /api/notifications/channels/7/test': ok({ milliseconds: 12, said: 'HTTP 200' }),
+    'POST /api/notifications/channels/7/test': ok({ milliseconds: 12, response: 'HTTP 200' }),
   })
   renderWithProviders(<MessengerSettings />)
   fireEvent.click(await screen.findByRole('button', { name: 'Connect Telegram' }))

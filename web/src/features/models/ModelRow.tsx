@@ -39,7 +39,7 @@ export const ModelRow = ({ model, onEdit, onRemove, onTested }: Props) => (
   <IntegrationRow
     name={model.name}
     icon={
-      model.trouble
+      model.error
         ? { shape: 'triangle', tone: 'warn', label: 'Unavailable' }
         : { shape: 'disc', tone: 'good', label: 'Ready' }
     }
@@ -52,7 +52,7 @@ export const ModelRow = ({ model, onEdit, onRemove, onTested }: Props) => (
       ...(model.hideNames ? ['Names hidden'] : []),
       ...(model.hosted ? [model.allowBackground ? 'Background work allowed' : 'No background work'] : []),
     ].join(' · ')}
-    lastError={model.trouble}
+    lastError={model.error}
     busyLabel="Testing…"
     onTest={() => runTest(model.name)}
     onEdit={model.configured ? undefined : onEdit}

@@ -20,7 +20,7 @@ const qwen = {
   hideNamesByAddress: true,
   hosted: false,
   allowBackground: false,
-  trouble: null,
+  error: null,
 }
 const claude = {
   ...qwen,
@@ -111,7 +111,7 @@ it('reports a rejected key and saves the model only after confirmation', async (
   expect(await screen.findByRole('button', { name: 'Edit Claude' })).toBeTruthy()
   const sent = requests.filter(({ method }) => method === 'POST').map(({ body }) => body)
   const model = { kind: 'claude', model: 'claude-sonnet-5-5', key: 'sk-ant-1' }
-  expect(sent).toEqual([model, { ...model, untried: true }])
+  expect(sent).toEqual([model, { ...model, skipTest: true }])
 })
 
 it('sends the context window and prices of an OpenAI-compatible model', async () => {

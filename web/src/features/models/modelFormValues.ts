@@ -97,6 +97,6 @@ export function toModelRequest(draft: ModelFormValues, hasKnownPrice: boolean): 
     ...(draft.thinks ? {} : { thinking: 'off' as const }),
     ...(draft.hide === 'outside' ? {} : { hideNames: draft.hide === 'always' }),
     ...(draft.background ? { allowBackground: true } : {}),
-    ...(draft.skipTest ? { untried: true } : {}),
+    ...(draft.skipTest ? { skipTest: true } : {}),
   }
 }

@@ -8,7 +8,7 @@ export interface ToolRows<T> {
   readonly items: readonly T[]
   readonly notShown: number
   /** The sources that could not be read. While there are any, an empty `items` does not mean "none". */
-  readonly unread: readonly { readonly what: string; readonly why: string }[]
+  readonly unread: readonly { readonly source: string; readonly reason: string }[]
 }
 
 export interface DiskInfo {
@@ -80,7 +80,7 @@ export interface CephProblem {
 export interface CephPoolRow {
   readonly name: string
   readonly copies?: number | null
-  readonly leastCopies?: number | null
+  readonly minCopies?: number | null
   readonly placementGroups?: number | null
   readonly usedBytes?: number | null
   readonly usedFraction?: number | null

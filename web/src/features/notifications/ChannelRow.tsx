@@ -16,14 +16,14 @@ const getStatusIcon = ({ last }: ChannelView) => {
   if (last === null) {
     return { shape: 'ring', tone: 'off', label: 'Not used yet' } as const
   }
-  return last.taken
+  return last.accepted
     ? ({ shape: 'disc', tone: 'good', label: 'Working' } as const)
     : ({ shape: 'triangle', tone: 'warn', label: 'Failing' } as const)
 }
 
 async function sendTest(id: number): Promise<string> {
   const result = await testChannel(id)
-  return `Sent in ${formatMilliseconds(result.milliseconds)}. Response: ${result.said}`
+  return `Sent in ${formatMilliseconds(result.milliseconds)}. Response: ${result.response}`
 }
 
 export function ChannelRow({ channel, title, isAdmin, onEdit, onRemove, onTested }: Props) {
@@ -36,7 +36,7 @@ export function ChannelRow({ channel, title, isAdmin, onEdit, onRemove, onTested
       description={[values.to ?? values.topic ?? values.chat, values.host ?? values.url]
         .filter(Boolean)
         .join(' · ')}
-      lastError={last && !last.taken ? `${formatTimestamp(last.at)}: ${last.said}` : null}
+      lastError={last && !last.accepted ? `${formatTimestamp(last.at)}: ${last.response}` : null}
       busyLabel="Sending…"
       onTest={isAdmin ? async () => ({ text: await sendTest(id), hasWarnings: false }) : undefined}
       onEdit={isAdmin ? onEdit : undefined}

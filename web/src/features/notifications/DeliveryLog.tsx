@@ -39,7 +39,7 @@ export function DeliveryLog() {
 }
 
 function DeliveryRow({ delivery }: { readonly delivery: DeliveryView }) {
-  const { state, path, title, at, channel, attempts, dueAt, said: response } = delivery
+  const { state, path, title, at, channel, attempts, dueAt, response } = delivery
   return (
     <li>
       <div className="row-main">

@@ -40,8 +40,8 @@ export function HeartbeatForm({ heartbeat, settings }: Props) {
       </p>
       {last && (
         <p role="status">
-          <StatusIcon shape={last.taken ? 'disc' : 'triangle'} tone={last.taken ? 'good' : 'warn'} />{' '}
-          {formatTimestamp(last.at)}: {last.said}
+          <StatusIcon shape={last.accepted ? 'disc' : 'triangle'} tone={last.accepted ? 'good' : 'warn'} />{' '}
+          {formatTimestamp(last.at)}: {last.response}
         </p>
       )}
       <Details title={isSet ? 'Edit heartbeat' : 'Set up heartbeat'}>

@@ -22,7 +22,7 @@ const gotify = {
   name: 'Phone',
   values: { url: 'https://gotify.lan' },
   secrets: ['token'],
-  last: { at: '2026-06-01T12:00:00Z', taken: false, said: 'HTTP 401 Unauthorized' },
+  last: { at: '2026-06-01T12:00:00Z', accepted: false, response: 'HTTP 401 Unauthorized' },
 }
 const route = {
   name: 'Everything',
@@ -139,7 +139,7 @@ it('shows an operator the delivery log without edit buttons', async () => {
           attempts: 2,
           at: '2026-06-01T12:00:00Z',
           dueAt: null,
-          said: 'HTTP 200',
+          response: 'HTTP 200',
         },
       ],
     },

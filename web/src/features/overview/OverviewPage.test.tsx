@@ -166,7 +166,7 @@ it('links to the guests without a backup', async () => {
 it('links a failed backup to its task log and offers the fix as a button', async () => {
   useSessionStore.setState({ role: 'operator' })
   useHealthStore.setState({ all: { a: healthDetails({ level: 'warning', problemCount: 1 }) } })
-  const offers = [{ tool: 'backup_guest', arguments: '{"guest":100}', inWords: 'Back up idle (100)' }]
+  const offers = [{ tool: 'backup_guest', arguments: '{"guest":100}', description: 'Back up idle (100)' }]
   const taskId = 'UPID:pve1:1'
   renderOverview('a', [buildProblem({ kind: 'backup-failed', taskId, fix: buildFix({ offers }) })])
 
@@ -195,7 +195,7 @@ it('counts exactly the listed and the linked problems, and lists notices apart',
 it('shows nothing as healthy once the cluster is unreachable', async () => {
   renderOverview('a')
   await screen.findByText(/Backed up: 1/)
-  act(() => addCluster('a', { header: { ...clusterHeader, blindSince: '2026-01-31T12:00:00Z' } }))
+  act(() => addCluster('a', { header: { ...clusterHeader, unreachableSince: '2026-01-31T12:00:00Z' } }))
 
   expect(screen.getByTestId('health').dataset.level).toBe('critical')
   expect(screen.getByTestId('health').textContent).toContain('Unreachable')
@@ -209,7 +209,7 @@ it('shows nothing as healthy once the cluster is unreachable', async () => {
 it('says that backups are unknown, not missing, once the cluster is unreachable', async () => {
   renderOverview('a')
   expect((await screen.findByText(/with a current backup/)).textContent).toContain('1 of 2 guests')
-  act(() => addCluster('a', { header: { ...clusterHeader, blindSince: '2026-01-31T12:00:00Z' } }))
+  act(() => addCluster('a', { header: { ...clusterHeader, unreachableSince: '2026-01-31T12:00:00Z' } }))
 
   expect(screen.getByText('Backup status unknown for 1 of 2 guests')).toBeTruthy()
   expect(screen.queryByText(/with a current backup/)).toBeNull()

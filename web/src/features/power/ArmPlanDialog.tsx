@@ -19,7 +19,7 @@ export function ArmPlanDialog({ cluster: { key, header }, plan, readiness, onClo
   const queryClient = useQueryClient()
   const [location, setLocation] = useState(UNKNOWN_LOCATION)
   const unlocated = readiness?.wake.isLocationUnknown ? readiness : undefined
-  const isUnread = readiness === undefined && header.blindSince === null
+  const isUnread = readiness === undefined && header.unreachableSince === null
   const arm = useMutation({
     mutationFn: async () => {
       if (unlocated) {

@@ -55,7 +55,7 @@ function useOverview(cluster: Cluster, hasCut: boolean): PowerOverview | undefin
     ...powerOverviewQuery(cluster.key),
     refetchInterval: ({ state }) => (hasCut || findSequence(state.data) ? REFRESH_INTERVAL_MS : false),
   })
-  const activity = `${countRunning(cluster)} ${cluster.header.blindSince}`
+  const activity = `${countRunning(cluster)} ${cluster.header.unreachableSince}`
   const lastActivity = useRef(activity)
   useEffect(() => {
     if (lastActivity.current !== activity) {

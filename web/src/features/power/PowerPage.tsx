@@ -60,7 +60,7 @@ function ClusterPower({ scope, cluster }: { readonly scope: string; readonly clu
   const overviewQuery = usePowerOverview(key)
   const overview = overviewQuery.data
   const sequences = overview?.sequences ?? []
-  const isReachable = header.observedAt !== null && header.blindSince === null
+  const isReachable = header.observedAt !== null && header.unreachableSince === null
   // Just after a shutdown, the cluster still counts as reachable.
   const isIdle =
     overview !== undefined &&

@@ -31,7 +31,7 @@ interface SequenceProps {
 export function SequencesPanel({ cluster, sequences }: Props) {
   const open = sequences.filter(({ state }) => state !== 'completed')
   const hasOfflineNode =
-    cluster.header.blindSince !== null ||
+    cluster.header.unreachableSince !== null ||
     [...cluster.nodes.values()].some(({ status }) => status === 'offline')
   if (open.length === 0 && !hasOfflineNode) {
     return null

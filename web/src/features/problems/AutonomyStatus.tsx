@@ -23,7 +23,7 @@ function UnscopedStatus({ cluster }: { readonly cluster: string }) {
     return null
   }
   const warning =
-    status.trouble ?? (status.stopped ? 'The kill switch is on: automatic fixes are paused.' : null)
+    status.error ?? (status.stopped ? 'The kill switch is on: automatic fixes are paused.' : null)
   return (
     <div className="inline">
       {status.clusters

@@ -2,19 +2,19 @@ import type { Evidence } from '../../contract/rest.gen.ts'
 import { capitalize, formatTimestamp } from '../../lib/format.ts'
 import './problems.css'
 
-const describeLimit = (limit: string, kind: Evidence['kind']) =>
-  kind === 'state' || kind === 'mismatch' ? `expected: ${limit}` : `threshold: ${limit}`
+const describeLimit = (expected: string, kind: Evidence['kind']) =>
+  kind === 'state' || kind === 'mismatch' ? `expected: ${expected}` : `threshold: ${expected}`
 
 /** The measurements behind a problem or recommendation. */
 export const EvidenceList = ({ items }: { readonly items: readonly Evidence[] }) => (
   <dl className="evidence">
-    {items.map(({ what: label, seen: value, limit, at, kind }) => (
+    {items.map(({ label, value, expected, at, kind }) => (
       <div key={`${label} ${at} ${value}`}>
         <dt>{capitalize(label)}</dt>
         <dd>
           {value}
-          {limit !== null && kind !== 'failure' && (
-            <span className="dim"> ({describeLimit(limit, kind)})</span>
+          {expected !== null && kind !== 'failure' && (
+            <span className="dim"> ({describeLimit(expected, kind)})</span>
           )}
           {at !== null && (
             <time className="dim" dateTime={at}>

@@ -141,10 +141,7 @@ function Sections({ problem, events }: ProblemHistory) {
       )}
       <HistoryPanel problem={problem} events={events} />
       {hasIncident && (
-        <InvestigationPanel
-          key={incidentId}
-          incident={{ id: incidentId, cluster, guess: modelCause, resolvedAt }}
-        />
+        <InvestigationPanel key={incidentId} incident={{ id: incidentId, cluster, modelCause, resolvedAt }} />
       )}
       {evidence.length > 0 && (
         <Panel title="Evidence">

@@ -59,7 +59,7 @@ export function ReportDetails({ report }: { readonly report: WeeklyClusterReport
         <FindingGroup key={group.kind} group={group} />
       ))}
       <ListSection title="Not checked">
-        {notChecked.map(({ what: label, reason }) => (
+        {notChecked.map(({ source: label, reason }) => (
           <li key={label}>
             {label}: {reason}
           </li>
@@ -142,9 +142,7 @@ function FindingGroup({ group }: { readonly group: WeeklyFindingGroup }) {
           <li key={id}>
             {isNew && <strong>New: </strong>}
             {summary}{' '}
-            <span className="dim">
-              {evidence.map(({ what: label, seen: value }) => `${label}: ${value}`).join('; ')}
-            </span>
+            <span className="dim">{evidence.map(({ label, value }) => `${label}: ${value}`).join('; ')}</span>
           </li>
         ))}
         {unlistedCount > 0 && <li>and {unlistedCount} more</li>}

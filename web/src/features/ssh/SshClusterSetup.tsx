@@ -35,8 +35,7 @@ export function SshClusterSetup({ setup, hosts, heading: Heading, onChange }: Pr
   }
   const locked = needsReauthentication(change.error)
   const error = locked ? null : change.error
-  const isComplete =
-    hosts.length > 0 && hosts.every(({ state, trouble: error }) => state === 'ready' && !error)
+  const isComplete = hosts.length > 0 && hosts.every(({ state, error }) => state === 'ready' && !error)
   return (
     <section className="stack ssh-cluster" aria-label={`SSH for ${name}`}>
       <Heading>{name}</Heading>

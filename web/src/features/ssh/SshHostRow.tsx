@@ -33,7 +33,7 @@ export function SshHostRow({ host, onVerify, onChange }: Props) {
         <b>{host.node}</b>
         <Badge tone={badge.tone}>{badge.label}</Badge>
         <span className="row-description">{describeHost(host)}</span>
-        {host.trouble && !host.offered && <span className="row-description text-warn">{host.trouble}</span>}
+        {host.error && !host.offered && <span className="row-description text-warn">{host.error}</span>}
         {host.user === 'root' && host.setUpLine && (
           <span className="row-description">
             <StatusIcon shape="triangle" tone="warn" /> Jarvis connects as root, so the node does not restrict

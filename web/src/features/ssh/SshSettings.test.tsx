@@ -16,7 +16,7 @@ const untested = {
   acceptedBy: null,
   acceptedAt: null,
   offered: null,
-  trouble: null,
+  error: null,
   setUpLine: 'useradd jarvis',
 }
 const other = {

@@ -82,7 +82,7 @@ it('explains that the display’s access has ended', () => {
 it('shows a banner while break-glass is active', () => {
   const until = new Date(Date.now() + 60_000).toISOString()
   useGateStore.setState({
-    breakGlassSessions: [{ user: 'ada', reason: 'the door is stuck', until, yours: false }],
+    breakGlassSessions: [{ user: 'ada', reason: 'the door is stuck', until, isOwnSession: false }],
   })
   renderWithProviders(<WallPage />)
   expect(screen.getByText(/ada’s actions run without approval/).textContent).toContain('the door is stuck')

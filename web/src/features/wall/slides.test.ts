@@ -102,7 +102,7 @@ it('names the metric of each bar and labels unknown values', () => {
 })
 
 it('reports resources that the token cannot see', () => {
-  const access = { canSeeNodes: true, canSeeGuests: true, canSeeStorage: false, missing: [], cure: [] }
+  const access = { canSeeNodes: true, canSeeGuests: true, canSeeStorage: false, missing: [], fixCommands: [] }
   const restricted = clusterFromView(
     buildClusterView('a', [buildGuest(100)], { header: { ...clusterHeader, access } }),
     1,

@@ -24,7 +24,7 @@ export class ApiError extends Error {
     this.argument = details.argument ?? null
     this.causeCode = details.cause ?? null
     this.traceId = details.traceId ?? null
-    this.commands = details.cure ?? []
+    this.commands = details.fixCommands ?? []
     this.secondFactor = details.secondFactor ?? null
   }
 }

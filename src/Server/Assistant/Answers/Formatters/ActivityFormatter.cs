@@ -29,7 +29,7 @@ internal sealed class ActivityFormatter(Intent.ToolCalls intent, DateTimeOffset 
                 ? ""
                 : $" ({PlainText.Shown(row.ReadString("exitStatus") ?? row.ReadString("state") ?? "", 100)})";
             var age = Timestamps.FormatAgo(row.ReadTimestamp("startedAt"), now);
-            return $"{row.ReadString("what")} on {row.ReadString("node")}{row.InCluster()} {age}{status}";
+            return $"{row.ReadString("description")} on {row.ReadString("node")}{row.InCluster()} {age}{status}";
         }
     }
 
@@ -41,7 +41,7 @@ internal sealed class ActivityFormatter(Intent.ToolCalls intent, DateTimeOffset 
             result.TryGetProperty("explanation", out var explanation) && explanation.ReadString("cause") is { } text
                 ? $" {text} {explanation.ReadString("nextStep")}"
                 : "";
-        return $"{result.ReadString("what")}: {status}.{cause} Last log lines:\n{string.Join('\n', lines)}";
+        return $"{result.ReadString("description")}: {status}.{cause} Last log lines:\n{string.Join('\n', lines)}";
     }
 
     public string DescribeEvents(JsonElement result)

@@ -45,7 +45,7 @@ internal sealed class ClusterFormatter(Intent.ToolCalls intent)
             ?? result.ReadString("cluster");
         if (result.ReadTimestamp("observedAt") is null)
         {
-            return $"There is no data from {name} yet{(result.ReadString("trouble") is { } error ? $": {error.TrimEnd('.')}" : "")}.";
+            return $"There is no data from {name} yet{(result.ReadString("error") is { } error ? $": {error.TrimEnd('.')}" : "")}.";
         }
 
         var quorum = result.ReadBoolean("quorate") switch

@@ -30,7 +30,7 @@ internal sealed class HomeFormatter(DateTimeOffset now)
 
         return unknown.Count == 0
             ? text
-            : $"{text} Presence unknown: {string.Join(' ', unknown.Select(p => $"{p.ReadString("name")} ({p.ReadString("why")?.TrimEnd('.')})"))}.".Trim();
+            : $"{text} Presence unknown: {string.Join(' ', unknown.Select(p => $"{p.ReadString("name")} ({p.ReadString("reason")?.TrimEnd('.')})"))}.".Trim();
     }
 
     public string DescribePresenceHistory(JsonElement result) =>

@@ -39,7 +39,7 @@ internal static partial class TaskQuery
             : "";
         var tasks = Filter(focus, page);
         var list = tasks.Select(t =>
-            $"{t.ReadString("what")} on {t.ReadString("node")}{t.InCluster()} {Timestamps.FormatAgo(t.ReadTimestamp("startedAt"), now)} "
+            $"{t.ReadString("description")} on {t.ReadString("node")}{t.InCluster()} {Timestamps.FormatAgo(t.ReadTimestamp("startedAt"), now)} "
             + $"({PlainText.Shown(t.ReadString("exitStatus") ?? t.ReadString("state") ?? "", 100)})"
         );
         return tasks.Count == 0

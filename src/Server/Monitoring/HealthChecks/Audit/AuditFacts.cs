@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Tools;
 
@@ -8,11 +7,7 @@ namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
 /// <param name="Source">The data, such as <c>package repositories</c>.</param>
 /// <param name="Count">The number of failed reads.</param>
 /// <param name="Reason">Why the first of them failed.</param>
-public sealed record UnreadAuditData(
-    [property: JsonPropertyName("what")] string Source,
-    [Unit(UnitKind.Count)] int Count,
-    string Reason
-);
+public sealed record UnreadAuditData(string Source, [Unit(UnitKind.Count)] int Count, string Reason);
 
 /// <summary>The configuration of a cluster as Proxmox returned it. Stays in memory, because it can contain secrets.</summary>
 /// <param name="View">The cluster's state at the start of the audit.</param>

@@ -25,7 +25,7 @@ beforeEach(() => {
       fileSystemsReason: null,
     }),
     [`${GUEST}/snapshots`]: ok([{ name: 'jarvis-1', parent: null, at: null, memory: false, current: false }]),
-    [`${GUEST}/backups`]: ok({ items: [], unread: [{ storage: 'nfs', why: 'Offline.' }] }),
+    [`${GUEST}/backups`]: ok({ items: [], unread: [{ storage: 'nfs', reason: 'Offline.' }] }),
     'GET /api/clusters/lab/proxmox-link?target=guest%2F100': ok({ url: 'https://pve.test:8006/' }),
   })
 })

@@ -30,7 +30,7 @@ const monitored = (cluster: string, isDemo: boolean) => ({
   mayAct: true,
   alerts: 0,
   incidents: 0,
-  lookedAt: null,
+  lastEvaluatedAt: null,
 })
 const demo = { key: 'demo', name: 'Home lab', origin: 'demo', paused: false, nodes: 3, guests: 25 }
 
@@ -189,7 +189,7 @@ it('adds a notification channel and sends a test message', async () => {
     'GET /api/setup': { status: 200, body: state(false, true) },
     'GET /api/notifications': [{ status: 200, body: { kinds, channels: [] } }, withChannel],
     'POST /api/notifications/channels': withChannel,
-    'POST /api/notifications/channels/1/test': { status: 200, body: { said: 'OK', milliseconds: 3 } },
+    'POST /api/notifications/channels/1/test': { status: 200, body: { response: 'OK', milliseconds: 3 } },
   })
   openPath('/setup/notifications')
   renderWithProviders(<Routed />)

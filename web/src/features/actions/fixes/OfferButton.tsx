@@ -49,7 +49,7 @@ export function OfferButton({ cluster, offer, label }: Props) {
     ({ clusters }) => clusters[cluster ?? '']?.guests.get(args.guest)?.type === 'container',
   )
   const request = {
-    title: offer.inWords,
+    title: offer.description,
     tool: offer.tool,
     args: cluster === null ? args : { ...args, cluster },
   }
@@ -59,7 +59,7 @@ export function OfferButton({ cluster, offer, label }: Props) {
       request={request}
       dialog={findDialog(cluster ?? '', offer.tool, args, isContainer)}
     >
-      {label ?? offer.inWords}
+      {label ?? offer.description}
     </ActionButton>
   )
 }

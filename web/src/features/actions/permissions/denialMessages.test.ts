@@ -20,7 +20,7 @@ it('refers to the Power page only if a protected target blocks a shutdown', () =
 
 it('offers only the commands that the server lists, in place of the general advice', () => {
   const details = { code: 'DENY_STATE', detail: 'Try `pveum role add A`.' }
-  expect(describeDenial(new ApiError(409, { ...details, cure: ['pveum role add A'] }))).toEqual({
+  expect(describeDenial(new ApiError(409, { ...details, fixCommands: ['pveum role add A'] }))).toEqual({
     message: 'Try',
     commands: ['pveum role add A'],
   })

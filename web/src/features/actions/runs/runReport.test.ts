@@ -3,8 +3,8 @@ import { parseRunReport } from './runReport.ts'
 
 it('lists each maintenance step and warns when one was skipped', () => {
   const steps = [
-    { what: 'Migrate guests', told: '2 guests moved.' },
-    { what: 'Upgrade', told: 'Skipped. SSH is not set up.', skipped: true },
+    { description: 'Migrate guests', detail: '2 guests moved.' },
+    { description: 'Upgrade', detail: 'Skipped. SSH is not set up.', skipped: true },
   ]
   expect(parseRunReport({ node: 'pve1', steps })).toMatchObject({
     summary: 'Migrate guests: 2 guests moved. Upgrade: Skipped. SSH is not set up.',

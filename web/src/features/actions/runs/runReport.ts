@@ -8,7 +8,7 @@ export interface GuestStep {
   /** `done`, `failed`, `unknown` or `left alone`. */
   readonly outcome: string
   /** The task's UPID, or the error message. */
-  readonly told: string | null
+  readonly detail: string | null
   /** The node that the guest was migrated to. */
   readonly target?: string | null
 }
@@ -45,7 +45,11 @@ interface ToolResult {
   readonly needsRestart?: boolean | null
   readonly notes?: readonly string[]
   readonly restartNotes?: readonly string[]
-  readonly steps?: readonly { readonly what: string; readonly told: string; readonly skipped?: boolean }[]
+  readonly steps?: readonly {
+    readonly description: string
+    readonly detail: string
+    readonly skipped?: boolean
+  }[]
 }
 
 export const formatStepOutcome = (outcome: string): string => (outcome === 'left alone' ? 'skipped' : outcome)
@@ -103,7 +107,7 @@ export function parseRunReport(value: unknown): RunReport {
     ...(result.restartNotes ?? []),
     previous && `Previous values: ${previous}.`,
     steps.length > 0 && summarizeSteps(steps),
-    ...phases.map(({ what: label, told: message }) => `${label}: ${message}`),
+    ...phases.map(({ description: label, detail: message }) => `${label}: ${message}`),
   ].filter(Boolean)
   return {
     summary: sentences.join(' ') || null,

@@ -100,7 +100,7 @@ it('counts a bulk action’s results and names the guests that failed', async ()
     vmid,
     name: `g${vmid}`,
     outcome,
-    told: text,
+    detail: text,
   })
   const steps = [step(1, 'done', 'UPID:a'), step(2, 'failed', 'It is locked.'), step(3, 'done', 'UPID:b')]
   mockResult({ guests: steps })
@@ -144,9 +144,9 @@ it('resumes only the user’s own runs', async () => {
       tool: 'evacuate_node',
       title: 'Migrate all guests from pve1',
       progress: { text: '1 of 3', share: null },
-      mine: true,
+      isOwnRun: true,
     },
-    { auditId: 'other', tool: 'stop_vm', targets: 'guest 101', progress: null, mine: false },
+    { auditId: 'other', tool: 'stop_vm', targets: 'guest 101', progress: null, isOwnRun: false },
   ]
   mockFetch({
     ...gateRoutes,

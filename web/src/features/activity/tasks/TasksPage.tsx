@@ -110,7 +110,7 @@ function TasksUnavailable({ cluster, showName }: { readonly cluster: Cluster; re
       subject={showName ? `tasks in ${name}` : 'tasks'}
       availability={availability}
       missingPrivileges={access?.missing ?? []}
-      fixCommands={access?.cure ?? []}
+      fixCommands={access?.fixCommands ?? []}
     />
   )
 }

@@ -48,7 +48,7 @@ function getIcon(run: ToolRun) {
   return <LoaderCircle size={16} className="run-spinner" role="img" aria-label="running" />
 }
 
-function formatStep({ vmid, name, outcome, target, told: message }: GuestStep): string {
+function formatStep({ vmid, name, outcome, target, detail: message }: GuestStep): string {
   const text = `${name} (${vmid}): ${formatStepOutcome(outcome)}`
   if (outcome === 'done') {
     return target ? `${text}, now on ${target}` : text

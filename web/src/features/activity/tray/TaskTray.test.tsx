@@ -43,12 +43,12 @@ it.each([
 })
 
 it('lists the result for each guest of a bulk action', async () => {
-  const step = { vmid: 7, name: 'db', outcome: 'done', told: 'UPID:x' }
+  const step = { vmid: 7, name: 'db', outcome: 'done', detail: 'UPID:x' }
   showRun({
     message: '1 done. 1 failed: web (8).',
     steps: [
       { ...step, target: 'pve2' },
-      { vmid: 8, name: 'web', outcome: 'failed', told: 'It is locked.' },
+      { vmid: 8, name: 'web', outcome: 'failed', detail: 'It is locked.' },
     ],
   })
   await waitFor(() => expect(screen.getByText('Done. 1 done. 1 failed: web (8).')).toBeTruthy())

@@ -87,7 +87,7 @@ it('says why guests are left out and what could not be read, and submits no empt
       { vmid: 100, name: 'web', type: 'vm', reason: 'pve1 has no bridge vmbr9.' },
       { vmid: 110, name: 'db', type: 'vm', reason: 'pve2 is not online.' },
     ],
-    unread: [{ what: 'lab/pbs', why: 'Connection refused.' }],
+    unread: [{ source: 'lab/pbs', reason: 'Connection refused.' }],
   })
   mockFetch({ [EXECUTE]: respondWith(plan) })
 

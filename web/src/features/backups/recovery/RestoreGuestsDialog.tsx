@@ -89,7 +89,7 @@ function RestoreGuestsForm({
   const others = fullPlan.leftOut.filter((other) => !guests.some((guest) => isSame(guest)(other)))
   const warnings = [
     ...(plan?.warnings ?? []),
-    ...(plan?.unread ?? []).map(({ what, why }) => `${what} may hold more backups. ${why}`),
+    ...(plan?.unread ?? []).map(({ source, reason }) => `${source} may hold more backups. ${reason}`),
     ...others.map((other) => `${formatLabel(other, fullPlan)} is left out: ${other.reason}`),
   ]
   const submit = () => {

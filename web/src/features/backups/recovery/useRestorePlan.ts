@@ -27,7 +27,7 @@ export interface RestorePlan {
   readonly remaining: readonly PlannedGuest[]
   readonly leftOut: readonly LeftOutGuest[]
   readonly warnings: readonly string[]
-  readonly unread: readonly { readonly what: string; readonly why: string }[]
+  readonly unread: readonly { readonly source: string; readonly reason: string }[]
 }
 
 export interface RestoreChoices {

@@ -11,7 +11,7 @@ const QUERY_KEY = 'cameraSettings'
 const STATUS_INTERVAL_MS = 10_000
 
 function toConnection(view: CameraSettingsView, status: CamerasView | undefined): Connection | null {
-  const { nvr, told: isBrokerConnected, brokerTrouble: brokerError } = view
+  const { nvr, usesMqtt: isBrokerConnected, brokerError } = view
   return (
     nvr && {
       name: nvr.address,
@@ -22,7 +22,7 @@ function toConnection(view: CameraSettingsView, status: CamerasView | undefined)
           : 'Polling for events every 5 seconds',
       ],
       isWorking: Boolean(status?.version),
-      lastError: status?.trouble ?? brokerError,
+      lastError: status?.error ?? brokerError,
       configured: false,
     }
   )

@@ -52,7 +52,7 @@ export function NvrForm({ saved, onDone, onCancel }: Props) {
     save.mutate({
       ...toConnection(nvr),
       broker: broker.address.trim() ? { ...toConnection(broker), topic } : null,
-      untried: skipTest,
+      skipTest,
     })
   return (
     <Form

@@ -52,7 +52,7 @@ const unprivilegedResult = {
   canSeeGuests: false,
   canSeeStorage: false,
   missing: ['VM.Audit', 'Datastore.Audit'],
-  cure: ["pveum acl modify / --roles PVEAuditor --tokens 'jarvis@pve!jarvis'"],
+  fixCommands: ["pveum acl modify / --roles PVEAuditor --tokens 'jarvis@pve!jarvis'"],
   access: { level: 'monitor', missingToManage: ['VM.PowerMgmt'], manageCommands: ['pveum grant manage'] },
 }
 const privilegedResult = {
@@ -64,7 +64,7 @@ const privilegedResult = {
   canSeeGuests: true,
   canSeeStorage: true,
   missing: [],
-  cure: [],
+  fixCommands: [],
 }
 const listing = { key: 'home-lab', name: 'Home Lab', origin: 'added', paused: false }
 
@@ -164,7 +164,7 @@ it('shows missing privileges with their commands, tests again and adds the clust
   clickButton('Test connection')
   expect(await screen.findByText(/cannot see guests, storage/)).toBeTruthy()
   expect(screen.getByText(/VM\.Audit/)).toBeTruthy()
-  expect(screen.getByText(unprivilegedResult.cure[0] ?? '')).toBeTruthy()
+  expect(screen.getByText(unprivilegedResult.fixCommands[0] ?? '')).toBeTruthy()
   clickButton('Test again')
   expect(await screen.findByText('7 guests and 1 template')).toBeTruthy()
   expect(screen.getByLabelText<HTMLInputElement>('Cluster ID (used in URLs)').value).toBe('home-lab')
@@ -178,7 +178,11 @@ it('shows missing privileges with their commands, tests again and adds the clust
 })
 
 it('reports the missing privileges of a token with partial access', async () => {
-  const partial = { ...privilegedResult, missing: ['VM.Audit on /vms/107'], cure: unprivilegedResult.cure }
+  const partial = {
+    ...privilegedResult,
+    missing: ['VM.Audit on /vms/107'],
+    fixCommands: unprivilegedResult.fixCommands,
+  }
   mockFetch({
     'POST /api/clusters/probe': { status: 200, body: probe },
     'POST /api/clusters/test': [
@@ -191,7 +195,7 @@ it('reports the missing privileges of a token with partial access', async () => 
   fill('API token', token)
   clickButton('Test connection')
   expect(await screen.findByText(/cannot see all resources.*VM\.Audit on \/vms\/107/)).toBeTruthy()
-  expect(screen.getByText(unprivilegedResult.cure[0] ?? '')).toBeTruthy()
+  expect(screen.getByText(unprivilegedResult.fixCommands[0] ?? '')).toBeTruthy()
   expect(screen.getByRole('button', { name: 'Add cluster anyway' })).toBeTruthy()
   clickButton('Test again')
   expect(await screen.findByRole('button', { name: 'Add cluster' })).toBeTruthy()

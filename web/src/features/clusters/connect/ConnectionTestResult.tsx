@@ -76,9 +76,9 @@ export function ConnectionTestResult({ test }: { test: ConnectionTestResponse })
               ? `This token cannot see ${hiddenResources.join(', ')}.`
               : 'This token cannot see all resources.'}
             {test.missing.length > 0 && ` It lacks ${test.missing.join(', ')}.`}
-            {test.cure.length > 0 && ' Run this as root on a node:'}
+            {test.fixCommands.length > 0 && ' Run this as root on a node:'}
           </p>
-          <CommandSnippet commands={test.cure} />
+          <CommandSnippet commands={test.fixCommands} />
         </div>
       )}
     </div>

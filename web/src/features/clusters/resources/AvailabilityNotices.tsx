@@ -37,7 +37,7 @@ export function AvailabilityNotices({ clusters, subject }: Props) {
           subject={clusters.length > 1 ? `${subject} in ${name}` : subject}
           availability={availability}
           missingPrivileges={access?.missing ?? []}
-          fixCommands={access?.cure ?? []}
+          fixCommands={access?.fixCommands ?? []}
         />
       )
     })

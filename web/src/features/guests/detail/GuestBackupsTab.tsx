@@ -128,7 +128,7 @@ export function GuestBackupsTab({ cluster, guest }: GuestProps) {
         {({ unread: unavailable, note }) => (
           <>
             <UnavailableSources
-              sources={unavailable.map(({ storage, why: reason }) => ({ cluster, storage, reason: reason }))}
+              sources={unavailable.map(({ storage, reason }) => ({ cluster, storage, reason }))}
             />
             <DataTable
               label={`Backups of ${guest.name}`}

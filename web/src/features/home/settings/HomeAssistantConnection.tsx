@@ -61,7 +61,7 @@ export function HomeAssistantConnection({ setup: { link, address }, admin, onCha
       <div className="stack">
         <p role="status">
           <StatusIcon {...linkIcons[link.state]} /> {linkLabels[link.state]} {describeInstance(link)}{' '}
-          {link.simulated && 'This is a simulation until you connect your own.'} {link.why}
+          {link.simulated && 'This is a simulation until you connect your own.'} {link.reason}
         </p>
         {test.data && (
           <p role="status">

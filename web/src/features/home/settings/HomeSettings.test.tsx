@@ -10,7 +10,7 @@ const settingsResponse = (address: string | null, state: 'none' | 'connecting' |
   body: {
     address,
     unit: '°C',
-    link: { state, since: '2026-06-01T12:00:00Z', why: null, name, version: '', simulated: false },
+    link: { state, since: '2026-06-01T12:00:00Z', reason: null, name, version: '', simulated: false },
     settings: {
       entities: [],
       domains: ['light'],

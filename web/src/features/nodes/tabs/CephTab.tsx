@@ -44,7 +44,7 @@ const poolColumns: readonly Column<CephPoolRow>[] = [
     id: 'size',
     header: 'Size/min',
     width: 90,
-    cell: (pool) => `${pool.copies ?? UNKNOWN}/${pool.leastCopies ?? UNKNOWN}`,
+    cell: (pool) => `${pool.copies ?? UNKNOWN}/${pool.minCopies ?? UNKNOWN}`,
   },
   {
     id: 'groups',

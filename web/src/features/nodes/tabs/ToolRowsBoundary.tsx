@@ -49,7 +49,7 @@ export function ToolRowsBoundary<T>({
               title={items.length === 0 ? `Cannot load ${subject}` : 'Some data could not be loaded'}
               tone="warn"
             >
-              {unavailable.map(({ what: source, why: reason }) => (
+              {unavailable.map(({ source, reason }) => (
                 <p key={source}>
                   {source}: {reason}
                 </p>

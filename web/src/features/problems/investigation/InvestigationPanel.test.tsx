@@ -7,7 +7,7 @@ import { useSessionStore } from '../../auth/store.ts'
 import { InvestigationPanel } from './InvestigationPanel.tsx'
 
 const PATH = '/api/incidents/i1/investigation'
-const incident = { id: 'i1', cluster: 'lab', guess: null, resolvedAt: null }
+const incident = { id: 'i1', cluster: 'lab', modelCause: null, resolvedAt: null }
 const running: InvestigationResult = {
   state: 'running',
   startedAt: '2026-01-31T03:00:00Z',
@@ -54,7 +54,7 @@ it('marks unverified claims, shows markup as text and gives viewers no buttons',
       { text: 'The disk is old.', status: 'noSource', source: null, quote: null },
     ],
     nextStep: null,
-    fixes: [{ tool: 'start_vm', arguments: '{"guest":102}', inWords: 'Start db (102)' }],
+    fixes: [{ tool: 'start_vm', arguments: '{"guest":102}', description: 'Start db (102)' }],
   }
   mockFetch({
     [`GET ${PATH}`]: { status: 200, body: { investigation: { ...running, state: 'completed', report } } },

@@ -18,7 +18,7 @@ const RUNNING_REFRESH_MS = 1000
 const IDLE_REFRESH_MS = 15_000
 
 interface Props {
-  readonly incident: Pick<Incident, 'id' | 'cluster' | 'guess' | 'resolvedAt'>
+  readonly incident: Pick<Incident, 'id' | 'cluster' | 'modelCause' | 'resolvedAt'>
 }
 
 /** The diagnosis, the model's report and the steps that led to them. Unavailable with a scope. */
@@ -70,7 +70,7 @@ function UnscopedPanel({ incident }: Props) {
 }
 
 /** An incident can outlive its investigation, and then has only the summary. */
-function NoFindings({ incident: { guess: suggestedCause } }: Props) {
+function NoFindings({ incident: { modelCause: suggestedCause } }: Props) {
   if (suggestedCause === null) {
     return <p className="dim">Not investigated yet</p>
   }

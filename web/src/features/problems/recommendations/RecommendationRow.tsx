@@ -41,7 +41,7 @@ function Row({
   fixes,
   children,
 }: Props & { readonly status: string; readonly fixes?: ReactNode; readonly children: ReactNode }) {
-  const { cluster, target, summary, why: evidence } = finding
+  const { cluster, target, summary, evidence } = finding
   const clusterLabel = useClusterLabel(scope, cluster)
   return (
     <li className="problem">

@@ -19,7 +19,7 @@ const finding = {
   impact: 'A disk failure loses the data.',
   fix: 'Back up the guest.',
   summary,
-  why: [],
+  evidence: [],
   commands: [],
   by: 'admin',
   foundAt: '2026-06-01T07:00:00Z',
@@ -51,7 +51,7 @@ it('shows who acknowledged a finding', async () => {
 })
 
 it('labels a fix with its action and links to the cluster of the finding', async () => {
-  const proposal = { tool: 'backup_guest', arguments: '{"guest":104}', inWords: 'Back up ci (104)' }
+  const proposal = { tool: 'backup_guest', arguments: '{"guest":104}', description: 'Back up ci (104)' }
   mockFetch({ 'GET /api/findings': findings({ state: 'new', proposal }) })
   renderWithProviders(<RecommendationsPanel cluster="" />)
   await expand('No recent backup')

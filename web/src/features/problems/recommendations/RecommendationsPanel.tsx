@@ -108,14 +108,14 @@ function Report({ scope, report }: { readonly scope: string; readonly report: He
   ]
   return (
     <CollapsedSection title={title.filter(Boolean).join(' · ')}>
-      <p>{report.words}</p>
+      <p>{report.summary}</p>
       {model !== null && (
         <p className="problem-meta">
           Summarized by {model}
           {costMicros > 0 && ` · ${formatUsd(costMicros)}`}
         </p>
       )}
-      {notChecked.map(({ what: label, reason }) => (
+      {notChecked.map(({ source: label, reason }) => (
         <p key={label} className="problem-meta">
           Cannot check {label}: {reason}
         </p>

@@ -26,7 +26,7 @@ const view: PolicyView = {
   },
   configuredProtected: [guest('100')],
   configuredTwoPersons: [],
-  own: [],
+  selfProtected: [],
   version: 'one',
   by: null,
   at: null,

@@ -72,7 +72,7 @@ it('adds a rule once and changes only the given list', () => {
 it('lists the guest that runs Jarvis as a read-only protected target', () => {
   const [jarvisTargets, one, two] = [rule({ id: '1' }), rule({ id: '2' }), rule({ id: '3' })]
   const view = {
-    own: [jarvisTargets],
+    selfProtected: [jarvisTargets],
     configuredProtected: [one],
     configuredTwoPersons: [two],
   } as unknown as PolicyView

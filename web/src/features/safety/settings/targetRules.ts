@@ -69,7 +69,11 @@ export const withoutRule =
 
 /** The rules that cannot be edited in the dashboard, each with its source. */
 export const getReadOnlyRules = (
-  { configuredProtected, configuredTwoPersons: configuredSecondApprover, own: jarvisTargets }: PolicyView,
+  {
+    configuredProtected,
+    configuredTwoPersons: configuredSecondApprover,
+    selfProtected: jarvisTargets,
+  }: PolicyView,
   list: RuleListName,
 ): readonly (readonly [TargetRule, 'Runs Jarvis' | 'Configuration'])[] => {
   const configured = list === 'protected' ? configuredProtected : configuredSecondApprover

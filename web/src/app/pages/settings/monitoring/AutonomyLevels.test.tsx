@@ -13,7 +13,7 @@ const status = (tags = {}) => ({
   status: 200,
   body: {
     stopped: false,
-    trouble: null,
+    error: null,
     clusters: [
       {
         cluster: 'lab',
@@ -24,7 +24,7 @@ const status = (tags = {}) => ({
         mayAct: true,
         alerts: 0,
         incidents: 0,
-        lookedAt: null,
+        lastEvaluatedAt: null,
       },
     ],
   },
