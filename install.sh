@@ -630,6 +630,10 @@ install_on_debian() {
     return
   fi
 
+  if on_target test -e /etc/systemd/system/jarvis.service; then
+    fail "/etc/systemd/system/jarvis.service would override the package's unit. Stop and disable it, remove the file, and run install.sh again."
+  fi
+
   if on_target test -e /var/lib/jarvis || on_target test -e /etc/jarvis; then
     has_data=true
   fi
@@ -637,11 +641,6 @@ install_on_debian() {
   echo "  - Install Jarvis $version and its dependencies on this machine, and start jarvis.service."
   plan_repository
   describe_repository
-  if on_target test -e /etc/systemd/system/jarvis.service; then
-    # The package moves this unit to /etc/jarvis, which a purge would delete.
-    has_data=true
-    echo "  - Adopt the existing jarvis.service and keep a copy of it in /etc/jarvis/adopted."
-  fi
   if $has_data; then
     echo "  - Keep the existing files in /var/lib/jarvis and /etc/jarvis."
   fi

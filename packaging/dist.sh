@@ -105,8 +105,7 @@ build_deb() {
   ln -s ../lib/jarvis/jarvis "$tree/usr/bin/jarvis"
   install -D -m 644 -t "$tree/usr/lib/systemd/system" "$source"/{jarvis,jarvis-backup,jarvis-watch}.service \
     "$source/jarvis-backup.timer"
-  install -D -m 644 -t "$tree/usr/share/jarvis" "$source"/{jarvis.json,manual.service}
-  install -m 755 "$source/adopt.sh" "$tree/usr/share/jarvis/adopt"
+  install -D -m 644 -t "$tree/usr/share/jarvis" "$source/jarvis.json"
   install -D -m 755 "$source/watch-setup.sh" "$tree/usr/sbin/jarvis-watch-setup"
   install -D -m 644 "$source/lintian-overrides" "$tree/usr/share/lintian/overrides/jarvis"
   gzip -9 --no-name <"$source/jarvis.1" >"$tree/usr/share/man/man1/jarvis.1.gz"

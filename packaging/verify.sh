@@ -14,7 +14,6 @@ Without a check, runs all of them. Needs root or sudo, and an amd64 machine.
   deb        install, set up the demo, run an action, upgrade, remove, reinstall, purge
   repository sign with a throwaway key; install and upgrade with install.sh and apt; refuse changed files
   examples   run the examples of docs/guide/jarvis-backup.md and docs/guide/integrations.md on the package
-  adoption   install over installations that were made by hand
   tar        run the demo from the archive
   image      run the demo from the image's root file system
   watcher    pair the package as a watcher, restart and kill the server, revoke the watcher
@@ -91,13 +90,13 @@ fi
 
 checks=("$@")
 if ((${#checks[@]} == 0)); then
-  checks=(files deb repository examples adoption tar image watcher)
+  checks=(files deb repository examples tar image watcher)
   if [[ " ${ARCHITECTURES:-amd64 arm64} " == *" arm64 "* ]]; then checks+=(arm64); fi
 fi
 for check in "${checks[@]}"; do
   case $check in
     -h | --help) usage && exit 0 ;;
-    files | deb | repository | examples | adoption | tar | image | watcher | arm64) ;;
+    files | deb | repository | examples | tar | image | watcher | arm64) ;;
     *) usage >&2 && fail "unknown check '$check'" 2 ;;
   esac
 done

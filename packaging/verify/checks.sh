@@ -186,57 +186,6 @@ check_examples() {
   stop_service
 }
 
-# Sets up the user, the folders and the unit as the former manual did.
-install_by_hand() {
-  local units="$root/etc/systemd/system"
-  fresh_root
-  in_root "$root" useradd --system --home-dir /var/lib/jarvis --shell /usr/sbin/nologin jarvis
-  mkdir -p "$root/opt/jarvis/artifacts/bin/Server/release" "$units"/{multi-user.target.wants,jarvis.service.d}
-  cp "$repo/packaging/debian/manual.service" "$units/jarvis.service"
-  ln -s /etc/systemd/system/jarvis.service "$units/multi-user.target.wants/"
-  in_root "$root" install -d -o jarvis -g jarvis -m 700 /var/lib/jarvis /var/lib/jarvis/{data,copies}
-  touch "$root/var/lib/jarvis/copies/old.tar.gz"
-}
-
-check_adoption() {
-  local units="$root/etc/systemd/system" adopted="$root/etc/systemd/system/jarvis.service.d/00-adopted.conf"
-  install_by_hand
-  printf '[Service]\nEnvironment=Jarvis__Server__AllowedHosts__0=jarvis.lan\n' >"$units/jarvis.service.d/override.conf"
-  dpkg-deb --fsys-tarfile "$deb" | tar -x -C "$root/opt/jarvis" --strip-components=4 ./usr/lib/jarvis
-  start_server jarvis:jarvis /opt/jarvis/jarvis serve --listen 0.0.0.0:5443 --data /var/lib/jarvis/data
-  use_demo
-  stop_server
-  expect "the package adopts the manual's installation" prints Adopting install_package
-  expect "the old unit is saved and no longer overrides the package's" \
-    test ! -e "$units/jarvis.service" -a -s "$root/etc/jarvis/adopted/jarvis.service"
-  expect "the package's unit is enabled" \
-    prints lib/systemd/system/jarvis.service readlink "$units/multi-user.target.wants/jarvis.service"
-  expect "the user's drop-in is the only one" test "$(ls "$units/jarvis.service.d")" = override.conf
-  start_service
-  expect "the server still listens on IPv4 only" prints '0\.0\.0\.0:5443' ss -Hltn 'sport = :5443'
-  expect_data_kept
-  stop_service
-  expect "the package is purged" in_root "$root" apt-get purge -y jarvis
-  expect "the manual's backups are kept" test -e "$root/var/lib/jarvis/copies/old.tar.gz"
-
-  # A changed unit, saved with CRLF and a continuation line, and protections in appsettings.json.
-  install_by_hand
-  sed -i -e 's| --listen 0.0.0.0:5443| \\\r\n    --port 7080|' -e 's/^User=.*/&\r\nEnvironment=TZ=UTC/' -e 's/$/\r/' \
-    "$units/jarvis.service"
-  echo '{"Safety": {"ProtectedGuests": ["100"]}}' >"$root/opt/jarvis/artifacts/bin/Server/release/appsettings.json"
-  expect "the package adopts a changed installation" prints Adopting install_package
-  expect "only the changes are in the drop-in" diff - <(grep -v '^[#[]' "$adopted") <<EXPECTED
-Environment=TZ=UTC
-ExecStart=
-ExecStart=/usr/bin/jarvis serve --config $config --port 7080 --data /var/lib/jarvis/data
-EXPECTED
-  use_address http://localhost:7080
-  start_service
-  expect "the server still listens on loopback only" prints '127\.0\.0\.1:7080' ss -Hltn 'sport = :7080'
-  expect "the protections are in the configuration" grep -q ProtectedGuests "$root$config"
-  stop_service
-}
-
 check_tar() {
   local program=/opt/jarvis-$version-linux-x64/jarvis
   fresh_root
