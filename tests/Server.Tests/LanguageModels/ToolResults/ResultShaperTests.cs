@@ -18,8 +18,8 @@ public sealed class ResultShaperTests
             Inactive:
             - items, status=stopped: ci (102)
             unread (1 row):
-              what: pico
-              why: The node is offline.
+              source: pico
+              reason: The node is offline.
             items (3 rows, first 1 with a problem or unknown state, 1 with status=running, 1 with status=stopped):
             cluster: lab; vmid: 103; name: db; status: unknown
             other items:
