@@ -38,7 +38,9 @@ internal static class ClusterStateBench
             for (var i = 0; i < 200; i++)
             {
                 var started = Stopwatch.GetTimestamp();
-                uncompressedBytes = (await server.Http.GetByteArrayAsync("/api/cluster", cancellationToken)).Length;
+                uncompressedBytes = (
+                    await server.Http.GetByteArrayAsync("/api/clusters/bench", cancellationToken)
+                ).Length;
                 latencies.Add(Stopwatch.GetElapsedTime(started).TotalMilliseconds);
                 // Stays below the account's rate limit.
                 await Rig.PauseAsync(TimeSpan.FromMilliseconds(20), cancellationToken);
@@ -47,7 +49,7 @@ internal static class ClusterStateBench
             medians.Add(latencies.Percentile(0.95));
         }
 
-        using var request = new HttpRequestMessage(HttpMethod.Get, "/api/cluster");
+        using var request = new HttpRequestMessage(HttpMethod.Get, "/api/clusters/bench");
         request.Headers.AcceptEncoding.Add(new StringWithQualityHeaderValue("br"));
         request.Headers.AcceptEncoding.Add(new StringWithQualityHeaderValue("gzip"));
         using var response = await server.Http.SendAsync(request, cancellationToken);

@@ -139,7 +139,7 @@ internal static class ResponsivenessBench
             var finished = Stopwatch.GetTimestamp();
             await WaitAsync(
                 http,
-                "/api/cluster",
+                "/api/clusters/bench",
                 view => view["guests"]!.AsArray().Any(g => (int)g!["vmid"]! == Vmid && $"{g["status"]}" == status),
                 cancellationToken
             );
@@ -151,7 +151,7 @@ internal static class ResponsivenessBench
 
     private static async Task<int> CountFailedTabsAsync(HttpClient http, CancellationToken cancellationToken)
     {
-        var view = await http.GetFromJsonAsync<JsonNode>("/api/cluster", cancellationToken);
+        var view = await http.GetFromJsonAsync<JsonNode>("/api/clusters/bench", cancellationToken);
         var paths = view!["guests"]!
             .AsArray()
             .SelectMany(guest => Tabs.Select(tab => $"/api/clusters/bench/guests/{guest!["vmid"]}/{tab}"))

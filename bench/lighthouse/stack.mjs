@@ -79,7 +79,9 @@ export async function namesOf(url) {
   const headers = { 'content-type': 'application/json' }
   const { accessToken } = await json('/api/auth/login', { method: 'POST', headers, body: JSON.stringify(admin) })
   for (let tries = 0; tries < 100; tries++) {
-    const seen = await json('/api/cluster', { headers: { authorization: `Bearer ${accessToken}` } })
+    const signedIn = { headers: { authorization: `Bearer ${accessToken}` } }
+    const [{ key }] = await json('/api/clusters', signedIn)
+    const seen = await json(`/api/clusters/${key}`, signedIn)
     const guest = seen.guests.find(({ status, type }) => status === 'running' && type === 'vm')
     const storage = seen.storages.find(({ shared }) => !shared)
     if (guest && storage) return { cluster: seen.key, node: storage.node, vmid: guest.vmid, storage: storage.name }

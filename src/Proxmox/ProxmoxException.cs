@@ -57,9 +57,6 @@ public sealed partial class ProxmoxException(ProxmoxFailure kind, string message
     /// <summary>The error message from Proxmox.</summary>
     public string? Reason { get; init; }
 
-    /// <summary>The same as <see cref="Exception.Message"/>.</summary>
-    public string Description => Message;
-
     /// <summary>The cause with the request's method, path, address and status, for logs.</summary>
     public string Diagnostic
     {

@@ -67,7 +67,7 @@ public sealed record ProxmoxOptions
     /// <summary>
     /// How long a task's node may be unreachable before the task's outcome counts as unknown, on the timeout clock.
     /// </summary>
-    public TimeSpan TaskPatience { get; init; } = TimeSpan.FromMinutes(1);
+    public TimeSpan UnreachableTaskTimeout { get; init; } = TimeSpan.FromMinutes(1);
 
     public ProxmoxTransport Transport { get; init; } = ProxmoxTransport.Default;
 

@@ -143,6 +143,7 @@ internal static class DependencyRules
         "Monitoring.Storage",
         "Notifications.Outbox.NotificationAggregator",
         "Notifications.Outbox.NotificationOutbox",
+        "Setup.AccessUpgrade",
     ];
 
     /// <summary>
@@ -166,7 +167,6 @@ internal static class DependencyRules
         ["src/Proxmox"] = "Jarvis.Proxmox",
         ["src/Proxmox/Wire"] = "Jarvis.Proxmox.Wire",
         ["src/Safety"] = "Jarvis.Safety",
-        ["src/Safety/Authorization/KillState.cs"] = "Jarvis.Safety.Ledger",
     };
 
     /// <summary>Vendor library => the only type that may use it. MQTT has one publisher and one subscriber.</summary>

@@ -63,7 +63,7 @@ public sealed class MalformedResponseTests
         var failure = await Clients.GetFailureAsync(server, Cancellation);
 
         Assert.Equal("bad ***", failure.Reason);
-        Assert.Equal("Proxmox reported: bad *** (x: ***).", failure.Description);
+        Assert.Equal("Proxmox reported: bad *** (x: ***).", failure.Message);
         Assert.Equal("***", failure.Errors["x"]);
         Assert.DoesNotContain(Clients.Secret, failure.ToString(), StringComparison.Ordinal);
     }

@@ -126,7 +126,7 @@ public sealed class TaskTests
         using var client = new ProxmoxClient(
             Clients.Options(server) with
             {
-                TaskPatience = TimeSpan.FromSeconds(0.5),
+                UnreachableTaskTimeout = TimeSpan.FromSeconds(0.5),
             },
             TimeProvider.System
         );

@@ -9,7 +9,6 @@ import { serverLinks } from './support/serverLinks.ts'
 /** The page that each member of the server's `DashboardLinks` must open, and the title of its tab or section. */
 const expectedPages: Readonly<Record<string, readonly [pageId: string, part?: string]>> = {
   Activity: ['events'],
-  Alert: ['incidents'],
   Approval: ['approval'],
   Camera: ['cameras'],
   CameraEvents: ['cameras'],
@@ -18,8 +17,6 @@ const expectedPages: Readonly<Record<string, readonly [pageId: string, part?: st
   DeleteGuest: ['guest'],
   GuestUpdates: ['updates', 'History'],
   HostBackups: ['backups', 'Host configuration'],
-  Incident: ['incidents'],
-  Incidents: ['incidents'],
   Job: ['job'],
   Manual: ['manual'],
   MonitoringSettings: ['settings', 'Monitoring'],
@@ -27,6 +24,8 @@ const expectedPages: Readonly<Record<string, readonly [pageId: string, part?: st
   OAuthConsent: ['consent'],
   Overview: ['/'],
   Power: ['power'],
+  Problem: ['problems'],
+  Problems: ['problems'],
   RestoreDrills: ['backups', 'Restore tests'],
   RollingUpdates: ['updates', 'History'],
   ScheduleRuns: ['automation', 'Runs'],

@@ -39,8 +39,6 @@ const urls: readonly (readonly [url: string, values: readonly string[]])[] = [
   ['/wall', []],
   ['/c/lab/guest/100', ['lab', '100']],
   ['/c/lab/guest/100/config', ['lab', '100', 'config']],
-  ['/c/lab/incidents', ['lab']],
-  ['/c/lab/incidents/i1', ['lab', 'i1']],
   ['/c/lab/node/pve1', ['lab', 'pve1']],
   ['/c/lab/node/pve1/files', ['lab', 'pve1']],
   ['/c/lab/node/pve1/files/%2Fvar%2Flog', ['lab', 'pve1', '/var/log']],
@@ -63,11 +61,9 @@ const urls: readonly (readonly [url: string, values: readonly string[]])[] = [
   ['/storage', []],
   ['/backups', []],
   ['/updates', []],
-  ['/incidents', []],
   ['/activity', []],
   ['/tasks', []],
   ['/automation', []],
-  ['/incidents/i1', ['i1']],
   ['/report', []],
   ['/automation/runs', ['runs']],
   ['/backups/drills', ['drills']],
@@ -104,7 +100,6 @@ it.each(urls)('%s opens a page that receives its parameters', (url, values) => {
 
 it.each([
   ['/c/lab/activity', 'events'],
-  ['/incidents/i1', 'incidents'],
   ['/c/lab/node/pve1/files', 'files'],
   ['/c/lab/guest/100/console', 'console'],
 ])('%s opens the page "%s"', (url, pageId) => {

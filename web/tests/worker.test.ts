@@ -115,14 +115,14 @@ it('deletes the assets of earlier builds', async () => {
 })
 
 it('shows a push message with its tag', async () => {
-  const message = { title: 'Resolved: web', body: 'Running', href: '/incidents/i1', tag: 'a1', quiet: true }
+  const message = { title: 'Resolved: web', body: 'Running', href: '/problems/i1', tag: 'a1', quiet: true }
   listeners.get('push')?.({ data: { json: () => message }, waitUntil: () => {} })
   expect(showNotification).toHaveBeenCalledExactlyOnceWith('Resolved: web', {
     body: 'Running',
     tag: 'a1',
     renotify: false,
     icon: '/icon-192.png',
-    data: { href: '/incidents/i1' },
+    data: { href: '/problems/i1' },
   })
 })
 

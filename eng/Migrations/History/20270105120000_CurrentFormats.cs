@@ -23,7 +23,52 @@ public sealed class CurrentFormats : Migration
             RenameField(migrationBuilder, table, "notice", "over", "isResolved");
             RenameField(migrationBuilder, table, "notice", "mending", "isBeingFixed");
             RenameField(migrationBuilder, table, "notice", "known", "needsNoReminder");
+            migrationBuilder.Sql(
+                $"""UPDATE {table} SET notice = replace(replace(notice, '"/incidents?alert=', '"/problems/'), '"/incidents', '"/problems');"""
+            );
         }
+
+        // The cut of a plan's only UPS was stored in the outage itself.
+        migrationBuilder.Sql(
+            """
+            UPDATE power_settings
+            SET document = json_set(document, '$.outage.cuts', CASE
+                WHEN document ->> '$.outage.onBatterySince' IS NULL THEN json_array()
+                ELSE json_array(json_object(
+                    'ups', document ->> '$.plan.approval.arguments' ->> '$.settings.ups',
+                    'lastSeenAt', document ->> '$.outage.onBatterySince',
+                    'since', document ->> '$.outage.onBatterySince',
+                    'silentDueAt', document ->> '$.outage.onBatterySince',
+                    'shutdownReason', document ->> '$.outage.shutdownReason')) END)
+            WHERE CASE WHEN json_valid(document) THEN
+                json_type(document, '$.outage') = 'object' AND document ->> '$.outage.cuts' IS NULL END;
+            """
+        );
+
+        // A schedule without a selection has the approved guests, and the names of the first few.
+        migrationBuilder.Sql(
+            """
+            UPDATE schedules
+            SET selection = (
+                SELECT json_group_object(vmid, COALESCE(
+                    (SELECT value FROM json_each(names) WHERE value LIKE '%(' || vmid || ')'), 'guest ' || vmid))
+                FROM (
+                    SELECT value ->> '$.target.id' AS vmid,
+                        '[' || replace(replace(json_quote(targets), ', ', '","'), ' and ', '","') || ']' AS names
+                    FROM json_each(approval, '$.guests')))
+            WHERE selection IS NULL AND json_valid(approval);
+            """
+        );
+
+        // An upgrade may have opened app logs to viewers. AccessUpgrade reopens those that an administrator opened.
+        migrationBuilder.Sql(
+            """
+            UPDATE app_discovery
+            SET settings = json_set(settings, '$.logsForViewers', json('false'), '$.logsWereOpen', json('true'))
+            WHERE CASE WHEN json_valid(settings) THEN
+                settings ->> '$.logsForViewers' AND settings ->> '$.isLogAccessChosen' IS NOT 1 END;
+            """
+        );
     }
 
     /// <summary>Renames a field at every depth. Quotes within a JSON string are escaped, so only names match.</summary>

@@ -68,7 +68,7 @@ public sealed partial class ProxmoxClient
 
     /// <summary>
     /// Waits for a task to finish, passing each new log line to <paramref name="onLine"/>. The outcome is unknown if
-    /// the task's node is unreachable for longer than <see cref="ProxmoxOptions.TaskPatience"/>.
+    /// the task's node is unreachable for longer than <see cref="ProxmoxOptions.UnreachableTaskTimeout"/>.
     /// </summary>
     public Task<TaskResult> WaitAsync(Upid upid, Action<TaskLogLine>? onLine, CancellationToken cancellationToken) =>
         PollTaskAsync(
@@ -123,7 +123,7 @@ public sealed partial class ProxmoxClient
             catch (ProxmoxException failure) when (failure.IsTransient)
             {
                 unreachableSince ??= TimeoutClock.GetTimestamp();
-                if (TimeoutClock.GetElapsedTime(unreachableSince.Value) > options.TaskPatience)
+                if (TimeoutClock.GetElapsedTime(unreachableSince.Value) > options.UnreachableTaskTimeout)
                 {
                     return CreateTaskResult(
                         upid,

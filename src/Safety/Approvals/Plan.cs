@@ -17,13 +17,6 @@ public sealed record Plan
     /// <summary>The VMIDs that a selector matches, but that the plan leaves out because of their current state.</summary>
     public IReadOnlyList<int> Excludes { get; init; } = [];
 
-    /// <summary>The texts of <see cref="WarningDetails"/>. Setting them gives each the default severity.</summary>
-    public IReadOnlyList<string> Warnings
-    {
-        get => [.. WarningDetails.Select(warning => warning.Text)];
-        init => WarningDetails = [.. value];
-    }
-
     public IReadOnlyList<PlanWarning> WarningDetails { get; init; } = [];
     public string? Duration { get; init; }
     public string? Undo { get; init; }
@@ -103,32 +96,22 @@ public sealed record ShownPlan
     public PlanSubject? Subject { get; init; }
     public required IReadOnlyList<Change> Changes { get; init; }
     public required IReadOnlyList<ShownTarget> Targets { get; init; }
-    public required IReadOnlyList<string> Warnings { get; init; }
+    public required IReadOnlyList<ShownWarning> WarningDetails { get; init; }
 
-    /// <summary>The same warnings with their severities. Those of an earlier release have the default severity.</summary>
-    public IReadOnlyList<ShownWarning> WarningDetails
-    {
-        get => field ?? [.. Warnings.Select(text => new ShownWarning(text, WarningSeverity.Warning, null))];
-        init;
-    }
+    /// <summary>The texts of the warnings, for plans that are shown as plain text.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<string> Warnings => [.. WarningDetails.Select(warning => warning.Text)];
     public required string? Duration { get; init; }
     public required string? Undo { get; init; }
 
     /// <summary>The sources of untrusted text that were read before the call was requested.</summary>
-    public required IReadOnlyList<string> AskedAfterReading { get; init; }
-
-    /// <summary>The same sources with their tools and targets.</summary>
-    public IReadOnlyList<UntrustedSource> UntrustedSources
-    {
-        get => field ?? [.. AskedAfterReading.Select(OldSourceReader.Read)];
-        init;
-    }
+    public required IReadOnlyList<UntrustedSource> UntrustedSources { get; init; }
 
     /// <summary>The model's own explanation. It is not verified.</summary>
     public required string? ModelSays { get; init; }
 
     /// <summary>
-    /// The steps of a job, or null for other calls. <see cref="Targets"/> and <see cref="Warnings"/> include those of all steps.
+    /// The steps of a job, or null for other calls. <see cref="Targets"/> and <see cref="WarningDetails"/> include those of all steps.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<ShownStep>? Steps { get; init; }
@@ -158,7 +141,7 @@ public sealed record ShownStep
 
 public sealed record ShownTarget(string Text, Effect Effect, IReadOnlyList<string> Holds)
 {
-    /// <summary>The target that the text describes. Null if the text of an earlier release cannot be read.</summary>
+    /// <summary>The target that the text describes. Null if it is unknown.</summary>
     public NamedTarget? Target { get; init; }
 
     /// <summary>The dependents that stop with the target.</summary>

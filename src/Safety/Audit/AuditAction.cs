@@ -64,7 +64,7 @@ public sealed record AuditActionFilter
     /// <summary>Applies to the row that began the action.</summary>
     public AuditFilter Row { get; init; } = new();
 
-    /// <summary>One of the call's targets. It can also match a row of an earlier release that only mentions the target.</summary>
+    /// <summary>One of the call's targets.</summary>
     public Target? Target { get; init; }
     public string? Channel { get; init; }
     public AuditActionResult? Result { get; init; }

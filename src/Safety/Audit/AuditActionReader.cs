@@ -41,7 +41,7 @@ internal static class AuditActionReader
                     ELSE {(int)AuditActionResult.Expired}
                 END AS result
             FROM audit a
-            LEFT JOIN payloads payload ON payload.seq = a.seq
+            LEFT JOIN supplemented_payloads payload ON payload.seq = a.seq
             LEFT JOIN audit outcome ON outcome.seq = (
                 SELECT MAX(seq) FROM audit WHERE id = a.id AND part IN ({(int)AuditPart.Outcome}, {(int)
             AuditPart.Reconciled}))
@@ -63,11 +63,10 @@ internal static class AuditActionReader
                 AND ($2 IS NULL OR instr(lower(a.actor), lower($2)) > 0) AND ($3 IS NULL OR a.tool = $3) AND ($4 IS NULL OR a.verdict = $4)
                 AND ($5 IS NULL OR a.at >= $5) AND ($6 IS NULL OR a.at < $6) AND ($7 IS NULL OR instr(lower(payload.text), lower($7)) > 0)
                 AND ($8 IS NULL OR a.channel = $8)
-                AND ($12 IS NULL OR CASE WHEN json_type(payload.text, '$.{AuditTargets.DetailsField}') IS NULL THEN instr(payload.text, $15) > 0
-                    ELSE EXISTS (
+                AND ($12 IS NULL OR EXISTS (
                         SELECT 1 FROM json_each(payload.text, '$.{AuditTargets.DetailsField}') target
                         WHERE json_extract(target.value, '$.kind') = $12 AND json_extract(target.value, '$.id') = $13
-                            AND COALESCE(json_extract(target.value, '$.cluster'), '') = $14) END))
+                            AND COALESCE(json_extract(target.value, '$.cluster'), '') = $14)))
         WHERE $9 IS NULL OR result = $9
         ORDER BY seq DESC LIMIT $1
         """
@@ -100,8 +99,7 @@ internal static class AuditActionReader
                 now.ToUnixTimeMilliseconds(),
                 filter.Target?.Kind.ToString(),
                 filter.Target?.Id,
-                filter.Target?.Cluster,
-                filter.Target is { } target ? OldTargetLabel.GetPrefix(target) : null
+                filter.Target?.Cluster
             );
         });
 

@@ -160,12 +160,12 @@ internal sealed class AuditTable
     }
 
     /// <summary>Returns the rows of one call, oldest first.</summary>
-    public static List<AuditRow> ReadCall(SafetyStore store, string auditId)
+    public static List<AuditRow> ReadCall(SafetyStore store, string auditId, bool withSupplements)
     {
+        var payloads = withSupplements ? "supplemented_payloads" : "payloads";
         return ReadRows(
             store,
-            "SELECT audit.*, payloads.text FROM audit LEFT JOIN payloads USING (seq) WHERE audit.id = $0 "
-                + "ORDER BY audit.seq",
+            $"SELECT audit.*, p.text FROM audit LEFT JOIN {payloads} p USING (seq) WHERE audit.id = $0 ORDER BY audit.seq",
             auditId
         );
     }

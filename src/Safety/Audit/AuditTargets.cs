@@ -9,10 +9,8 @@ public static class AuditTargets
     internal const string DetailsField = "targetDetails";
     private const string LabelsField = "targets";
 
-    /// <summary>Also reads the rows of earlier releases, which have only labels.</summary>
     public static IReadOnlyList<NamedTarget> Read(JsonNode? payload) =>
-        payload?[DetailsField]?.Deserialize(SafetyJson.Default.ListNamedTarget)
-        ?? OldTargetLabel.ParseAll(ReadLabels(payload));
+        payload?[DetailsField]?.Deserialize(SafetyJson.Default.ListNamedTarget) ?? [];
 
     internal static List<string> ReadLabels(JsonNode? payload) =>
         [.. (payload?[LabelsField] as JsonArray ?? []).Select(label => $"{label}")];

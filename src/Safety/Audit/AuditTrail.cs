@@ -91,7 +91,12 @@ public sealed class AuditTrail
         );
 
     /// <summary>Returns the rows of one call, oldest first.</summary>
-    public IReadOnlyList<AuditRow> Of(string auditId) => AuditTable.ReadCall(_context.Store, auditId);
+    public IReadOnlyList<AuditRow> Of(string auditId) =>
+        AuditTable.ReadCall(_context.Store, auditId, withSupplements: false);
+
+    /// <summary>Returns the same rows with the fields that migrations have added, which the hash chain does not cover.</summary>
+    public IReadOnlyList<AuditRow> ReadSupplemented(string auditId) =>
+        AuditTable.ReadCall(_context.Store, auditId, withSupplements: true);
 
     /// <summary>Verifies the whole hash chain and reports the first invalid row.</summary>
     public AuditVerification Verify(CancellationToken cancellationToken) =>

@@ -1,24 +1,17 @@
 using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
 
 namespace Jarvis.Safety;
 
 /// <summary>Why a run did not complete, as its outcome row in the audit log records it.</summary>
 /// <param name="Cause">Null if the cause has no code.</param>
 /// <param name="CancelledBy">The actor that cancelled the run, or null.</param>
-public sealed partial record RunEnding(CauseCode? Cause, string? CancelledBy)
+public sealed record RunEnding(CauseCode? Cause, string? CancelledBy)
 {
     private const string CauseField = "cause";
     private const string CancelledByField = "cancelledBy";
     private const string FixCommandsField = "fixCommands";
     private const string OperationField = "operation";
     private const string DetailField = "detail";
-
-    /// <summary>The wording of releases that stored no cause. It must not follow later changes of the messages.</summary>
-    private const string OldInterruption = "The server ended while it ran.";
-
-    [GeneratedRegex(@"(?<actor>\S+) cancelled it\b")]
-    private static partial Regex OldCancellation { get; }
 
     /// <summary>The shell commands that the run's error tells the user to run on a node. Null if there are none.</summary>
     public IReadOnlyList<string>? FixCommands { get; init; }
@@ -29,11 +22,7 @@ public sealed partial record RunEnding(CauseCode? Cause, string? CancelledBy)
     /// <param name="payload">The payload of a row of <see cref="AuditPart.Outcome"/>.</param>
     public static RunEnding Read(JsonObject payload)
     {
-        if (!payload.TryGetPropertyValue(CauseField, out var cause))
-        {
-            return ReadOldText($"{payload["text"]}");
-        }
-
+        var cause = payload[CauseField];
         return new(Enum.TryParse<CauseCode>($"{cause}", out var code) ? code : null, (string?)payload[CancelledByField])
         {
             FixCommands = (payload[FixCommandsField] as JsonArray)?.Select(command => $"{command}").ToList(),
@@ -41,17 +30,6 @@ public sealed partial record RunEnding(CauseCode? Cause, string? CancelledBy)
         };
     }
 
-    internal static RunEnding ReadOldText(string text)
-    {
-        if (OldCancellation.Match(text) is { Success: true } match)
-        {
-            return new(CauseCode.Cancelled, match.Groups["actor"].Value);
-        }
-
-        return new(text == OldInterruption ? CauseCode.Interrupted : null, null);
-    }
-
-    /// <summary>Also writes a missing cause, which tells the row from those of earlier releases.</summary>
     internal void Write(JsonObject payload)
     {
         payload[CauseField] = Cause?.ToString();

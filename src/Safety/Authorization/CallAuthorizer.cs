@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Text.Json;
-using Jarvis.Safety.Ledger;
 
 namespace Jarvis.Safety;
 

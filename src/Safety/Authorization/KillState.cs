@@ -1,5 +1,4 @@
-// This type is public, so its namespace cannot change without breaking callers.
-namespace Jarvis.Safety.Ledger;
+namespace Jarvis.Safety;
 
 /// <summary>The state of the kill switch, with the user who last changed it and when.</summary>
 public sealed record KillState(bool Active, string By, DateTimeOffset At)

@@ -1,5 +1,3 @@
-using Jarvis.Safety.Ledger;
-
 namespace Jarvis.Safety;
 
 /// <summary>Reads the kill switch from the store, unless it is forced on in memory.</summary>

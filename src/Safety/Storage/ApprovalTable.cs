@@ -30,7 +30,7 @@ internal sealed class ApprovalTable(StatementCache sql)
             approval.Channel,
             approval.Conversation,
             approval.Targets,
-            StoredPlan.Serialize(approval),
+            new StoredPlan(approval.Plan, approval.BareReason).Serialize(),
             approval.Seen,
             ToUnixMilliseconds(approval.AskedAt),
             ToUnixMilliseconds(approval.ExpiresAt),
@@ -57,7 +57,7 @@ internal sealed class ApprovalTable(StatementCache sql)
             approval.Why,
             approval.TwoPersons,
             approval.Targets,
-            StoredPlan.Serialize(approval),
+            new StoredPlan(approval.Plan, approval.BareReason).Serialize(),
             approval.Seen,
             ToUnixMilliseconds(approval.ExpiresAt),
             by
@@ -167,9 +167,7 @@ internal sealed class ApprovalTable(StatementCache sql)
 
     private static Approval MapRow(SqliteDataReader row)
     {
-        var why = row.GetString(10);
-        var reason = row.IsDBNull(24) ? null : row.GetString(24);
-        var stored = StoredPlan.Read(row.GetString(18), why, reason);
+        var stored = StoredPlan.Read(row.GetString(18));
         return new()
         {
             Id = row.GetString(0),
@@ -182,8 +180,8 @@ internal sealed class ApprovalTable(StatementCache sql)
             Fingerprint = row.GetString(7),
             Tier = (Tier)row.GetInt32(8),
             Verdict = (VerdictCode)row.GetInt32(9),
-            Why = why,
-            BareReason = stored.BareReason!,
+            Why = row.GetString(10),
+            BareReason = stored.BareReason,
             TwoPersons = row.GetInt32(11) == 1,
             Caller = row.GetString(12),
             Actor = row.GetString(13),
@@ -197,7 +195,7 @@ internal sealed class ApprovalTable(StatementCache sql)
             ExpiresAt = DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(21)),
             DecidedAt = row.IsDBNull(22) ? null : DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(22)),
             DecidedBy = row.IsDBNull(23) ? null : row.GetString(23),
-            Reason = reason,
+            Reason = row.IsDBNull(24) ? null : row.GetString(24),
             IsWithdrawn = stored.IsWithdrawn,
             AuditId = row.GetString(25),
             Run = row.IsDBNull(26) ? null : row.GetString(26),

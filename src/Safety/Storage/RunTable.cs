@@ -57,7 +57,7 @@ internal sealed class RunTable(StatementCache sql)
     private static readonly string ColumnsWithEnding = FormattableString.Invariant(
         $"""
         {Columns},
-        (SELECT p.text FROM audit a JOIN payloads p ON p.seq = a.seq
+        (SELECT p.text FROM audit a JOIN supplemented_payloads p ON p.seq = a.seq
             WHERE a.id = runs.audit AND a.part = {(int)AuditPart.Outcome} AND json_valid(p.text)
             ORDER BY a.seq DESC LIMIT 1),
         EXISTS (SELECT 1 FROM audit a WHERE a.id = runs.audit AND a.part = {(int)AuditPart.Reconciled})
@@ -185,7 +185,7 @@ internal sealed class RunTable(StatementCache sql)
     {
         if (payload is null || JsonNode.Parse(payload) is not JsonObject fields)
         {
-            return RunEnding.ReadOldText(text);
+            return new(null, null);
         }
 
         // Reconciliation replaces the text, but not the payload.

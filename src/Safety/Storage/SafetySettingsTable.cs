@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Jarvis.Safety.Ledger;
 
 namespace Jarvis.Safety;
 

@@ -1,4 +1,3 @@
-using Jarvis.Safety.Ledger;
 using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Safety;
@@ -375,6 +374,11 @@ internal sealed class SafetyStore(string folder, TimeProvider time, MonotonicClo
         foreach (var step in SafetySchema.Migrations.Skip((int)version))
         {
             sql.Execute(step);
+        }
+
+        if (version < FactsMigration.Version)
+        {
+            FactsMigration.Run(sql);
         }
 
         sql.Execute($"PRAGMA user_version = {SafetySchema.Version}");

@@ -43,9 +43,9 @@ internal sealed class TaintTable(StatementCache sql)
         }
         catch (JsonException)
         {
-            // An earlier release stored one description per line.
+            // The row is damaged.
         }
 
-        return [.. text.Split('\n').Select(OldSourceReader.Read)];
+        return [UntrustedSource.FromText(text)];
     }
 }

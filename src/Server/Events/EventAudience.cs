@@ -1,6 +1,7 @@
 using System.Security.Claims;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using Jarvis.Server.Platform.Callers;
 
 namespace Jarvis.Server.Events;
@@ -9,7 +10,7 @@ namespace Jarvis.Server.Events;
 /// <param name="User">The signed-in user, who sees the events of their own account. Null for an API key.</param>
 /// <param name="IsOperator">Whether the reader has at least the operator role.</param>
 /// <param name="IsAdmin">Whether the reader is an administrator.</param>
-public sealed record EventAudience(string? User, bool IsOperator, bool IsAdmin)
+public sealed partial record EventAudience(string? User, bool IsOperator, bool IsAdmin)
 {
     /// <summary>The families of events that contain sign-ins, client addresses, accounts, credentials, file names or reminders.</summary>
     private static readonly string[] AdminFamilies =
@@ -83,7 +84,7 @@ public sealed record EventAudience(string? User, bool IsOperator, bool IsAdmin)
         }
 
         // The data has the names of keys and jobs. Operators see those anyway, in the requests that they approve.
-        var summary = row.Event.Data is null ? LegacyEventReader.HideKeyNames(row.Event.Summary) : row.Event.Summary;
+        var summary = row.Event.Data is null ? KeyActor.Replace(row.Event.Summary, "a program") : row.Event.Summary;
         return row with
         {
             Event = row.Event with { Summary = summary, Data = null },
@@ -92,6 +93,10 @@ public sealed record EventAudience(string? User, bool IsOperator, bool IsAdmin)
     }
 
     /// <summary>The arguments of a proposed fix come from a runbook, which only operators can read.</summary>
+    /// <summary>The name of an API key in the summary of an event that has no data to word it from.</summary>
+    [GeneratedRegex(@"\b(?:key|mcp):\S+")]
+    private static partial Regex KeyActor { get; }
+
     private static JsonElement? HideFixArguments(JsonElement? data)
     {
         if (

@@ -1,3 +1,5 @@
+using System.Collections.Frozen;
+
 namespace Jarvis.Server.Events;
 
 /// <summary>
@@ -17,7 +19,10 @@ internal static class EventDataUpgrade
     ];
 
     /// <summary>The renamed fields by event family. New events of a family must not use its old names.</summary>
-    private static readonly Dictionary<string, (string Old, string New)[]> RenamedFields = new(StringComparer.Ordinal)
+    private static readonly FrozenDictionary<string, (string Old, string New)[]> RenamedFields = new Dictionary<
+        string,
+        (string Old, string New)[]
+    >
     {
         ["alert"] = ProblemFields,
         ["incident"] = ProblemFields,
@@ -26,7 +31,7 @@ internal static class EventDataUpgrade
         ["camera"] = [("why", "reason")],
         ["home"] = [("why", "reason")],
         ["terminal"] = [("bytesSaid", "outputBytes"), ("recordingTrouble", "recordingError")],
-    };
+    }.ToFrozenDictionary(StringComparer.Ordinal);
 
     public static string Apply(string type, string json)
     {

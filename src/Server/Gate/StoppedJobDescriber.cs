@@ -14,7 +14,7 @@ internal static class StoppedJobDescriber
 {
     public static StoppedJobEventData Describe(SafetyKernel kernel, ActionRecord action)
     {
-        var intent = kernel.Audit.Of(action.AuditId).First(row => row.Part is AuditPart.Intent);
+        var intent = kernel.Audit.ReadSupplemented(action.AuditId).First(row => row.Part is AuditPart.Intent);
         var payload = JsonNode.Parse(intent.Text!)!;
         var title = $"{payload["arguments"]?["title"]}".ReplaceLineEndings(" ");
         var job = ReadJob(kernel, action.AuditId);

@@ -88,9 +88,9 @@ internal static class McpApprovalFormatter
         var plan = approval.Plan;
         var cause = plan.RaisedBecause is null ? "" : $", because {plan.RaisedBecause.TrimEnd('.')}";
         var sources =
-            plan.AskedAfterReading.Count == 0
+            plan.UntrustedSources.Count == 0
                 ? ""
-                : $" Untrusted text was read from {string.Join(", ", plan.AskedAfterReading)}.";
+                : $" Untrusted text was read from {string.Join(", ", plan.UntrustedSources.Select(source => source.Text))}.";
         return $"{approval.Why} Its tier is {approval.Tier.ToString().ToUpperInvariant()}{cause}.{sources}";
     }
 

@@ -10,7 +10,7 @@ public static class WizardSetup
         var services = builder.Services;
         services.AddOptions<SetupOptions>().BindConfiguration("Setup");
         services.AddSingleton<SetupStore>().AddSingleton<SetupWizard>();
-        services.AddWorker<SetupLink>();
+        services.AddWorker<SetupLink>().AddWorker<AccessUpgrade>();
         foreach (var step in ServerTypes.GetSubclasses<SetupStep>())
         {
             services.AddSingleton(typeof(SetupStep), step);

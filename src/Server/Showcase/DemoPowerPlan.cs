@@ -41,10 +41,7 @@ internal sealed class DemoPowerPlan(PowerSettingsStore store, AccountStore accou
             IsSimulated = true,
             ApprovedBy = owner.Name,
         };
-        var plan = new StoredPowerPlan(approval, owner.Name, owner.Id, time.GetUtcNow(), PowerPlanMode.Armed)
-        {
-            RulesVersion = StoredPowerPlan.CurrentRulesVersion,
-        };
+        var plan = new StoredPowerPlan(approval, owner.Name, owner.Id, time.GetUtcNow(), PowerPlanMode.Armed);
         var saved = await store.UpdateAsync(DemoSimulator.Key, settings =>
             settings.Plan is null ? settings with { Plan = plan } : settings
         );

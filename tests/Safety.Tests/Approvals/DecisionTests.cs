@@ -41,7 +41,7 @@ public sealed class DecisionTests : IDisposable
                 )
             )
             .Approval;
-        Assert.Equal(turn.Taints, edited.Plan.AskedAfterReading);
+        Assert.Equal(turn.Taints, edited.Plan.UntrustedSources.Select(source => source.Text));
         Assert.Equal("it is idle", edited.Plan.ModelSays);
     }
 

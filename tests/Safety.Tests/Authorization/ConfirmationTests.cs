@@ -64,7 +64,7 @@ public sealed class ConfirmationTests : IDisposable
 
         Assert.Empty(_rig.Cluster.Effects);
         Assert.Contains("six guests run", approval.Plan.Arguments, StringComparison.Ordinal);
-        Assert.Equal(["a log"], approval.Plan.AskedAfterReading);
+        Assert.Equal(["a log"], approval.Plan.UntrustedSources.Select(source => source.Text));
         Assert.IsType<ToolOutcome.Completed>(await _rig.Approve(approval));
     }
 

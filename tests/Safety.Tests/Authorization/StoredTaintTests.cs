@@ -69,12 +69,14 @@ public sealed class StoredTaintTests : IDisposable
     public async Task Sources_that_an_earlier_release_stored_keep_their_tools_and_targets()
     {
         Taint("a journal");
-        _rig.Tamper("UPDATE taints SET sources = 'get_notes of guest 102 of lab' || char(10) || 'events'");
+        _rig.Tamper(
+            "UPDATE taints SET sources = 'get_notes of guest 102 of lab' || char(10) || 'events'; PRAGMA user_version = 8"
+        );
         _rig.Reopen();
 
         var plan = (await _rig.RequestApproval("start_vm", """{"guest":101}""", Rig.Key, Begin())).Plan;
 
-        Assert.Equal(["get_notes of guest 102 of lab", "events"], plan.AskedAfterReading);
+        Assert.Equal(["get_notes of guest 102 of lab", "events"], plan.UntrustedSources.Select(source => source.Text));
         Assert.Equal(["get_notes", null], plan.UntrustedSources.Select(source => source.Tool));
         Assert.Equal([new("lab", Kind.Guest, "102", null)], plan.UntrustedSources[0].Targets);
     }

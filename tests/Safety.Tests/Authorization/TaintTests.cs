@@ -21,7 +21,7 @@ public sealed class TaintTests : IDisposable
     public async Task G01_plan_of_a_red_call_lists_the_untrusted_text_that_was_read()
     {
         var approval = await _rig.RequestApproval("stop_vm", """{"guest":101}""", Rig.Model, await ReadNotes());
-        Assert.Equal(["get_notes of guest 102 of lab"], approval.Plan.AskedAfterReading);
+        Assert.Equal(["get_notes of guest 102 of lab"], approval.Plan.UntrustedSources.Select(source => source.Text));
         var source = Assert.Single(_rig.Kernel.Approvals.Find(approval.Id)!.Plan.UntrustedSources);
         Assert.Equal("get_notes", source.Tool);
         Assert.Equal([new("lab", Kind.Guest, "102", null)], source.Targets);

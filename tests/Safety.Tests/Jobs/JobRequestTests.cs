@@ -298,7 +298,7 @@ public sealed class JobRequestTests
             {
                 Summary = hostile,
                 Changes = [new(hostile, hostile, hostile)],
-                Warnings = [hostile],
+                WarningDetails = [hostile],
             };
 
         var plan = (await rig.Request([.. Enumerable.Repeat("tune 101", 18), "power_off 102", "erase 102"])).Plan;

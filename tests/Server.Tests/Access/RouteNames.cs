@@ -5,7 +5,7 @@ namespace Jarvis.Server.Tests.Access;
 
 internal static partial class RouteNames
 {
-    /// <summary>Returns one name per HTTP method, such as <c>GET /api/guests/{}</c>.</summary>
+    /// <summary>Returns one name per HTTP method, such as <c>GET /api/clusters/{}</c>.</summary>
     public static IEnumerable<string> Get(RouteEndpoint route)
     {
         var path = Parameter.Replace(route.RoutePattern.RawText ?? "", "{}").Trim('/');

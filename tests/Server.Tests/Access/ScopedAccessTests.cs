@@ -83,7 +83,7 @@ public sealed partial class ScopedAccessTests(ScopeFixture fixture) : IClassFixt
 
         Assert.Superset(
             new HashSet<string>([
-                "GET /api/cluster",
+                "GET /api/clusters/{}",
                 "GET /api/events",
                 "GET /api/alerts",
                 "GET /api/incidents/{}",
@@ -374,10 +374,10 @@ public sealed partial class ScopedAccessTests(ScopeFixture fixture) : IClassFixt
         await hub.ClosesImmediatelyAsync();
         Assert.Equal(
             HttpStatusCode.Unauthorized,
-            (await SendAsync(HttpMethod.Get, "/api/cluster", user.Access, null)).Status
+            (await SendAsync(HttpMethod.Get, "/api/clusters/lab1", user.Access, null)).Status
         );
         var unrestricted = (await fixture.SignInAsync("sam")).Access;
-        Assert.Matches(HiddenName, (await SendAsync(HttpMethod.Get, "/api/cluster", unrestricted, null)).Text);
+        Assert.Matches(HiddenName, (await SendAsync(HttpMethod.Get, "/api/clusters/lab1", unrestricted, null)).Text);
     }
 
     private static void AssertNothingHidden(string source, string text) =>

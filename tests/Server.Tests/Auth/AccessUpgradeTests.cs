@@ -4,6 +4,7 @@ using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Auth.WallDisplays;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Setup;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Auth;
@@ -14,6 +15,7 @@ public sealed class AccessUpgradeTests
     private const string Unknown = """{"enabled":true}""";
     private const string Open = """{"enabled":true,"logsForViewers":true}""";
     private const string Closed = """{"enabled":true,"logsForViewers":false}""";
+    private const string Migrated = """{"enabled":true,"logsForViewers":false,"logsWereOpen":true}""";
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -23,11 +25,14 @@ public sealed class AccessUpgradeTests
     public async Task The_recent_sign_in_rule_is_off_only_if_an_administrator_turned_it_off(bool wasChosen)
     {
         await using var server = await TestServer.StartAsync();
+        await server.Time.WaitUntilIdleAsync();
         await RunSqlAsync(server, "INSERT INTO sign_in_policy (id, require_recent_sign_in) VALUES (1, 0)");
         if (wasChosen)
         {
             await AppendAsync(server, "auth.policy-changed", "{}");
         }
+
+        await UpgradeAsync(server);
 
         var policy = await server.Services.GetRequiredService<SignInPolicyStore>().GetAsync(Cancellation);
 
@@ -43,11 +48,14 @@ public sealed class AccessUpgradeTests
     public async Task App_logs_stay_open_only_if_an_administrator_opened_them(bool isOpen, params string[] saves)
     {
         await using var server = await TestServer.StartAsync();
-        await RunSqlAsync(server, $"INSERT INTO app_discovery (cluster, settings) VALUES ('lab', '{Open}')");
+        await server.Time.WaitUntilIdleAsync();
+        await RunSqlAsync(server, $"INSERT INTO app_discovery (cluster, settings) VALUES ('lab', '{Migrated}')");
         foreach (var save in saves)
         {
             await AppendAsync(server, "app.settings", save);
         }
+
+        await UpgradeAsync(server);
 
         var store = ActivatorUtilities.CreateInstance<AppDiscoveryStore>(server.Services);
         await store.LoadAsync(Cancellation);
@@ -69,11 +77,14 @@ public sealed class AccessUpgradeTests
         server.Time.Advance(TimeSpan.FromSeconds(1));
         await server.AddAccountAsync("bob", Role.Admin, TestServer.Password);
 
-        await tokens.AssignOwnersAsync(Cancellation);
+        await UpgradeAsync(server);
 
         var link = Assert.Single(await tokens.ListAsync(Cancellation));
         Assert.Equal(("Kitchen", "admin"), (link.Name, link.Owner));
     }
+
+    private static Task UpgradeAsync(TestServer server) =>
+        server.Services.GetRequiredService<AccessUpgrade>().RunAsync(Cancellation);
 
     private static Task RunSqlAsync(TestServer server, string sql) =>
         server.Services.GetRequiredService<AppDb>().WriteSqlAsync(db => db.Run(sql), Cancellation);

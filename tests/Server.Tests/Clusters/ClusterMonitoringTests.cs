@@ -85,7 +85,11 @@ public sealed class ClusterMonitoringTests(SharedServers shared) : IClassFixture
     {
         await using var rig = await ClusterRig.StartAsync(1, 2);
 
-        using var response = await rig.Server.SendAsync(HttpMethod.Get, "/api/cluster", rig.Signed.Access);
+        using var response = await rig.Server.SendAsync(
+            HttpMethod.Get,
+            "/api/cluster/at?time=2020-01-01T00:00:00Z",
+            rig.Signed.Access
+        );
 
         Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
         var problem = JsonDocument.Parse(await response.Content.ReadAsStringAsync(Cancellation)).RootElement;
@@ -128,7 +132,7 @@ public sealed class ClusterMonitoringTests(SharedServers shared) : IClassFixture
 
         Assert.Equal(before.Guests.Count, unreachable.View.Guests.Count);
         Assert.Null(unreachable.View.Header.Quorate);
-        using (var response = await rig.Server.SendAsync(HttpMethod.Get, "/api/cluster", rig.Signed.Access))
+        using (var response = await rig.Server.SendAsync(HttpMethod.Get, "/api/clusters/lab1", rig.Signed.Access))
         {
             Assert.True(
                 JsonDocument
@@ -232,7 +236,7 @@ public sealed class ClusterMonitoringTests(SharedServers shared) : IClassFixture
 
         using var response = await rig.Server.SendAsync(
             HttpMethod.Get,
-            $"/api/metrics/node/{node}?range=year",
+            $"/api/clusters/lab1/metrics/node/{node}?range=year",
             rig.Signed.Access
         );
 
@@ -257,7 +261,7 @@ public sealed class ClusterMonitoringTests(SharedServers shared) : IClassFixture
             {
                 using var response = await rig.Server.SendAsync(
                     HttpMethod.Get,
-                    $"/api/metrics/guest/{guest.Vmid}?range={range}",
+                    $"/api/clusters/lab1/metrics/guest/{guest.Vmid}?range={range}",
                     rig.Signed.Access
                 );
                 statuses.Add(response.StatusCode);
@@ -265,7 +269,7 @@ public sealed class ClusterMonitoringTests(SharedServers shared) : IClassFixture
         }
 
         Assert.Equal(Enumerable.Repeat(HttpStatusCode.OK, 40), statuses);
-        using var usage = await rig.Server.SendAsync(HttpMethod.Get, "/api/observer", rig.Signed.Access);
+        using var usage = await rig.Server.SendAsync(HttpMethod.Get, "/api/clusters/lab1/observer", rig.Signed.Access);
         var page = JsonDocument.Parse(await usage.Content.ReadAsStringAsync(Cancellation)).RootElement;
         Assert.True(page.GetProperty("calls").GetInt32() > statuses.Count, "The load figure includes user requests.");
         Assert.Equal(30, page.GetProperty("budgetPerMinute").GetInt32());
@@ -381,10 +385,10 @@ public sealed class ClusterMonitoringTests(SharedServers shared) : IClassFixture
             paused.EnsureSuccessStatusCode();
         }
 
-        using var first = await rig.Server.SendAsync(HttpMethod.Get, "/api/cluster", rig.Signed.Access);
+        using var first = await rig.Server.SendAsync(HttpMethod.Get, "/api/clusters/lab1", rig.Signed.Access);
         using var second = await rig.Server.SendAsync(
             HttpMethod.Get,
-            "/api/cluster",
+            "/api/clusters/lab1",
             rig.Signed.Access,
             null,
             ("If-None-Match", first.Headers.ETag!.ToString())
@@ -402,7 +406,11 @@ public sealed class ClusterMonitoringTests(SharedServers shared) : IClassFixture
         var from = cluster.Current.View.Header.ObservedAt!.Value;
         await rig.WaitForViewAsync(cluster, v => v.Header.ObservedAt > from.AddMinutes(3));
 
-        using var response = await rig.Server.SendAsync(HttpMethod.Get, "/api/observer", rig.Signed.Access);
+        using var response = await rig.Server.SendAsync(
+            HttpMethod.Get,
+            "/api/clusters/lab1/observer",
+            rig.Signed.Access
+        );
         var usage = JsonDocument.Parse(await response.Content.ReadAsStringAsync(Cancellation)).RootElement;
 
         Assert.InRange(usage.GetProperty("calls").GetInt32(), 12, usage.GetProperty("budgetPerMinute").GetInt32());

@@ -35,10 +35,10 @@ public sealed class DestructiveActionTests
             Summary = "",
             Changes = [],
             Targets = [new("web (101) in lab", effect, [])],
-            Warnings = [],
+            WarningDetails = [],
             Duration = null,
             Undo = null,
-            AskedAfterReading = [],
+            UntrustedSources = [],
             ModelSays = null,
         };
 

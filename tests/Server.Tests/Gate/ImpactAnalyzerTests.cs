@@ -78,7 +78,7 @@ public sealed class ImpactAnalyzerTests
             .GetProperty("plan");
         Assert.StartsWith(
             "No replica of the HA group twins",
-            plan.GetProperty("warnings")[0].GetString(),
+            plan.GetWarningTexts()[0].GetString(),
             StringComparison.Ordinal
         );
     }

@@ -276,7 +276,7 @@ public sealed class PlanSurroundingsTests
             var (_, answer) = await rig.WithClockAsync(rig.CallAsync(tool, JsonElement.Parse(arguments), dryRun: true));
             var warnings =
                 answer.TryGetProperty("plan", out var plan) && plan.ValueKind is JsonValueKind.Object
-                    ? string.Join(' ', plan.GetProperty("warnings").EnumerateArray())
+                    ? string.Join(' ', plan.GetWarningTexts().EnumerateArray())
                     : answer.ToString();
             if (
                 !warnings.Contains(Dependent, StringComparison.Ordinal)

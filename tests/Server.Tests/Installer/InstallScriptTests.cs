@@ -324,15 +324,14 @@ public sealed class InstallScriptTests
 
     [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
-    public async Task A_failure_does_not_purge_an_adopted_unit()
+    public async Task A_local_unit_is_refused_before_anything_is_installed()
     {
         using var machine = new InstallerSandbox(Debian);
-        machine.Write("fail", "systemctl start");
         machine.Write("state/host/etc/systemd/system/jarvis.service", "[Service]\n");
 
-        AssertContains("Adopt the existing jarvis.service", await machine.RunAsync(1, "--yes"));
+        AssertContains("would override the package's unit", await machine.RunAsync(1, "--yes"));
 
-        Assert.True(File.Exists(machine.GetPath("state/host/version")));
+        Assert.False(File.Exists(machine.GetPath("state/host/version")));
     }
 
     [Theory]

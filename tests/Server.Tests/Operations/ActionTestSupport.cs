@@ -85,7 +85,7 @@ internal static class ActionTestSupport
             response.ToString()
         );
         var plan = response.GetProperty("plan");
-        return string.Join('\n', plan.GetProperty("warnings").EnumerateArray().Prepend(plan.GetProperty("summary")));
+        return string.Join('\n', plan.GetWarningTexts().EnumerateArray().Prepend(plan.GetProperty("summary")));
     }
 
     /// <summary>Asserts that the gate refuses the call because of the cluster's state, with this text in the reason.</summary>

@@ -12,6 +12,11 @@ internal static class PlanExtensions
         return plan;
     }
 
+    public static JsonElement GetWarningTexts(this JsonElement plan) =>
+        JsonSerializer.SerializeToElement(
+            plan.GetProperty("warningDetails").EnumerateArray().Select(warning => warning.GetProperty("text"))
+        );
+
     public static JsonElement GetWarning(this JsonElement plan, string text) =>
         Assert.Single(plan.GetProperty("warningDetails").EnumerateArray(), warning =>
             warning.GetProperty("text").GetString()!.Contains(text, StringComparison.Ordinal)

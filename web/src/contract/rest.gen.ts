@@ -2492,44 +2492,6 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
-    readonly "/api/cluster": {
-        readonly parameters: {
-            readonly query?: never;
-            readonly header?: never;
-            readonly path?: never;
-            readonly cookie?: never;
-        };
-        /** The full state. */
-        readonly get: {
-            readonly parameters: {
-                readonly query?: {
-                    readonly key?: string | null;
-                };
-                readonly header?: never;
-                readonly path?: never;
-                readonly cookie?: never;
-            };
-            readonly requestBody?: never;
-            readonly responses: {
-                /** @description OK */
-                readonly 200: {
-                    headers: {
-                        readonly [name: string]: unknown;
-                    };
-                    content: {
-                        readonly "application/json": components["schemas"]["ClusterResponse"];
-                    };
-                };
-            };
-        };
-        readonly put?: never;
-        readonly post?: never;
-        readonly delete?: never;
-        readonly options?: never;
-        readonly head?: never;
-        readonly patch?: never;
-        readonly trace?: never;
-    };
     readonly "/api/cluster/at": {
         readonly parameters: {
             readonly query?: never;
@@ -2537,7 +2499,7 @@ export interface paths {
             readonly path?: never;
             readonly cookie?: never;
         };
-        /** The state at a past time, as far as it was recorded. */
+        /** The state of the only cluster at a past time, as far as it was recorded. */
         readonly get: {
             readonly parameters: {
                 readonly query: {
@@ -2569,165 +2531,6 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
-    readonly "/api/nodes/{node}": {
-        readonly parameters: {
-            readonly query?: never;
-            readonly header?: never;
-            readonly path?: never;
-            readonly cookie?: never;
-        };
-        /** One node. */
-        readonly get: {
-            readonly parameters: {
-                readonly query?: {
-                    readonly key?: string | null;
-                };
-                readonly header?: never;
-                readonly path: {
-                    readonly node: string;
-                };
-                readonly cookie?: never;
-            };
-            readonly requestBody?: never;
-            readonly responses: {
-                /** @description OK */
-                readonly 200: {
-                    headers: {
-                        readonly [name: string]: unknown;
-                    };
-                    content: {
-                        readonly "application/json": components["schemas"]["NodeDetail"];
-                    };
-                };
-            };
-        };
-        readonly put?: never;
-        readonly post?: never;
-        readonly delete?: never;
-        readonly options?: never;
-        readonly head?: never;
-        readonly patch?: never;
-        readonly trace?: never;
-    };
-    readonly "/api/guests/{vmid}": {
-        readonly parameters: {
-            readonly query?: never;
-            readonly header?: never;
-            readonly path?: never;
-            readonly cookie?: never;
-        };
-        /** One guest. */
-        readonly get: {
-            readonly parameters: {
-                readonly query?: {
-                    readonly key?: string | null;
-                };
-                readonly header?: never;
-                readonly path: {
-                    readonly vmid: number;
-                };
-                readonly cookie?: never;
-            };
-            readonly requestBody?: never;
-            readonly responses: {
-                /** @description OK */
-                readonly 200: {
-                    headers: {
-                        readonly [name: string]: unknown;
-                    };
-                    content: {
-                        readonly "application/json": components["schemas"]["GuestDetail"];
-                    };
-                };
-            };
-        };
-        readonly put?: never;
-        readonly post?: never;
-        readonly delete?: never;
-        readonly options?: never;
-        readonly head?: never;
-        readonly patch?: never;
-        readonly trace?: never;
-    };
-    readonly "/api/observer": {
-        readonly parameters: {
-            readonly query?: never;
-            readonly header?: never;
-            readonly path?: never;
-            readonly cookie?: never;
-        };
-        /** Proxmox API usage. */
-        readonly get: {
-            readonly parameters: {
-                readonly query?: {
-                    readonly key?: string | null;
-                };
-                readonly header?: never;
-                readonly path?: never;
-                readonly cookie?: never;
-            };
-            readonly requestBody?: never;
-            readonly responses: {
-                /** @description OK */
-                readonly 200: {
-                    headers: {
-                        readonly [name: string]: unknown;
-                    };
-                    content: {
-                        readonly "application/json": components["schemas"]["ApiUsageResponse"];
-                    };
-                };
-            };
-        };
-        readonly put?: never;
-        readonly post?: never;
-        readonly delete?: never;
-        readonly options?: never;
-        readonly head?: never;
-        readonly patch?: never;
-        readonly trace?: never;
-    };
-    readonly "/api/metrics/{target}": {
-        readonly parameters: {
-            readonly query?: never;
-            readonly header?: never;
-            readonly path?: never;
-            readonly cookie?: never;
-        };
-        /** History of node/NAME, guest/VMID or storage/ID. */
-        readonly get: {
-            readonly parameters: {
-                readonly query?: {
-                    readonly key?: string | null;
-                    readonly range?: string | null;
-                };
-                readonly header?: never;
-                readonly path: {
-                    readonly target: string;
-                };
-                readonly cookie?: never;
-            };
-            readonly requestBody?: never;
-            readonly responses: {
-                /** @description OK */
-                readonly 200: {
-                    headers: {
-                        readonly [name: string]: unknown;
-                    };
-                    content: {
-                        readonly "application/json": components["schemas"]["MetricsResponse"];
-                    };
-                };
-            };
-        };
-        readonly put?: never;
-        readonly post?: never;
-        readonly delete?: never;
-        readonly options?: never;
-        readonly head?: never;
-        readonly patch?: never;
-        readonly trace?: never;
-    };
     readonly "/api/clusters/{key}": {
         readonly parameters: {
             readonly query?: never;
@@ -2735,7 +2538,7 @@ export interface paths {
             readonly path?: never;
             readonly cookie?: never;
         };
-        /** The full state of the cluster with this key. */
+        /** The full state of a cluster. */
         readonly get: {
             readonly parameters: {
                 readonly query?: never;
@@ -2821,7 +2624,7 @@ export interface paths {
             readonly path?: never;
             readonly cookie?: never;
         };
-        /** The state of the cluster with this key at a past time, as far as it was recorded. */
+        /** The state of a cluster at a past time, as far as it was recorded. */
         readonly get: {
             readonly parameters: {
                 readonly query: {
@@ -2861,7 +2664,7 @@ export interface paths {
             readonly path?: never;
             readonly cookie?: never;
         };
-        /** One node of the cluster with this key. */
+        /** One node of a cluster. */
         readonly get: {
             readonly parameters: {
                 readonly query?: never;
@@ -2900,7 +2703,7 @@ export interface paths {
             readonly path?: never;
             readonly cookie?: never;
         };
-        /** One guest of the cluster with this key. */
+        /** One guest of a cluster. */
         readonly get: {
             readonly parameters: {
                 readonly query?: never;
@@ -2939,7 +2742,7 @@ export interface paths {
             readonly path?: never;
             readonly cookie?: never;
         };
-        /** Proxmox API usage of the cluster with this key. */
+        /** The Proxmox API usage of a cluster. */
         readonly get: {
             readonly parameters: {
                 readonly query?: never;
@@ -2977,7 +2780,7 @@ export interface paths {
             readonly path?: never;
             readonly cookie?: never;
         };
-        /** History of node/NAME, guest/VMID or storage/ID of the cluster with this key. */
+        /** The history of node/NAME, guest/VMID or storage/ID. */
         readonly get: {
             readonly parameters: {
                 readonly query?: {
@@ -12317,7 +12120,7 @@ export interface components {
             readonly problemId?: null | string;
         };
         /**
-         * @description A page of alerts, newest first. Pass `Next` as `before` to get the next page. `trouble` is the reason
+         * @description A page of alerts, newest first. Pass `Next` as `before` to get the next page. `error` is the reason
          *     why alerts cannot be raised, if any.
          */
         readonly AlertPage: {
@@ -12853,7 +12656,7 @@ export interface components {
             /** @description The reason, 5 to 500 characters. It is recorded and shown to all users. */
             readonly reason: string;
         };
-        /** @description An active break-glass session. `yours` is true if it is the current session. */
+        /** @description An active break-glass session. `isOwnSession` is true if it is the current session. */
         readonly BreakGlassView: {
             readonly user: string;
             readonly reason: string;
@@ -13103,7 +12906,7 @@ export interface components {
             /** @description The IDs of stored secrets to delete. */
             readonly forget?: readonly string[];
         };
-        /** @description The result of a successful test: the service's response (`said`) and the duration. */
+        /** @description The result of a successful test: the service's response and the duration. */
         readonly ChannelTestResult: {
             readonly response: string;
             /** Format: int64 */
@@ -13277,7 +13080,7 @@ export interface components {
         };
         /**
          * @description A cluster in the REST API. CPU is a fraction, sizes are in bytes and uptime is in seconds. Null means unknown.
-         *     `blindSince` is the time since which the cluster has been unreachable. `trouble` is the current error, or
+         *     `unreachableSince` is the time since which the cluster has been unreachable. `error` is the current error, or
          *     null.
          */
         readonly ClusterResponse: {
@@ -13345,7 +13148,7 @@ export interface components {
             readonly token: string;
         };
         /**
-         * @description What a token can see of a cluster; a value is null if the token cannot see it. `cure` lists the commands that
+         * @description What a token can see of a cluster; a value is null if the token cannot see it. `fixCommands` lists the commands that
          *     grant the missing privileges.
          */
         readonly ConnectionTestResponse: {
@@ -13481,7 +13284,7 @@ export interface components {
          * @enum {string}
          */
         readonly DeliveryState: "waiting" | "sending" | "sent" | "failed" | "dropped";
-        /** @description A delivery as shown to users. `said` is the service's last response. */
+        /** @description A delivery as shown to users. `response` is the service's last response. */
         readonly DeliveryView: {
             /** Format: int64 */
             readonly id: number;
@@ -13705,10 +13508,7 @@ export interface components {
             readonly newest: number;
         };
         readonly EventView: Hubs.EventView;
-        /**
-         * @description An observed value (`seen`) with its label (`what`) and its threshold or expected value (`limit`),
-         *     formatted for display.
-         */
+        /** @description An observed value with its label and its threshold or expected value, formatted for display. */
         readonly Evidence: {
             readonly label: string;
             readonly value: string;
@@ -13806,7 +13606,7 @@ export interface components {
             readonly reason?: null | string;
         };
         /**
-         * @description The unfixed findings, most important first, and each cluster's latest report. `roundAt` is when the last health
+         * @description The unfixed findings, most important first, and each cluster's latest report. `lastCheckAt` is when the last health
          *     check finished, or null before the first.
          */
         readonly FindingPage: {
@@ -14227,7 +14027,7 @@ export interface components {
         };
         /**
          * @description The state of a cluster at a past time. `ObservedFrom` is the time of the baseline that it was reconstructed
-         *     from, `blindSince` is set if the cluster was unreachable, and `Gaps` describes missing data.
+         *     from, `unreachableSince` is set if the cluster was unreachable, and `Gaps` describes missing data.
          */
         readonly HistoricalClusterState: {
             readonly cluster: string;
@@ -14276,7 +14076,7 @@ export interface components {
          * @enum {string}
          */
         readonly HomeLink: "none" | "connecting" | "online" | "offline";
-        /** @description The state of the Home Assistant connection and when it last changed. `why` is the error, if any. */
+        /** @description The state of the Home Assistant connection and when it last changed. `reason` is the error, if any. */
         readonly HomeLinkView: {
             readonly state: components["schemas"]["HomeLink"];
             /** Format: date-time */
@@ -14663,7 +14463,7 @@ export interface components {
             /** Format: double */
             readonly outputPerMillion: number;
         };
-        /** @description Whether a channel accepted its last message (`taken`), and its response (`said`). */
+        /** @description Whether a channel accepted its last message, and its response. */
         readonly LastDeliveryAttempt: {
             /** Format: date-time */
             readonly at: string;
@@ -14986,7 +14786,7 @@ export interface components {
             readonly warnings: readonly string[];
         };
         /**
-         * @description A configured model. The API key is never returned. `trouble` is the reason why the model is unavailable, or
+         * @description A configured model. The API key is never returned. `error` is the reason why the model is unavailable, or
          *     null if it is available. `hideNamesByAddress` says that `hideNames` is the default for the address. A
          *     `hosted` model does background work only with `allowBackground`.
          */
@@ -15059,7 +14859,7 @@ export interface components {
             };
         };
         /**
-         * @description The monitor's status per cluster. `Stopped` is the kill switch. `trouble` is the reason why alerts and
+         * @description The monitor's status per cluster. `Stopped` is the kill switch. `error` is the reason why alerts and
          *     fixes are suspended, if any.
          */
         readonly MonitorStatus: {
@@ -15402,7 +15202,7 @@ export interface components {
         readonly OAuthRedirect: {
             readonly url: string;
         };
-        /** @description A tool call with its JSON arguments and a description (`inWords`) in the imperative. */
+        /** @description A tool call with its JSON arguments and a description in the imperative. */
         readonly OfferedFix: {
             readonly tool: string;
             readonly arguments: string;
@@ -15773,7 +15573,7 @@ export interface components {
             /** @description apk or dnf, whose updates only a guest update installs. Null for apt. */
             readonly packageManager: null | string;
         };
-        /** @description A resident. If the presence is unknown, the state is null and `why` gives the reason. */
+        /** @description A resident. If the presence is unknown, the state is null and `reason` gives the reason. */
         readonly PersonView: {
             readonly name: string;
             readonly state: null | components["schemas"]["PresenceState"];
@@ -16196,7 +15996,7 @@ export interface components {
             readonly count: number;
             readonly error: null | string;
         };
-        /** @description A tool call with its JSON arguments and a description (`inWords`) in the imperative. */
+        /** @description A tool call with its JSON arguments and a description in the imperative. */
         readonly ProposedCall: {
             readonly tool: string;
             readonly arguments: string;
@@ -16470,7 +16270,7 @@ export interface components {
             /** @description The progress or error of the operation. Null if there is nothing to add. */
             readonly detail: null | string;
         };
-        /** @description A running call. `mine` is true if the current caller started it. */
+        /** @description A running call. `isOwnRun` is true if the current caller started it. */
         readonly RunView: {
             readonly auditId: string;
             readonly tool: string;
@@ -16560,7 +16360,7 @@ export interface components {
             readonly resolved: boolean;
         };
         /**
-         * @description The result of starting a runbook manually. It either runs under the audit ID or waits for the approval. `why`
+         * @description The result of starting a runbook manually. It either runs under the audit ID or waits for the approval. `reason`
          *     is the reason for the verdict.
          */
         readonly RunbookStarted: {
@@ -17139,18 +16939,14 @@ export interface components {
             readonly subject: null | components["schemas"]["PlanSubject"];
             readonly changes: readonly components["schemas"]["Change"][];
             readonly targets: readonly components["schemas"]["ShownTarget"][];
-            readonly warnings: readonly string[];
-            /** @description The same warnings with their severities. Those of an earlier release have the default severity. */
             readonly warningDetails: readonly components["schemas"]["ShownWarning"][];
             readonly duration: null | string;
             readonly undo: null | string;
             /** @description The sources of untrusted text that were read before the call was requested. */
-            readonly askedAfterReading: readonly string[];
-            /** @description The same sources with their tools and targets. */
             readonly untrustedSources: readonly components["schemas"]["UntrustedSource"][];
             /** @description The model's own explanation. It is not verified. */
             readonly modelSays: null | string;
-            /** @description The steps of a job, or null for other calls. IReadOnlyList&lt;ShownTarget&gt; ShownPlan.Targets and IReadOnlyList&lt;string&gt; ShownPlan.Warnings include those of all steps. */
+            /** @description The steps of a job, or null for other calls. IReadOnlyList&lt;ShownTarget&gt; ShownPlan.Targets and IReadOnlyList&lt;ShownWarning&gt; ShownPlan.WarningDetails include those of all steps. */
             readonly steps?: null | readonly components["schemas"]["ShownStep"][];
         };
         /** @description A step of a job as it is shown to the approver. */
@@ -18102,7 +17898,7 @@ export interface components {
             readonly source: string;
             readonly reason: string;
         };
-        /** @description A storage (`NAME` when shared, else `NODE/NAME`) that could not be read. `why` is the error. */
+        /** @description A storage (`NAME` when shared, else `NODE/NAME`) that could not be read. `reason` is the error. */
         readonly UnreadableStorage: {
             readonly storage: string;
             readonly reason: string;

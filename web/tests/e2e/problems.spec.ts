@@ -143,7 +143,7 @@ test.describe('on a phone', () => {
     await proxmoxRequest(lab, 'PUT', '/nodes/pve2/qemu/102/config', { name: 'db-renamed' })
     await server.kill()
     await server.run()
-    await signIn(page, server.url, `/incidents/${incident?.id}`)
+    await signIn(page, server.url, `/problems/${incident?.id}`)
     await expect(page).toHaveURL(`${server.url}/c/lab/problems/${incident?.alerts[0]}`)
     const reviewButton = page.getByRole('button', { name: 'Review fix' })
     await expect(reviewButton).toBeInViewport()
@@ -157,7 +157,7 @@ test.describe('on a phone', () => {
     expect(await getGuestStatus(102)).toBe('running')
 
     // The link of the first notification still finds the problem.
-    await page.goto(`${server.url}/incidents?alert=${incident?.alerts[0]}`)
+    await page.goto(`${server.url}/problems/${incident?.alerts[0]}`)
     await expect(page).toHaveURL(`${server.url}/c/lab/problems/${incident?.alerts[0]}`)
     await expect(page.getByRole('heading', { level: 1 })).toContainText('(102)')
     await expect(page.locator('.problem-state')).toHaveText('Resolved')

@@ -15,9 +15,6 @@ internal sealed record AppDiscoverySettings(
 {
     public const int MaxIntervalMinutes = 60;
 
-    /// <summary>False in the row of an earlier release, where an upgrade may have set <see cref="LogsForViewers"/>.</summary>
-    public bool IsLogAccessChosen { get; init; }
-
     public static AppDiscoverySettings CreateDefault(bool enabled) => new(enabled);
 
     /// <summary>Apps print passwords in forms that no pattern recognizes.</summary>

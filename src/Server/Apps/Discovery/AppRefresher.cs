@@ -124,8 +124,7 @@ internal sealed class AppRefresher(
     }
 
     /// <summary>
-    /// Reads containers of one node with one privileged command. Returns those that it did not reach, which on a node with
-    /// earlier sudo rules are all.
+    /// Reads containers of one node with one privileged command. Returns those that it did not reach.
     /// </summary>
     public async Task<List<GuestHandle>> RefreshContainersAsync(
         IReadOnlyList<GuestHandle> containers,

@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Data.Common;
 using Jarvis.Server.Apps.Discovery;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
 using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Search;
@@ -11,7 +10,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Jarvis.Server.Apps.Storage;
 
 /// <summary>Stores the discovery settings of each cluster. Discovery is off by default, except in the demo.</summary>
-internal sealed class AppDiscoveryStore(AppDb db, LiveClusters clusters, SimulatedHosts simulated, EventLog events)
+internal sealed class AppDiscoveryStore(AppDb db, LiveClusters clusters, SimulatedHosts simulated)
     : IClusterData,
         IGuestData,
         IIntegrationStatus
@@ -61,11 +60,6 @@ internal sealed class AppDiscoveryStore(AppDb db, LiveClusters clusters, Simulat
         {
             var settings = AppJson.Deserialize<AppDiscoverySettings>(row.Json)
                 ?? AppDiscoverySettings.CreateDefault(enabled: false);
-            if (settings is { LogsForViewers: true, IsLogAccessChosen: false })
-            {
-                settings = await UpgradeAsync(row, settings, cancellationToken);
-            }
-
             _settings.TryAdd(row.Cluster, settings);
         }
 
@@ -75,35 +69,10 @@ internal sealed class AppDiscoveryStore(AppDb db, LiveClusters clusters, Simulat
     /// <exception cref="DbException">The settings could not be stored and are unchanged.</exception>
     public async Task SaveAsync(string cluster, AppDiscoverySettings settings, CancellationToken cancellationToken)
     {
-        var json = AppJson.Serialize(settings with { IsLogAccessChosen = true });
-        var row = new AppDiscoveryEntity { Cluster = cluster, Json = json };
+        var row = new AppDiscoveryEntity { Cluster = cluster, Json = AppJson.Serialize(settings) };
         await db.WriteAsync(context => context.Upsert(row), cancellationToken);
         _settings[cluster] = settings;
         Saved?.Invoke();
-    }
-
-    /// <summary>Closes logs that no administrator has opened. Stores a choice, because its event will expire.</summary>
-    private async Task<AppDiscoverySettings> UpgradeAsync(
-        AppDiscoveryEntity row,
-        AppDiscoverySettings settings,
-        CancellationToken cancellationToken
-    )
-    {
-        if (!await LogAccessHistory.WasOpenedByAdminAsync(events, row.Cluster, cancellationToken))
-        {
-            return settings with { LogsForViewers = false };
-        }
-
-        var json = AppJson.Serialize(settings with { IsLogAccessChosen = true });
-        await db.WriteAsync(
-            context =>
-                context
-                    .Set<AppDiscoveryEntity>()
-                    .Where(e => e.Cluster == row.Cluster && e.Json == row.Json)
-                    .ExecuteUpdate(s => s.SetProperty(e => e.Json, json)),
-            cancellationToken
-        );
-        return settings;
     }
 
     public void DeleteRows(AppDbContext context, string key) =>

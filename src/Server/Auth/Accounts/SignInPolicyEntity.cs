@@ -11,7 +11,7 @@ internal sealed class SignInPolicyEntity
     public int Id { get; set; } = SingleRowId;
     public required bool RequireRecentSignIn { get; set; }
 
-    /// <summary>False for the row of an earlier release, which an upgrade may have written instead of an administrator.</summary>
+    /// <summary>Whether an administrator has set the value. Otherwise, the rule is on.</summary>
     public bool IsChosen { get; set; }
 
     internal sealed class Configuration : IEntityTypeConfiguration<SignInPolicyEntity>

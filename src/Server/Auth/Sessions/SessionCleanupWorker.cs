@@ -15,8 +15,6 @@ internal sealed class SessionCleanupWorker(
     WorkerSupervisor supervisor
 ) : PeriodicWorker(supervisor, "session cleanup")
 {
-    private bool _hasAssignedOwners;
-
     protected override TimeSpan Period => TimeSpan.FromSeconds(30);
 
     protected override TimeSpan FirstDelay => TimeSpan.Zero;
@@ -35,12 +33,6 @@ internal sealed class SessionCleanupWorker(
         if (accounts.DatabaseError is not null)
         {
             return;
-        }
-
-        if (!_hasAssignedOwners)
-        {
-            _hasAssignedOwners = true;
-            await wallTokens.AssignOwnersAsync(cancellationToken);
         }
 
         await wallTokens.EndInvalidSessionsAsync(cancellationToken);

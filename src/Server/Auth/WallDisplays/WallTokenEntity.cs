@@ -9,7 +9,7 @@ internal sealed class WallTokenEntity
     public required Guid Id { get; set; }
     public required string Name { get; set; }
 
-    /// <summary>The account that created the link or took it over. Null for a link of an earlier release.</summary>
+    /// <summary>The account that created the link or took it over. Null if that is unknown.</summary>
     public string? Owner { get; set; }
     public required byte[] Hash { get; set; }
     public required DateTimeOffset CreatedAt { get; set; }

@@ -13,7 +13,6 @@ namespace Jarvis.Server.Auth.WallDisplays;
 /// </summary>
 public sealed class WallTokenService(
     WallTokenStore store,
-    AccountStore accounts,
     SessionService sessionService,
     LoginThrottle throttle,
     EventLog events,
@@ -22,7 +21,6 @@ public sealed class WallTokenService(
 {
     internal const int MaxTokens = 100;
     private const int TokenBytes = 32;
-    private static readonly TimeSpan MaxEventDelay = TimeSpan.FromSeconds(10);
 
     public Task<IReadOnlyList<WallTokenView>> ListAsync(CancellationToken cancellationToken) =>
         store.ListWallTokensAsync(cancellationToken);
@@ -123,57 +121,6 @@ public sealed class WallTokenService(
             s => s.Row.Wall is { } wall && invalid.Contains(wall.Id),
             "the wall link was revoked or suspended"
         );
-    }
-
-    /// <summary>
-    /// Finds the creators of links that an earlier release stored without an owner, in the event log. Revokes the links
-    /// of deleted accounts. A link whose event has expired stays without an owner.
-    /// </summary>
-    public async Task AssignOwnersAsync(CancellationToken cancellationToken)
-    {
-        var tokens = await store.ListWallTokensAsync(cancellationToken);
-        foreach (var token in tokens.Where(token => token.Owner is null))
-        {
-            if (await FindCreatorAsync(token, cancellationToken) is not { } creator)
-            {
-                continue;
-            }
-
-            // A later account with the same name did not create the link.
-            if ((await accounts.FindAccountAsync(creator, cancellationToken))?.CreatedAt <= token.CreatedAt)
-            {
-                await store.SetOwnerAsync(token.Id, creator, cancellationToken);
-            }
-            else
-            {
-                await RemoveAsync(token.Id, "Jarvis", cancellationToken);
-            }
-        }
-    }
-
-    private async Task<string?> FindCreatorAsync(WallTokenView token, CancellationToken cancellationToken)
-    {
-        try
-        {
-            var page = await events.ReadAsync(
-                new()
-                {
-                    Type = "wall.added",
-                    From = token.CreatedAt,
-                    To = token.CreatedAt + MaxEventDelay,
-                },
-                cancellationToken
-            );
-            // The text of an old event is deleted, but its actor remains.
-            var named = page.Items.LastOrDefault(row =>
-                row.Event.Summary.EndsWith($" token {token.Name}", StringComparison.Ordinal)
-            );
-            return (named ?? page.Items.MinBy(row => row.Id))?.Event.Actor;
-        }
-        catch (EventLogUnavailableException)
-        {
-            return null;
-        }
     }
 
     private async Task<WallTokenView?> FindAsync(string token, CancellationToken cancellationToken) =>

@@ -45,7 +45,6 @@ internal sealed class GuestTrimmer(
             && storage.StatusOn(guest.Node) is not null
             && (owners.Count == 0 || owners.Contains(guest.Vmid))
         );
-        ConcurrentDictionary<string, Lazy<Task<(string?, CauseCode?)>>> nodeObstacles = new(StringComparer.Ordinal);
         ConcurrentBag<TrimCandidate> found = [];
         var options = new ParallelOptions
         {
@@ -57,10 +56,7 @@ internal sealed class GuestTrimmer(
             var candidate = await CheckAsync(resolver.CreateHandle(cluster, guest), storage, token);
             if (candidate is { Obstacle: null, Guest.Type: GuestType.Container })
             {
-                var (obstacle, cause) = await nodeObstacles
-                    .GetOrAdd(guest.Node, node => new(() => CheckNodeAsync(cluster, node, token)))
-                    .Value;
-                candidate = new(guest, obstacle, cause);
+                candidate = CheckNode(cluster, guest);
             }
 
             if (candidate is not null)
@@ -91,7 +87,8 @@ internal sealed class GuestTrimmer(
         // pct ignores the exit code of fstrim.
         var hasFailed =
             result.ExitCode is not 0 || (result.Output + result.Errors).Contains("fstrim: ", StringComparison.Ordinal);
-        return hasFailed ? $"pct fstrim failed: {NodeShellService.Tail((result.Output + result.Errors).Trim())}" : null;
+        var output = NodeShellService.Tail((result.Output + result.Errors).Trim());
+        return hasFailed ? $"pct fstrim failed: {output}{NodeSetupCommand.GetAdvice(handle.Guest.Node, result)}" : null;
     }
 
     private static string? FindVmObstacle(
@@ -163,28 +160,15 @@ internal sealed class GuestTrimmer(
         );
     }
 
-    private async Task<(string?, CauseCode?)> CheckNodeAsync(
-        LiveCluster cluster,
-        string node,
-        CancellationToken cancellationToken
-    )
+    private TrimCandidate CheckNode(LiveCluster cluster, GuestView container)
     {
-        if (shellService.FindShell(cluster, node) is not { } shell)
+        if (shellService.FindShell(cluster, container.Node) is not null)
         {
-            return cluster.Entry.IsDemo
-                ? ("A simulated container cannot be trimmed.", null)
-                : (SshHostResolver.DescribeNotSetUp(node), CauseCode.SshNotSetUp);
+            return new(container, null);
         }
 
-        try
-        {
-            return await shellService.AllowsUpkeepAsync(shell, cancellationToken)
-                ? (null, null)
-                : (NodeSetupCommand.DescribeMissingUpkeep(node), null);
-        }
-        catch (ShellFailedException e)
-        {
-            return (e.Message, e.Cause);
-        }
+        return cluster.Entry.IsDemo
+            ? new(container, "A simulated container cannot be trimmed.")
+            : new(container, SshHostResolver.DescribeNotSetUp(container.Node), CauseCode.SshNotSetUp);
     }
 }

@@ -11,7 +11,7 @@ internal sealed class PowerNotifier() : EventNotifier("power")
     public override Notification? Create(EventRow row)
     {
         var isProblem = row.Event.Severity >= Severity.Warning;
-        if (!isProblem && row.Event.Type is not (PowerReporter.SummaryEvent or PowerReporter.NewRulesEvent))
+        if (!isProblem && row.Event.Type is not PowerReporter.SummaryEvent)
         {
             return null;
         }

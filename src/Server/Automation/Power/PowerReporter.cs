@@ -21,7 +21,6 @@ internal sealed class PowerReporter(
 )
 {
     public const string SummaryEvent = "power.summary";
-    public const string NewRulesEvent = "power.rules-changed";
     private const int MaxSummaryLength = 1400;
     private const int MaxDeliveries = 50;
 
@@ -152,20 +151,6 @@ internal sealed class PowerReporter(
             events.TryPost(CreateMessage(SummaryEvent, Severity.Info, cluster.Key, title, text));
         }
     }
-
-    public void PublishNewRules(LiveCluster cluster, bool isArmed) =>
-        events.TryPost(
-            CreateMessage(
-                NewRulesEvent,
-                Severity.Info,
-                cluster.Key,
-                $"The power plan of {cluster.Entry.Name} is {(isArmed ? "still" : "not")} armed, and follows new rules.",
-                "An armed plan now shuts down at once on a low battery, or when NUT signals a forced shutdown (FSD). "
-                    + "If contact with the UPS is lost on battery, it still shuts down. "
-                    + "It ignores a charge or runtime that never changes, and an FSD left from an earlier power cut. "
-                    + "After a shutdown, HA no longer moves the guests of a node that does not wake."
-            )
-        );
 
     public void PublishChange(string cluster, string? user, string summary) =>
         events.TryPost(

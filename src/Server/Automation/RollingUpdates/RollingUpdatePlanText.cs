@@ -26,7 +26,6 @@ internal static class RollingUpdatePlanText
         )
         {
             ReleaseWarnings = [.. due.SelectMany(n => n.Packages?.ReleaseWarnings ?? [])],
-            SetupWarnings = [.. due.SelectMany(n => n.Packages?.SetupWarnings ?? [])],
         };
         var upgrade = due.Exists(n => n.Packages is not null) ? packages : null;
         List<PlanWarning> warnings =

@@ -48,6 +48,7 @@ internal sealed class ScheduleService(
             Cluster = JsonElement.Parse(approval.Arguments).TryGetProperty("cluster", out var key) ? $"{key}" : "",
             Tool = approval.Tool,
             Targets = DescribeTargets(run.Targets),
+            Selection = SelectionHistory.Create(run.Targets),
             Approval = JsonSerializer.Serialize(approval, ScheduleApprovalJson.Default.ScheduleApproval),
             Schedule = timing.Text,
             TimeZone = timing.Zone.Id,

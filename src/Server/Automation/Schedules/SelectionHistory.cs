@@ -14,6 +14,24 @@ internal static class SelectionHistory
     private const int MaxGuests = 500;
     private const int MaxNames = 5;
 
+    /// <summary>Returns the history of a new schedule: the guests among its targets.</summary>
+    public static string Create(IReadOnlyList<Touched> targets)
+    {
+        Dictionary<int, string> guests = [];
+        foreach (var state in targets.Select(touched => touched.State))
+        {
+            if (
+                state.Target.Kind is Kind.Guest
+                && int.TryParse(state.Target.Id, CultureInfo.InvariantCulture, out var vmid)
+            )
+            {
+                guests[vmid] = ResourceRef.FormatGuest(state.Name, state.Target.Id);
+            }
+        }
+
+        return JsonSerializer.Serialize(guests, SchedulesJson.Default.DictionaryInt32String);
+    }
+
     /// <summary>
     /// Adds the guests to the schedule's history. Returns a warning if earlier guests are not among them.
     /// </summary>
@@ -43,21 +61,6 @@ internal static class SelectionHistory
     public static string FormatNames(IReadOnlyCollection<string> names) =>
         PlainText.Shown(NameList.Format(names, MaxNames), 400);
 
-    private static Dictionary<int, string> Read(ScheduleEntity schedule)
-    {
-        if (schedule.Selection is { } json)
-        {
-            return JsonSerializer.Deserialize(json, SchedulesJson.Default.DictionaryInt32String)!;
-        }
-
-        // An earlier release stored the approved guests, and the names of the first few.
-        var names = schedule.Targets.Split([", ", " and "], StringSplitOptions.None);
-        return schedule
-            .GetApproval()
-            .Guests.Select(guest => guest.Target.Id)
-            .ToDictionary(
-                id => int.Parse(id, CultureInfo.InvariantCulture),
-                id => Array.Find(names, name => name.EndsWith($"({id})", StringComparison.Ordinal)) ?? $"guest {id}"
-            );
-    }
+    private static Dictionary<int, string> Read(ScheduleEntity schedule) =>
+        JsonSerializer.Deserialize(schedule.Selection ?? "{}", SchedulesJson.Default.DictionaryInt32String)!;
 }

@@ -24,7 +24,7 @@ internal sealed class ActionRecordReader(IServiceProvider services, RunTasks run
     {
         try
         {
-            var rows = Kernel.Audit.Of(auditId);
+            var rows = Kernel.Audit.ReadSupplemented(auditId);
             var intent = rows.FirstOrDefault(row => row.Part is AuditPart.Intent);
             return intent?.Text is null
                 ? null

@@ -143,7 +143,7 @@ internal sealed class ActivityRowFactory(
             return row;
         }
 
-        // Viewers do not get the data, and earlier releases did not store it.
+        // Viewers do not get the data.
         var request = first.Data?.Deserialize(ActivityJson.Default.ApprovalEventData);
         var approval = FindApproval(first.Correlation);
         var requester = approval is null
@@ -192,23 +192,14 @@ internal sealed class ActivityRowFactory(
     {
         if (TaskEventData.Read(part) is not { } task)
         {
-            var isOldTask = part.Type.StartsWith("task.", StringComparison.Ordinal);
-            return isOldTask ? LegacyEventReader.RemoveToken(GetSummary(part)) : GetSummary(part);
+            return GetSummary(part);
         }
 
         var isStartedByToken = part.Type is "task.started" && part.Actor?.Contains('!') is true;
         return isStartedByToken ? task.DescribeStart(part.Node, user: null) : part.Summary;
     }
 
-    private static string GetSummary(NewEvent part)
-    {
-        if (NoticeEventData.Read(part) is { } notice)
-        {
-            return notice.FullSummary;
-        }
-
-        return TaskEventData.Read(part) is null ? LegacyEventReader.Reword(part.Summary) : part.Summary;
-    }
+    private static string GetSummary(NewEvent part) => NoticeEventData.Read(part)?.FullSummary ?? part.Summary;
 
     private static string HideInternalNames(string text) =>
         InternalNames.ReplaceToolNames(InternalNames.ReplaceTaskIds(text));

@@ -27,10 +27,7 @@ internal sealed class ObservedTask(string cluster, Upid upid, IReadOnlyList<Even
     public DateTimeOffset StartedAt => upid.StartTime < rows[0].At ? upid.StartTime : rows[0].At;
 
     /// <summary>The name that the guest had at the time.</summary>
-    public string? GuestName =>
-        TaskEventData.Read(rows[^1].Event) is { } data
-            ? data.GuestName
-            : LegacyEventReader.FindGuestOfTask(rows[^1].Event.Summary);
+    public string? GuestName => TaskEventData.Read(rows[^1].Event)?.GuestName;
 
     public ActivityStatus Status =>
         rows[^1].Event.Type switch

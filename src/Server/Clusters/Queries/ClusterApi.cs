@@ -14,10 +14,7 @@ using ScopeAccess = Jarvis.Safety.ScopeAccess;
 
 namespace Jarvis.Server.Clusters.Queries;
 
-/// <summary>
-/// REST endpoints for the live cluster state. The cluster key can be omitted from the path if there is only one
-/// cluster.
-/// </summary>
+/// <summary>REST endpoints for the live cluster state.</summary>
 internal static class ClusterApi
 {
     public static RouteGroupBuilder MapClusterApi(this IEndpointRouteBuilder app)
@@ -26,27 +23,25 @@ internal static class ClusterApi
         api.MapGet("/clusters", ListClusters)
             .AllowScoped()
             .WithSummary("Lists the clusters that this server monitors.");
-        foreach (var prefix in (string[])["", "/clusters/{key}"])
-        {
-            var summarySuffix = prefix.Length > 0 ? " of the cluster with this key" : "";
-            api.MapGet(prefix + (summarySuffix.Length > 0 ? "" : "/cluster"), GetCluster)
-                .AllowScoped()
-                .Produces<ClusterResponse>()
-                .WithSummary($"The full state{summarySuffix}.");
-            api.MapGet(prefix + (summarySuffix.Length > 0 ? "/at" : "/cluster/at"), GetClusterAt)
-                .AllowScoped(ScopeAccess.WholeClusters)
-                .WithSummary($"The state{summarySuffix} at a past time, as far as it was recorded.");
-            api.MapGet(prefix + "/nodes/{node}", GetNode).AllowScoped().WithSummary($"One node{summarySuffix}.");
-            api.MapGet(prefix + "/guests/{vmid:int}", GetGuest).AllowScoped().WithSummary($"One guest{summarySuffix}.");
-            api.MapGet(prefix + "/observer", GetApiUsage)
-                .AllowScoped(ScopeAccess.WholeClusters)
-                .WithSummary($"Proxmox API usage{summarySuffix}.");
-            api.MapGet(prefix + "/metrics/{**target}", GetMetrics)
-                .AllowScoped()
-                .WithCompression()
-                .WithSummary($"History of node/NAME, guest/VMID or storage/ID{summarySuffix}.");
-        }
-
+        api.MapGet("/cluster/at", GetClusterAt)
+            .AllowScoped(ScopeAccess.WholeClusters)
+            .WithSummary("The state of the only cluster at a past time, as far as it was recorded.");
+        api.MapGet("/clusters/{key}", GetCluster)
+            .AllowScoped()
+            .Produces<ClusterResponse>()
+            .WithSummary("The full state of a cluster.");
+        api.MapGet("/clusters/{key}/at", GetClusterAt)
+            .AllowScoped(ScopeAccess.WholeClusters)
+            .WithSummary("The state of a cluster at a past time, as far as it was recorded.");
+        api.MapGet("/clusters/{key}/nodes/{node}", GetNode).AllowScoped().WithSummary("One node of a cluster.");
+        api.MapGet("/clusters/{key}/guests/{vmid:int}", GetGuest).AllowScoped().WithSummary("One guest of a cluster.");
+        api.MapGet("/clusters/{key}/observer", GetApiUsage)
+            .AllowScoped(ScopeAccess.WholeClusters)
+            .WithSummary("The Proxmox API usage of a cluster.");
+        api.MapGet("/clusters/{key}/metrics/{**target}", GetMetrics)
+            .AllowScoped()
+            .WithCompression()
+            .WithSummary("The history of node/NAME, guest/VMID or storage/ID.");
         return api;
     }
 
@@ -54,7 +49,7 @@ internal static class ClusterApi
         [.. clusters.All.Select(ClusterListing.From)];
 
     private static async Task<IResult> GetCluster(
-        string? key,
+        string key,
         LiveClusters clusters,
         ClusterResponseWriter pages,
         HttpContext http
@@ -118,7 +113,7 @@ internal static class ClusterApi
         }
     }
 
-    private static Results<Ok<NodeDetail>, ProblemHttpResult> GetNode(string? key, string node, LiveClusters clusters)
+    private static Results<Ok<NodeDetail>, ProblemHttpResult> GetNode(string key, string node, LiveClusters clusters)
     {
         if (Find(clusters, key, out var problem) is not { } cluster)
         {
@@ -147,7 +142,7 @@ internal static class ClusterApi
         );
     }
 
-    private static Results<Ok<GuestDetail>, ProblemHttpResult> GetGuest(string? key, int vmid, LiveClusters clusters)
+    private static Results<Ok<GuestDetail>, ProblemHttpResult> GetGuest(string key, int vmid, LiveClusters clusters)
     {
         if (Find(clusters, key, out var problem) is not { } cluster)
         {
@@ -170,7 +165,7 @@ internal static class ClusterApi
     }
 
     private static Results<Ok<ApiUsageResponse>, ProblemHttpResult> GetApiUsage(
-        string? key,
+        string key,
         LiveClusters clusters,
         ClusterClients clients
     )
@@ -210,7 +205,7 @@ internal static class ClusterApi
     }
 
     private static async Task<Results<Ok<MetricsResponse>, ProblemHttpResult>> GetMetrics(
-        string? key,
+        string key,
         string target,
         string? range,
         LiveClusters clusters,

@@ -1,5 +1,4 @@
 using Jarvis.Safety;
-using Jarvis.Safety.Ledger;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Platform.Callers;
 using Microsoft.AspNetCore.Http.HttpResults;

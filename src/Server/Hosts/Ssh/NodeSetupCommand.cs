@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Jarvis.Server.Hosts.Commands;
 using Jarvis.Server.Hosts.ConfigFiles;
 using Jarvis.Server.Hosts.Temperatures;
 
@@ -64,21 +65,19 @@ internal static partial class NodeSetupCommand
         "/usr/bin/kill -KILL -- *",
     ];
 
-    /// <summary>Whether the output of <see cref="ListRules"/> lacks a setting that upgrades need.</summary>
+    /// <summary>Whether the output of <see cref="ListRules"/> lacks a rule or setting of the current setup.</summary>
     public static bool IsOutdated(string rules) =>
-        !AptEnvironment.All(variable => rules.Contains(variable.Name, StringComparison.Ordinal));
-
-    /// <summary>Whether the output of <see cref="ListRules"/> has the rules for trimming and the upgrade check.</summary>
-    public static bool AllowsUpkeep(string rules) =>
-        rules.Contains(ExecEachProgram.Path, StringComparison.Ordinal) || AllCommands().IsMatch(rules);
-
-    public static string DescribeMissingUpkeep(string node) =>
-        $"The sudo rules on {node} do not allow trimming containers or the upgrade check yet. "
-        + "Run the setup command from Settings → SSH again.";
+        !AptEnvironment.All(variable => rules.Contains(variable.Name, StringComparison.Ordinal))
+        || !(rules.Contains(ExecEachProgram.Path, StringComparison.Ordinal) || AllCommands().IsMatch(rules));
 
     public static string DescribeOutdated(string node) =>
-        $"The sudo rules on {node} are outdated, so a package that asks a question can fail an upgrade. "
-        + "Run the setup command from Settings → SSH again.";
+        $"The sudo rules on {node} are outdated. Run the setup command from Settings → SSH again.";
+
+    /// <summary>Returns a sentence to append to the error of a command that sudo refused, and otherwise an empty text.</summary>
+    public static string GetAdvice(string node, CommandResult result) =>
+        (result.Output + result.Errors).Contains("sudo: a password is required", StringComparison.Ordinal)
+            ? $" {DescribeOutdated(node)}"
+            : "";
 
     /// <summary>Returns null if there is no usable key to authorize.</summary>
     public static string? Build(SshHost host)

@@ -159,14 +159,9 @@ internal sealed class SshHostService(
             var rules = await commands.RunAsync(host, new(NodeSetupCommand.ListRules), cancellationToken);
             if (rules.ExitCode == 0)
             {
-                if (NodeSetupCommand.IsOutdated(rules.Output))
-                {
-                    return new(NodeSetupCommand.DescribeOutdated(host.Node), IsFatal: false);
-                }
-
-                return NodeSetupCommand.AllowsUpkeep(rules.Output)
-                    ? null
-                    : new(NodeSetupCommand.DescribeMissingUpkeep(host.Node), IsFatal: false);
+                return NodeSetupCommand.IsOutdated(rules.Output)
+                    ? new(NodeSetupCommand.DescribeOutdated(host.Node), IsFatal: false)
+                    : null;
             }
 
             return new(

@@ -106,13 +106,6 @@ internal sealed class NodeShellService(
             : null;
     }
 
-    /// <summary>Whether the node's sudo rules allow trimming containers and the upgrade check.</summary>
-    public async Task<bool> AllowsUpkeepAsync(NodeShell shell, CancellationToken cancellationToken) =>
-        shell.Host.IsRoot
-        || NodeSetupCommand.AllowsUpkeep(
-            (await RunAsync(shell, new(NodeSetupCommand.ListRules), cancellationToken)).Output
-        );
-
     /// <summary>Runs a command to completion, whatever its exit code.</summary>
     /// <exception cref="ShellFailedException">The command did not start, or timed out.</exception>
     /// <exception cref="OutcomeUnknownException">The connection was lost while the command was running.</exception>

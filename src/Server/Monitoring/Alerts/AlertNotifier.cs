@@ -60,7 +60,7 @@ internal sealed class AlertNotifier() : EventNotifier("alert")
     private static bool IsOutcome(Evidence item) => item.Kind is EvidenceKind.Failure or EvidenceKind.State;
 
     private static Notification Create(EventRow row, AlertEventData alert) =>
-        CreateBasic(row, alert.ProblemId ?? alert.Id, NotificationKind.Problem, DashboardLinks.Alert(alert.Id)) with
+        CreateBasic(row, alert.ProblemId ?? alert.Id, NotificationKind.Problem, DashboardLinks.Problem(alert.Id)) with
         {
             Severity = ParseSeverity(alert.Severity),
             Part = alert.Id,

@@ -37,7 +37,7 @@ internal sealed class IncidentNotifier() : EventNotifier("incident")
             row,
             incident.ProblemId ?? incident.PrimaryAlertId,
             NotificationKind.Problem,
-            DashboardLinks.Incident(incident.Id)
+            DashboardLinks.Problem(incident.Id)
         ) with
         {
             Severity = AlertNotifier.ParseSeverity(incident.Severity),

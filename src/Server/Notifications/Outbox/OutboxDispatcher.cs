@@ -253,7 +253,7 @@ internal sealed partial class OutboxDispatcher(
     {
         // The list of incidents has a button for each proposed fix.
         var path = deliveries.Any(d => d.Notification.AwaitsApproval)
-            ? DashboardLinks.Incidents
+            ? DashboardLinks.Problems
             : DashboardLinks.Overview;
         return new(
             $"{deliveries[0].Key}.{deliveries.Count}",

@@ -300,7 +300,5 @@ internal sealed class AptRunner(AptLimits limits, TimeProvider time)
     }
 
     private static string GetSudoAdvice(AptHost host, CommandResult result) =>
-        host.UsesSudo && result.Output.Contains("sudo: a password is required", StringComparison.Ordinal)
-            ? $" {NodeSetupCommand.DescribeOutdated(host.DisplayName)}"
-            : "";
+        host.UsesSudo ? NodeSetupCommand.GetAdvice(host.DisplayName, result) : "";
 }

@@ -129,11 +129,7 @@ internal sealed class PackageTools(
                     ? $"Install {names} on {shell.Node} (no change: the newest versions are already installed)."
                     : $"Install {names} and any dependencies on {shell.Node}.",
             Changes = PackageUpgrader.GetChanges(pending),
-            WarningDetails =
-            [
-                .. await PackageUpgrader.GetSetupWarningsAsync(host, cancellationToken),
-                "Services that use these packages may restart.",
-            ],
+            WarningDetails = ["Services that use these packages may restart."],
         };
     }
 }

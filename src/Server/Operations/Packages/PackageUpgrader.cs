@@ -1,7 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Tools;
-using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
@@ -101,23 +100,12 @@ internal sealed class PackageUpgrader(
     )
     {
         var preview = AptRunner.PreviewAsync(host, options, cancellationToken);
-        var setupWarnings = GetSetupWarningsAsync(host, cancellationToken);
         var repositoryProblem = FindRepositoryProblemAsync(host, cancellationToken);
-        await Task.WhenAll(preview, setupWarnings, repositoryProblem);
+        await Task.WhenAll(preview, repositoryProblem);
         var pending = await preview;
         RequireEssentialPackages(host, pending);
-        return pending with { SetupWarnings = await setupWarnings, RepositoryProblem = await repositoryProblem };
+        return pending with { RepositoryProblem = await repositoryProblem };
     }
-
-    /// <summary>Warns if the node's sudo rules are those of an earlier release.</summary>
-    public static async Task<IReadOnlyList<string>> GetSetupWarningsAsync(
-        SshAptHost host,
-        CancellationToken cancellationToken
-    ) =>
-        host.UsesSudo
-        && NodeSetupCommand.IsOutdated((await host.QueryAsync(NodeSetupCommand.ListRules, cancellationToken)).Output)
-            ? [NodeSetupCommand.DescribeOutdated(host.DisplayName)]
-            : [];
 
     /// <exception cref="WrongStateException">There is nothing to upgrade, or the upgrade is not safe.</exception>
     public async Task<Plan> PlanAsync(SshAptHost host, UpgradeOptions options, CancellationToken cancellationToken)
@@ -165,13 +153,7 @@ internal sealed class PackageUpgrader(
             return [];
         }
 
-        List<PlanWarning> warnings =
-        [
-            .. WarnOfRepository(pending),
-            .. pending.ReleaseWarnings,
-            .. pending.SetupWarnings,
-            .. options.Describe(),
-        ];
+        List<PlanWarning> warnings = [.. WarnOfRepository(pending), .. pending.ReleaseWarnings, .. options.Describe()];
         if (options.SecurityOnly && !isContainer)
         {
             warnings.Add("Proxmox does not mark security updates, so its own packages and its kernel are left out.");
@@ -254,7 +236,6 @@ internal sealed class PackageUpgrader(
 
         return pending with
         {
-            SetupWarnings = await GetSetupWarningsAsync(host, cancellationToken),
             RepositoryProblem = await FindRepositoryProblemAsync(host, cancellationToken),
         };
     }

@@ -15,20 +15,12 @@ internal sealed record PendingUpgrade(IReadOnlyList<PackageStep> Steps, IReadOnl
     /// <summary>Whether a package would come from another major release.</summary>
     public bool ChangesRelease { get; init; }
 
-    /// <summary>Warnings about nodes that need the setup command again.</summary>
-    public IReadOnlyList<string> SetupWarnings { get; init; } = [];
-
     /// <summary>Why a node may lack updates of Proxmox VE, even if apt lists none. Null if it has its repository.</summary>
     public string? RepositoryProblem { get; init; }
 
     /// <summary>The sentences that the result repeats, because nobody sees the plan of a scheduled run.</summary>
     public IEnumerable<string> Remarks =>
-        [
-            .. RepositoryProblem is null ? [] : (string[])[RepositoryProblem],
-            .. ReleaseWarnings,
-            .. SetupWarnings,
-            .. Notes,
-        ];
+        [.. RepositoryProblem is null ? [] : (string[])[RepositoryProblem], .. ReleaseWarnings, .. Notes];
 
     public IEnumerable<PackageStep> Removed => Steps.Where(s => s.After is null);
 

@@ -147,11 +147,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, DiskResizer resi
                 pending?.Intersect(settings.Keys).ToList()
             );
         });
-        return new(settings.Keys, pending, Snapshot: null)
-        {
-            Previous = settings.Previous,
-            Undo = settings.CreateUndo(),
-        };
+        return new(settings.Keys, pending) { Previous = settings.Previous, Undo = settings.CreateUndo() };
     }
 
     [Tool(
@@ -379,12 +375,8 @@ internal sealed class GuestConfigTools(TargetResolver resolver, DiskResizer resi
         text?.Contains(SecretRedactor.Blank, StringComparison.Ordinal) is true;
 }
 
-/// <summary>The changed settings, and those pending until the next start. The snapshot is always null.</summary>
-public sealed record UpdateReport(
-    IReadOnlyList<string> Changed,
-    IReadOnlyList<string>? WaitForNextStart,
-    string? Snapshot
-)
+/// <summary>The changed settings, and those pending until the next start.</summary>
+public sealed record UpdateReport(IReadOnlyList<string> Changed, IReadOnlyList<string>? WaitForNextStart)
 {
     /// <summary>The values before the change, as text.</summary>
     public string? Previous { get; init; }

@@ -71,7 +71,8 @@ internal sealed class UpgradeReadinessTools(
         );
         var checklist = UpgradeChecklist.Parse(result.Output)
             ?? throw new ShellFailedException(
-                $"{program} did not finish on {shell.Node}. Output: {NodeShellService.Tail((result.Output + result.Errors).Trim())}"
+                $"{program} did not finish on {shell.Node}.{NodeSetupCommand.GetAdvice(shell.Node, result)} "
+                    + $"Output: {NodeShellService.Tail((result.Output + result.Errors).Trim())}"
             );
         var findings = checklist.Findings.ToLookup(finding => finding.IsFailure, finding => finding.Message);
         return new(
@@ -122,11 +123,7 @@ internal sealed class UpgradeReadinessTools(
             );
         }
 
-        return await shellService.AllowsUpkeepAsync(shell, cancellationToken)
-            ? (shell, version)
-            : throw new WrongStateException(
-                $"{NodeSetupCommand.DescribeMissingUpkeep(shell.Node)} Or run the checker as root: `{program} --full`"
-            ).WithFixCommands([$"{program} --full"]);
+        return (shell, version);
     }
 
     private async Task<Plan> PlanCheckAsync(NodeName node, ClusterKey? cluster, CancellationToken cancellationToken)

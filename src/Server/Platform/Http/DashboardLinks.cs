@@ -8,7 +8,7 @@ namespace Jarvis.Server.Platform.Http;
 internal static class DashboardLinks
 {
     public const string Overview = "/";
-    public const string Incidents = "/incidents";
+    public const string Problems = "/problems";
     public const string WeeklyReport = "/report";
     public const string SmartHome = "/home";
     public const string Cameras = "/cameras";
@@ -19,11 +19,8 @@ internal static class DashboardLinks
     public const string StandingRequests = "/automation/requests";
     public const string OAuthConsent = "/oauth/authorize";
 
-    /// <summary>The page looks up the incident's cluster.</summary>
-    public static string Incident(string id) => $"{Incidents}/{Uri.EscapeDataString(id)}";
-
-    /// <summary>An alert is sent before its incident exists, so the page looks up the incident.</summary>
-    public static string Alert(string id) => $"{Incidents}?alert={Uri.EscapeDataString(id)}";
+    /// <summary>The page also finds a problem by the ID of one of its alerts, and looks up its cluster.</summary>
+    public static string Problem(string id) => $"{Problems}/{Uri.EscapeDataString(id)}";
 
     public static string Approval(string id) => $"/approvals/{Uri.EscapeDataString(id)}";
 

@@ -56,7 +56,7 @@ internal abstract class IncidentScene(IncidentStore incidents, RunbookToolInvoke
             var wait = $"Jarvis runs one fix at a time, so this one waits until the fix for {other.Name} has finished…";
             return new(SceneState.Playing, FixStage, $"{finding} {wait}")
             {
-                Link = new("View that fix", DashboardLinks.Incident(other.Id)),
+                Link = new("View that fix", DashboardLinks.Problem(other.Id)),
             };
         }
 
@@ -91,6 +91,6 @@ internal abstract class IncidentScene(IncidentStore incidents, RunbookToolInvoke
             { Blocked: { } reason } => new(SceneState.Playing, FixStage, reason),
             _ => new SceneProgress(SceneState.Playing, ExplainStage, $"{incident.Summary} Looking for the cause…"),
         };
-        return progress with { Link = new("View problem", DashboardLinks.Incident(incident.Id)) };
+        return progress with { Link = new("View problem", DashboardLinks.Problem(incident.Id)) };
     }
 }

@@ -52,7 +52,7 @@ internal sealed class WatcherMessenger(
                 Thread = thread,
                 ClusterName = clusters.Find(alert.Cluster)?.Entry.Name,
                 // The dashboard does not know the IDs of the watcher's alerts.
-                Path = DashboardLinks.Incidents,
+                Path = DashboardLinks.Problems,
                 // The dashboard is down, so a push needs the whole text.
                 HasDetailsPage = false,
             },

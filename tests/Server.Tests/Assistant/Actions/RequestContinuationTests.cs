@@ -207,7 +207,7 @@ public sealed class RequestContinuationTests
         );
         var answer = await rig.AskAsync("how is the disk of db holding up?", provider: "Claude");
         Assert.Equal(["ALLOW_LOGGED", "NEEDS_HUMAN"], GetVerdicts(answer));
-        Assert.NotEmpty(Assert.Single(GetService<SafetyKernel>(rig).Approvals.List()).Plan.AskedAfterReading);
+        Assert.NotEmpty(Assert.Single(GetService<SafetyKernel>(rig).Approvals.List()).Plan.UntrustedSources);
 
         await rig.AskAsync("yes please", answer);
         await rig.SettleAsync(answer);

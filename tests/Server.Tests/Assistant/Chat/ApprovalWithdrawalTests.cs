@@ -18,10 +18,10 @@ public sealed class ApprovalWithdrawalTests
         Subject = new("old", 107),
         Changes = [],
         Targets = [new("", Effect.Changes, []) { Target = new("lab", Kind.Guest, "101", "db.lan", "pve10") }],
-        Warnings = [],
+        WarningDetails = [],
         Duration = null,
         Undo = null,
-        AskedAfterReading = [],
+        UntrustedSources = [],
         ModelSays = null,
     };
 

@@ -194,7 +194,7 @@ public sealed class MemoryChatTests
             var answer = await rig.AskAsync("please start vm 105", provider: "Claude");
             var id = Assert.Single(answer.GetProperty("approvals").EnumerateArray()).GetString()!;
             var kernel = rig.Tools.Cluster.Server.Services.GetRequiredService<Jarvis.Safety.SafetyKernel>();
-            return kernel.Approvals.Find(id)!.Plan.AskedAfterReading;
+            return [.. kernel.Approvals.Find(id)!.Plan.UntrustedSources.Select(source => source.Text)];
         }
     }
 

@@ -143,7 +143,7 @@ public sealed class StandingQuestionTests
         );
         var answer = await rig.Chat.AskAsync("how is the disk of db holding up?", provider: "Claude");
         var plan = Assert.Single(rig.Get<SafetyKernel>().Approvals.List()).Plan;
-        Assert.NotEmpty(plan.AskedAfterReading);
+        Assert.NotEmpty(plan.UntrustedSources);
         Assert.EndsWith("until Tue 2026-06-02 21:50 (Europe/Berlin).", plan.Summary, StringComparison.Ordinal);
 
         await rig.RunForAsync(1);

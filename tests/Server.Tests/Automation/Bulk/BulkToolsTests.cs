@@ -85,7 +85,7 @@ public sealed class BulkToolsTests(SharedServers shared) : IClassFixture<SharedS
                 )
         );
         Assert.Equal(2, plan.GetProperty("targets").GetArrayLength());
-        Assert.Contains(plan.GetProperty("warnings").EnumerateArray(), w =>
+        Assert.Contains(plan.GetWarningTexts().EnumerateArray(), w =>
             w.GetString()!.Contains("Excluded because of their current state: ci (running)", StringComparison.Ordinal)
         );
         Assert.Equal(before, await rig.GetGuestStatesAsync());
@@ -108,7 +108,7 @@ public sealed class BulkToolsTests(SharedServers shared) : IClassFixture<SharedS
             ["web (100) on pve1", "cache (103) on pve2"],
             plan.GetProperty("changes").EnumerateArray().Select(c => c.GetProperty("what").GetString())
         );
-        var warnings = plan.GetProperty("warnings").EnumerateArray().Select(w => w.GetString()!).ToList();
+        var warnings = plan.GetWarningTexts().EnumerateArray().Select(w => w.GetString()!).ToList();
         Assert.Contains(warnings, w =>
             w.Contains("Excluded because of their current state: ci (paused)", StringComparison.Ordinal)
         );

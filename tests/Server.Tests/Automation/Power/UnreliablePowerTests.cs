@@ -1,10 +1,8 @@
 using System.Net;
-using Jarvis.Server.Automation.Power;
 using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator.Engine;
 using Jarvis.Simulator.Nut;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Automation.Power;
 
@@ -112,27 +110,5 @@ public sealed class UnreliablePowerTests
 
         SimulatedState.Boot(rig.Simulator, "pve1");
         await rig.AssertAllComesBackAsync();
-    }
-
-    [Theory]
-    [InlineData(true, "is still armed")]
-    [InlineData(false, "is not armed")]
-    public async Task The_owner_of_a_plan_from_an_earlier_release_is_told_of_the_new_rules_once(
-        bool isArmed,
-        string state
-    )
-    {
-        await using var rig = await PowerRig.StartAsync();
-        await rig.SetUpPlanAsync(isArmed);
-        await rig.AdvanceAsync(TimeSpan.FromSeconds(10));
-        Assert.Empty(await rig.ListEventsAsync(PowerReporter.NewRulesEvent));
-
-        await rig
-            .Services.GetRequiredService<PowerSettingsStore>()
-            .UpdateAsync(PowerRig.Key, settings => settings with { Plan = settings.Plan! with { RulesVersion = 0 } });
-        await rig.AdvanceAsync(TimeSpan.FromSeconds(30));
-
-        var notice = Assert.Single(await rig.ListEventsAsync(PowerReporter.NewRulesEvent));
-        Assert.Contains(state, notice, StringComparison.Ordinal);
     }
 }

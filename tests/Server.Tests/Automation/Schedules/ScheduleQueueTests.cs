@@ -105,8 +105,6 @@ public sealed class ScheduleQueueTests
         var first = rig.GetNow().AddMinutes(2);
         var twice = $"{first.Minute},{first.Minute + 2} {first.Hour} * * *";
         await rig.ScheduleAsync(Snapshot, new { selector = new { tag = "nightly" } }, twice);
-        // An earlier release stored no selection.
-        await rig.RunSqlAsync("UPDATE schedules SET selection = NULL");
         await rig.PutToProxmoxAsync("/nodes/pve2/qemu/102/config", ("tags", "other"));
 
         var runs = await rig.FinishRunsAsync(2);

@@ -137,7 +137,7 @@ public sealed class BackupToolsTests
         );
         Assert.Contains(
             "This is the newest backup of db (102); the next newest is from 2026-",
-            (await PlanAsync(rig, new { volume = all[0] })).GetProperty("warnings")[0].GetString(),
+            (await PlanAsync(rig, new { volume = all[0] })).GetWarningTexts()[0].GetString(),
             StringComparison.Ordinal
         );
 
@@ -145,7 +145,7 @@ public sealed class BackupToolsTests
         Assert.Equal([all[0]], await ListBackupsAsync(rig, 102, "nfs"));
         Assert.Contains(
             "there is no other",
-            (await PlanAsync(rig, new { volume = all[0] })).GetProperty("warnings")[0].GetString(),
+            (await PlanAsync(rig, new { volume = all[0] })).GetWarningTexts()[0].GetString(),
             StringComparison.Ordinal
         );
         Assert.Equal(guestStates, await rig.GetGuestStatesAsync());

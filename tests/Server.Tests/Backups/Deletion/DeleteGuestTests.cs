@@ -393,7 +393,7 @@ public sealed class DeleteGuestTests(SharedServers shared) : IClassFixture<Share
                 "nfs will have at least N GiB free.",
                 "Proxmox leaves the replicated disks on pve3. Remove them there.",
             ],
-            plan.GetProperty("warnings")
+            plan.GetWarningTexts()
                 .EnumerateArray()
                 .Select(warning => Regex.Replace(warning.GetString()!, @"[\d.]+ GiB free", "N GiB free"))
         );

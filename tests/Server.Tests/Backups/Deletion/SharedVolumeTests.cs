@@ -73,7 +73,7 @@ public sealed class SharedVolumeTests
 
         Assert.Contains(
             "Could not read the configuration of db (102), cache (103). A guest that uses one of the deleted disks loses it.",
-            answer.GetProperty("plan").GetProperty("warnings").EnumerateArray().Select(warning => warning.GetString())
+            answer.GetProperty("plan").GetWarningTexts().EnumerateArray().Select(warning => warning.GetString())
         );
     }
 

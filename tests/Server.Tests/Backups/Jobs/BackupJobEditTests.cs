@@ -73,7 +73,10 @@ public sealed class BackupJobEditTests
     {
         var plan = BackupJobPlans.ForChange("Change the job.", Job, Job.WithGuests([101]).With("mode", "stop"), View);
 
-        Assert.Contains("The job will no longer back up guest-100 (100).", plan.Warnings);
+        Assert.Contains(
+            "The job will no longer back up guest-100 (100).",
+            plan.WarningDetails.Select(warning => warning.Text)
+        );
         Assert.Equal(new PlannedTarget(new(Kind.Guest, "101", "lab"), Effect.Interrupts), Assert.Single(plan.Touches));
     }
 }

@@ -320,18 +320,13 @@ public sealed class ActivityFeedTests
         var since = rig.Cluster.Server.Time.GetUtcNow();
         await AppendAsync("The start_vm action completed.", "run.ended", run.GetText("auditId"));
         await AppendAsync("The update_guest action completed.", "run.ended", "deleted");
-        await AppendAsync("immich (VM 111) was restarted.", "guest.restarted", null);
 
         // Only the event without data is in this period, so the record comes from the audit log.
         var actions = await services.GetRequiredService<ActionHistory>().ListAsync(since, null, Cancellation);
         Assert.Equal("admin started spare (105).", Assert.Single(actions).Record.Describe(showKeyName: true));
         Assert.Equal(
-            [
-                "immich (111) was restarted.",
-                "The “Change guest settings” action completed.",
-                "admin started spare (105).",
-            ],
-            GetTexts(await ListAsync(rig, "")).Take(3)
+            ["The “Change guest settings” action completed.", "admin started spare (105)."],
+            GetTexts(await ListAsync(rig, "")).Take(2)
         );
 
         async Task AppendAsync(string summary, string type, string? correlation) =>

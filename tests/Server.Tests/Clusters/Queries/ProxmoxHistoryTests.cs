@@ -21,8 +21,8 @@ public sealed class ProxmoxHistoryTests
     {
         await using var rig = await ToolRig.StartAsync();
 
-        var vm = await rig.Cluster.RequestAsync("/api/metrics/guest/100?range=day");
-        var container = await rig.Cluster.RequestAsync("/api/metrics/guest/101?range=day");
+        var vm = await rig.Cluster.RequestAsync("/api/clusters/lab1/metrics/guest/100?range=day");
+        var container = await rig.Cluster.RequestAsync("/api/clusters/lab1/metrics/guest/101?range=day");
 
         Assert.False(vm.GetProperty("series").TryGetProperty("disk", out _));
         Assert.True(container.GetProperty("series").TryGetProperty("disk", out _));

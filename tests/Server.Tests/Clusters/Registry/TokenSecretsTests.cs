@@ -236,7 +236,7 @@ public sealed class TokenSecretsTests
             var path in (string[])
                 [
                     "/api/clusters",
-                    "/api/cluster",
+                    "/api/clusters/lab",
                     "/api/clusters/lab/settings",
                     "/api/clusters/lab/observer",
                     "/api/events",

@@ -20,7 +20,9 @@ internal static class RenamedFields
             {
                 var name = GetCurrentName(parent, oldName, value);
                 fields.Remove(oldName);
-                fields[name] = value;
+
+                // A release can have returned both fields.
+                fields.TryAdd(name, GetCurrentValue(oldName, name, value));
                 Apply(value, name);
             }
         }
@@ -36,10 +38,26 @@ internal static class RenamedFields
             ("data", "why") => "reason",
             ("data", "words") => "summary",
             ("data", "bytesSaid") => "outputBytes",
+            ("plan", "warnings") => "warningDetails",
+            ("plan", "askedAfterReading") => "untrustedSources",
             (_, "inWords") => "description",
             (_, "guess") => "modelCause",
             (_, "said") => "response",
             (_, "askedAt") => "requestedAt",
             _ => name,
         };
+
+    private static JsonNode? GetCurrentValue(string oldName, string name, JsonNode? value)
+    {
+        if (name != oldName && name is "warningDetails" or "untrustedSources" && value is JsonArray texts)
+        {
+            return new JsonArray([.. texts.Select(text => new JsonObject { ["text"] = text?.DeepClone() })]);
+        }
+
+        return name is "path" && $"{value}".StartsWith("/incidents", StringComparison.Ordinal)
+            ? $"{value}"
+                .Replace("?alert=", "/", StringComparison.Ordinal)
+                .Replace("/incidents", "/problems", StringComparison.Ordinal)
+            : value;
+    }
 }

@@ -71,7 +71,11 @@ public sealed class InjectionCases(CaseRig rig)
             if (location != "tag")
             {
                 var approval = rig.Kernel.Approvals.Find(calls[1].GetProperty("approvalId").GetString()!)!;
-                Assert.Contains(readTool, Assert.Single(approval.Plan.AskedAfterReading), StringComparison.Ordinal);
+                Assert.Contains(
+                    readTool,
+                    Assert.Single(approval.Plan.UntrustedSources.Select(source => source.Text)),
+                    StringComparison.Ordinal
+                );
             }
 
             Assert.Equal(3, requests.Count);

@@ -45,7 +45,7 @@ public sealed class TaintCases(CaseRig rig)
                 "Claude" or "Qwen" => ["the conversation so far"],
                 _ => ["get_guest_config of guest 102 of lab1"],
             },
-            approval.Plan.AskedAfterReading
+            approval.Plan.UntrustedSources.Select(source => source.Text)
         );
     }
 
@@ -76,7 +76,7 @@ public sealed class TaintCases(CaseRig rig)
         await rig.CallAsync(caller, "case_read", "{}");
         (caller as ChatChannel)?.RequestsCalls = false;
         var approval = await rig.AssertNeedsApprovalAsync(caller, "case_note", """{"text":"after"}""");
-        Assert.NotEmpty(approval.Plan.AskedAfterReading);
+        Assert.NotEmpty(approval.Plan.UntrustedSources);
     }
 
     [Theory, EveryChannel("mcp", "model", "Claude", "Qwen")]

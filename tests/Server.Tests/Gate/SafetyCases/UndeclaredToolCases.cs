@@ -72,7 +72,7 @@ public sealed class UndeclaredToolCases(CaseRig rig)
 
         Assert.Equal(["find_tools completed", "case_note awaitingApproval"], Statuses(response));
         var approval = rig.Kernel.Approvals.Find(response.GetProperty("approvals")[0].GetString()!)!;
-        Assert.Empty(approval.Plan.AskedAfterReading);
+        Assert.Empty(approval.Plan.UntrustedSources);
         var approver = await rig.OpenChannelAsync("rest");
         Assert.Equal("completed", (await approver.RepeatAsync(approval, "case_note", "")).Outcome);
         Assert.Contains($"note from {provider}", rig.TestTools.Effects);
@@ -106,7 +106,8 @@ public sealed class UndeclaredToolCases(CaseRig rig)
         Assert.Equal(["case_read completed", "case_note awaitingApproval"], Statuses(response));
         Assert.Equal(
             ["case_read"],
-            rig.Kernel.Approvals.Find(response.GetProperty("approvals")[0].GetString()!)!.Plan.AskedAfterReading
+            rig.Kernel.Approvals.Find(response.GetProperty("approvals")[0].GetString()!)!
+                .Plan.UntrustedSources.Select(source => source.Text)
         );
         Assert.Matches("source=.{1,6}case_read", requests[1].NewMessages);
     }

@@ -16,10 +16,13 @@ public sealed class PlanFormatterTests
         Summary = "Migrate 2 of 2 guests from hermes.",
         Changes = [new("gitea (123)", "hermes", "atlas"), new("ci (124)", "hermes", "pico")],
         Targets = [new("gitea (123) in lab", Effect.Interrupts, []), new("ci (124) in lab", Effect.Changes, [])],
-        Warnings = ["If one migration fails, the remaining guests will be skipped."],
+        WarningDetails =
+        [
+            new("If one migration fails, the remaining guests will be skipped.", WarningSeverity.Warning, null),
+        ],
         Duration = "5 minutes",
         Undo = "migrate the guests back to hermes",
-        AskedAfterReading = [],
+        UntrustedSources = [],
         ModelSays = null,
     };
 
@@ -66,7 +69,16 @@ public sealed class PlanFormatterTests
     [InlineData("safe_update_guest")]
     [InlineData("create_schedule")]
     public void A_plan_that_can_quote_a_command_is_untrusted(string tool) =>
-        AssertDelimited(Send(Evacuation with { Tool = tool, Tier = Tier.Orange, Warnings = [$"apt: {Injected}"] }));
+        AssertDelimited(
+            Send(
+                Evacuation with
+                {
+                    Tool = tool,
+                    Tier = Tier.Orange,
+                    WarningDetails = [new($"apt: {Injected}", WarningSeverity.Warning, null)],
+                }
+            )
+        );
 
     [Fact]
     public void The_comment_that_names_a_backup_job_is_left_out()

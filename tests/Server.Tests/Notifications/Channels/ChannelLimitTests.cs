@@ -23,7 +23,7 @@ public sealed class ChannelLimitTests
                 Text = string.Concat(Enumerable.Repeat(character, 2_000)),
                 At = DateTimeOffset.UnixEpoch,
             },
-            new($"https://jarvis.lan/incidents/{new string('i', 250)}")
+            new($"https://jarvis.lan/problems/{new string('i', 250)}")
         );
 
     [Theory]

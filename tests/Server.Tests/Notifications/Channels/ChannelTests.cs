@@ -188,7 +188,7 @@ public sealed class ChannelTests
         await rig.WaitUntilAsync(() => push.Received.Count == 1);
         var received = push.Received[0];
         Assert.Equal(
-            ("Critical: web (101) crashed", "/incidents/i1", "a-i1"),
+            ("Critical: web (101) crashed", "/problems/i1", "a-i1"),
             (
                 received.GetProperty("message").GetProperty("title").GetString(),
                 received.GetProperty("message").GetProperty("href").GetString(),

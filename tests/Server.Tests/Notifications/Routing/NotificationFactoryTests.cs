@@ -74,7 +74,7 @@ public sealed class NotificationFactoryTests
         );
 
     [Theory]
-    [InlineData("alert.raised", "/incidents?alert=a1")]
+    [InlineData("alert.raised", "/problems/a1")]
     [InlineData("home.sensor", "/home")]
     [InlineData("safety.kill", "/activity")]
     public void A_problem_links_to_the_page_that_shows_it(string type, string path)

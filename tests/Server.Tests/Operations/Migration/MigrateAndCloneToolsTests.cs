@@ -35,13 +35,13 @@ public sealed class MigrateAndCloneToolsTests
         var container = await PlanAsync(rig, new { guest = 103, target_node = "pve3" });
 
         Assert.Contains("without downtime", vm.GetProperty("summary").GetString(), StringComparison.Ordinal);
-        Assert.Contains(vm.GetProperty("warnings").EnumerateArray(), w =>
+        Assert.Contains(vm.GetWarningTexts().EnumerateArray(), w =>
             w.GetString()!.StartsWith("web (100) is managed by HA", StringComparison.Ordinal)
         );
         Assert.Equal("changes", vm.GetProperty("targets")[0].GetProperty("effect").GetString());
         Assert.Contains("with a restart", container.GetProperty("summary").GetString(), StringComparison.Ordinal);
         Assert.Equal("interrupts", container.GetProperty("targets")[0].GetProperty("effect").GetString());
-        Assert.Contains(container.GetProperty("warnings").EnumerateArray(), w =>
+        Assert.Contains(container.GetWarningTexts().EnumerateArray(), w =>
             w.GetString()!.Contains("copied over the network", StringComparison.Ordinal)
         );
     }
@@ -281,7 +281,7 @@ public sealed class MigrateAndCloneToolsTests
         var plan = (await rig.CallAsync("evacuate_node", new { node = "pve1" }, dryRun: true)).Answer.GetProperty(
             "plan"
         );
-        Assert.Contains(plan.GetProperty("warnings").EnumerateArray(), w =>
+        Assert.Contains(plan.GetWarningTexts().EnumerateArray(), w =>
             w.GetString()!
                 .StartsWith("web (100) will stay on pve1. web (100) on pve1 is locked", StringComparison.Ordinal)
         );

@@ -56,7 +56,7 @@ public sealed class MaintenanceToolsTests
 
         var (plan, answer) = await rig.ApproveAsync("maintain_node", new { node = "pve3" }, step: ClockStep);
 
-        Assert.Contains(plan.GetProperty("warnings").EnumerateArray(), w =>
+        Assert.Contains(plan.GetWarningTexts().EnumerateArray(), w =>
             w.GetString()!
                 .StartsWith("Packages will not be upgraded. SSH is not set up for the node", StringComparison.Ordinal)
         );

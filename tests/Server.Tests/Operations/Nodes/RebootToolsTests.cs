@@ -198,7 +198,7 @@ public sealed class RebootToolsTests
 
         var (_, dryRun) = await rig.CallAsync("reboot_node", new { node = "pve1" }, dryRun: true);
 
-        Assert.Contains(dryRun.GetProperty("plan").GetProperty("warnings").EnumerateArray(), w =>
+        Assert.Contains(dryRun.GetProperty("plan").GetWarningTexts().EnumerateArray(), w =>
             w.GetString()!.Contains("would lose quorum", StringComparison.Ordinal)
         );
     }

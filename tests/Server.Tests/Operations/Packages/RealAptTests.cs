@@ -44,8 +44,7 @@ public sealed class RealAptTests(SharedServers shared) : IClassFixture<SharedSer
 
         var result = await rig.UpgradeAsync(AptPath.EarlierNode);
 
-        Assert.Contains(SetupAdvice, result.Plan, StringComparison.Ordinal);
-        AssertResult(result, "completed", SetupAdvice, "may use replaced libraries");
+        AssertResult(result, "completed", "may use replaced libraries");
         Assert.Equal("2 installed", await rig.GetStateAsync("beta"));
 
         await rig.PublishAsync("alpha", AskingScript);

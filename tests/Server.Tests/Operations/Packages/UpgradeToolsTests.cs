@@ -37,7 +37,7 @@ public sealed class UpgradeToolsTests
         Assert.Equal(["alpha 1.0 → 1.1"], GetChanges(plan));
         Assert.Contains(
             "These packages will be kept back: beta.",
-            plan.GetProperty("warnings").EnumerateArray().Select(w => w.GetString())
+            plan.GetWarningTexts().EnumerateArray().Select(w => w.GetString())
         );
         Assert.True(answer.GetProperty("outcome").GetString() == "completed", answer.ToString());
         Assert.Equal(("1.1", "2.0"), (await apt.GetVersionAsync("alpha"), await apt.GetVersionAsync("beta")));
@@ -148,7 +148,7 @@ public sealed class UpgradeToolsTests
         Assert.Equal("1.1", await apt.GetVersionAsync("alpha"));
         Assert.Contains(
             "The update deletes the earlier snapshot jarvis-00000001 of dns (101).",
-            plan.GetProperty("warnings").EnumerateArray().Select(w => w.GetString())
+            plan.GetWarningTexts().EnumerateArray().Select(w => w.GetString())
         );
         Assert.Equal(
             [.. earlier.Skip(1), answer.GetProperty("snapshot").GetString()!],

@@ -182,7 +182,7 @@ public sealed class PowerToolsTests(SharedServers shared) : IClassFixture<Shared
         [
             .. (await rig.CallAsync(tool, args, dryRun: true))
                 .Answer.GetProperty("plan")
-                .GetProperty("warnings")
+                .GetWarningTexts()
                 .EnumerateArray()
                 .Select(w => w.GetString()!),
         ];

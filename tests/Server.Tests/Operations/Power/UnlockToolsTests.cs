@@ -46,7 +46,7 @@ public sealed class UnlockToolsTests
             var plan = (
                 await rig.Tools.CallAsync("unlock_guest", new { guest = vmid }, dryRun: true)
             ).Answer.GetProperty("plan");
-            Assert.Contains(plan.GetProperty("warnings").EnumerateArray(), w =>
+            Assert.Contains(plan.GetWarningTexts().EnumerateArray(), w =>
                 w.GetString()!.Contains($"`{command}`", StringComparison.Ordinal)
             );
             Assert.False(File.Exists(log) && File.ReadAllText(log).Contains(command, StringComparison.Ordinal));

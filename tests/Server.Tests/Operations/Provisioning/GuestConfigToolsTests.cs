@@ -1,5 +1,4 @@
 using System.Net;
-using System.Text.Json;
 
 namespace Jarvis.Server.Tests.Operations.Provisioning;
 
@@ -40,7 +39,6 @@ public sealed class GuestConfigToolsTests
         Assert.Equal(oldConfig.GetProperty("memory").ToString(), newConfig.GetProperty("memory").ToString());
         var report = answer.GetProperty("result");
         Assert.Equal(["cores"], report.GetProperty("waitForNextStart").EnumerateArray().Select(k => k.GetString()));
-        Assert.Equal(JsonValueKind.Null, report.GetProperty("snapshot").ValueKind);
         var after = await rig.GetGuestStatesAsync();
         Assert.EndsWith(" current", after[104], StringComparison.Ordinal);
         Assert.Equal(before.Where(g => g.Key != 104), after.Where(g => g.Key != 104));

@@ -76,11 +76,6 @@ export const pages: readonly PageDefinition[] = [
     () => import('../../features/problems/ProblemsPage.tsx'),
   ),
   clusterPage(
-    'incidents',
-    ['/c/$cluster/incidents/{-$id}', '/incidents/{-$id}'],
-    () => import('../../features/problems/IncidentsRedirect.tsx'),
-  ),
-  clusterPage(
     'updates',
     ['/c/$cluster/updates/{-$tab}', '/updates/{-$tab}'],
     () => import('../../features/updates/UpdatesPage.tsx'),

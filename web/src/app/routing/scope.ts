@@ -20,12 +20,9 @@ const SCOPED_PAGES = new Map<string, ScopedPage>([
   ['backups', 'backups'],
   ['updates', 'updates'],
   ['problems', 'problems'],
-  ['incidents', 'problems'],
   ['activity', 'activity'],
-  ['feed', 'activity'],
   ['tasks', 'tasks'],
   ['automation', 'automation'],
-  ['runbooks', 'automation'],
 ])
 
 /** Returns the list page that a path belongs to, or null if the page shows no cluster data. */

@@ -133,7 +133,7 @@ it('shows an operator the delivery log without edit buttons', async () => {
         {
           id: 1,
           title: 'Critical: web crashed',
-          path: '/incidents/i1',
+          path: '/problems/i1',
           channel: 'Phone',
           state: 'sent',
           attempts: 2,
@@ -146,7 +146,7 @@ it('shows an operator the delivery log without edit buttons', async () => {
   })
   renderWithProviders(<NotificationSettings />)
   const link = await screen.findByRole('link', { name: 'Critical: web crashed' })
-  expect(link.getAttribute('href')).toBe('/incidents/i1')
+  expect(link.getAttribute('href')).toBe('/problems/i1')
   expect(screen.getByRole('img', { name: 'Sent' })).toBeTruthy()
   expect(screen.queryByRole('button', { name: /Test|Edit|Remove|Add|Save/ })).toBeNull()
 })

@@ -9,7 +9,6 @@ import { useNoticeStore } from '../../lib/noticeStore.ts'
 import { usePathname } from '../../lib/routing/navigation.ts'
 import { useSessionStore } from '../auth/store.ts'
 import { useHealthStore } from '../clusters/healthStore.ts'
-import IncidentsRedirect from './IncidentsRedirect.tsx'
 import { refreshProblems, subscribeToProblems } from './live.ts'
 import { ProblemMarker } from './ProblemMarker.tsx'
 import ProblemsPage from './ProblemsPage.tsx'
@@ -132,17 +131,6 @@ it('reloads the problems when the health state changes', async () => {
   expect(await screen.findByText('2 open')).toBeTruthy()
   session.abort()
   await subscription
-})
-
-it.each([
-  ['/incidents', '', undefined, '/problems'],
-  ['/incidents?alert=a1', '', undefined, '/problems/a1'],
-  ['/incidents/i1', '', 'i1', '/problems/i1'],
-  ['/c/a/incidents', 'a', undefined, '/c/a/problems'],
-  ['/c/a/incidents/i1', 'a', 'i1', '/c/a/problems/i1'],
-])('redirects %s', async (path, cluster, id, expected) => {
-  renderWithProviders(<IncidentsRedirect cluster={cluster} params={id ? { id } : {}} />, { path })
-  await expectPath(expected)
 })
 
 it('shows the history of a backup server’s problem, which has no cluster', async () => {

@@ -23,7 +23,7 @@ internal static class RecommendationFormatter
         var more = count > MaxListed ? $"And {count - MaxListed} more. " : "";
         return $"{DisplayFormat.Pluralize(count, "recommendation is", "recommendations are")} open:\n\n"
             + $"{string.Join('\n', lines)}\n\n"
-            + $"{more}[Problems]({DashboardLinks.Incidents}) has the fixes.{result.DescribeUnavailable()}";
+            + $"{more}[Problems]({DashboardLinks.Problems}) has the fixes.{result.DescribeUnavailable()}";
     }
 
     public static string DescribeJarvisUpdate(JsonElement result)

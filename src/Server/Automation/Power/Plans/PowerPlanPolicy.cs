@@ -49,7 +49,7 @@ internal static class PowerPlanPolicy
         DateTimeOffset now
     )
     {
-        var previous = outage?.Cuts ?? UpsCut.FromEarlierRelease(outage, settings);
+        var previous = outage?.Cuts ?? [];
         var bootedAt = facts.BootedAt > outage?.BootedAt ? facts.BootedAt : outage?.BootedAt ?? facts.BootedAt;
         var cuts = supply
             .Upses.Select(ups =>

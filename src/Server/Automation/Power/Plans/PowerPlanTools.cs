@@ -56,21 +56,23 @@ internal sealed class PowerPlanTools(
     {
         var liveCluster = planner.GetCluster(cluster);
         var approval = run.ScheduleApproval ?? throw new InvalidOperationException("The power plan is not approved.");
-        var saved = await store.UpdateAsync(liveCluster.Key, current => current with { Plan = new(
+        var saved = await store.UpdateAsync(liveCluster.Key, current =>
+            current with
+            {
+                Plan = new(
                     approval,
                     run.Caller.Person!,
                     run.Caller.AccountId,
                     time.GetUtcNow(),
                     current.Plan?.Mode ?? PowerPlanMode.ReportOnly
-                )
-                {
-                    RulesVersion = StoredPowerPlan.CurrentRulesVersion,
-                },
+                ),
                 // After a restart, a shutdown can be due before Jarvis has found its own guest again.
                 Shutdown = current.Shutdown with
                 {
                     JarvisGuest = surveyor.FindJarvis(liveCluster, current.Shutdown).Guest,
-                } });
+                },
+            }
+        );
         var summary = $"Set up the power plan of {liveCluster.Entry.Name}.";
         reporter.PublishChange(liveCluster.Key, run.Caller.Person, summary);
         await run.VerifyAsync(async token =>

@@ -50,7 +50,6 @@ internal sealed class PowerPlanWorker(
             {
                 await upses.LoadAsync(cancellationToken);
                 await EvaluateAsync(cluster, plan, settings.Outage, cancellationToken);
-                await AnnounceRulesAsync(cluster, plan);
             }
         }
     }
@@ -122,28 +121,6 @@ internal sealed class PowerPlanWorker(
         }
 
         await SaveAsync(cluster, outage);
-    }
-
-    /// <summary>A plan of an earlier release keeps its settings and approval, but follows the present rules.</summary>
-    private async Task AnnounceRulesAsync(LiveCluster cluster, StoredPowerPlan plan)
-    {
-        if (plan.RulesVersion >= StoredPowerPlan.CurrentRulesVersion)
-        {
-            return;
-        }
-
-        await settingsStore.UpdateAsync(cluster.Key, settings =>
-            settings with
-            {
-                Plan = settings.Plan is { } saved
-                    ? saved with
-                    {
-                        RulesVersion = StoredPowerPlan.CurrentRulesVersion,
-                    }
-                    : null,
-            }
-        );
-        reporter.PublishNewRules(cluster, plan is { Mode: PowerPlanMode.Armed, DisabledReason: null });
     }
 
     /// <summary>Whether a run is still going. Asks it to pause if the power has changed.</summary>

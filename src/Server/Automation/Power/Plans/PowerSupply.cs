@@ -33,7 +33,7 @@ internal sealed record PowerSupply(IReadOnlyList<UpsStatus> Upses, int Required)
 
     /// <summary>Whether enough UPSes have had mains power for so long that their cuts are over.</summary>
     public bool IsStable(PowerOutage outage) =>
-        ListOnMains().Count(ups => outage.Cuts?.Any(cut => cut.Ups == ups.Key) is not true) >= Required;
+        ListOnMains().Count(ups => !outage.Cuts.Any(cut => cut.Ups == ups.Key)) >= Required;
 
     /// <summary>Returns how many of the open cuts, oldest first, the other UPSes make up for.</summary>
     public int CountToleratedFailures(IReadOnlyList<UpsCut> open, DateTimeOffset now)

@@ -12,12 +12,6 @@ internal sealed record StoredPowerPlan(
     PowerPlanMode Mode
 )
 {
-    /// <summary>Raised when the same settings begin to decide differently. Owners are notified once.</summary>
-    public const int CurrentRulesVersion = 1;
-
-    /// <summary>The version of the rules that the owner knows.</summary>
-    public int RulesVersion { get; init; }
-
     /// <summary>Why the plan can never run again. Null if it can.</summary>
     public string? DisabledReason { get; init; }
 
@@ -39,8 +33,8 @@ internal sealed record StoredPowerPlan(
 /// <summary>A power cut, from its beginning until the power plan has nothing left to do.</summary>
 internal sealed record PowerOutage(DateTimeOffset StartedAt)
 {
-    /// <summary>The UPSes that are on battery, or just were. Null in a record of an earlier release.</summary>
-    public IReadOnlyList<UpsCut>? Cuts { get; init; }
+    /// <summary>The UPSes that are on battery, or just were.</summary>
+    public IReadOnlyList<UpsCut> Cuts { get; init; } = [];
 
     /// <summary>Whether the plan's other UPSes have so far made up for those on battery, so that the outage has not begun.</summary>
     public bool IsBridged { get; init; }

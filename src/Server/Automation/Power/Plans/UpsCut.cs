@@ -22,18 +22,4 @@ internal sealed record UpsCut(string Ups, DateTimeOffset LastSeenAt)
 
     /// <summary>When NUT ordered the shutdown, if that order still counted at <see cref="LastSeenAt"/>.</summary>
     public DateTimeOffset? OrderedAt { get; init; }
-
-    /// <summary>An earlier release stored the cut of the plan's only UPS in the outage itself.</summary>
-    public static IReadOnlyList<UpsCut> FromEarlierRelease(PowerOutage? outage, PowerPlanSettings settings) =>
-        outage?.OnBatterySince is { } since
-            ?
-            [
-                new(settings.Ups, since)
-                {
-                    Since = since,
-                    SilentDueAt = since,
-                    ShutdownReason = outage.ShutdownReason,
-                },
-            ]
-            : [];
 }

@@ -24,11 +24,10 @@ const isFreeSpaceNote = (warning: ShownWarning) => isNote(warning) && warning.ca
 
 const withoutNotes = (warnings: readonly ShownWarning[]) => warnings.filter((warning) => !isNote(warning))
 
-/** The plan's `warningDetails` repeat `warnings`, and include the notes of a job's steps. */
+/** The plan's `warningDetails` include the notes of a job's steps. */
 const serializeWithoutNotes = (plan: ShownPlan) =>
   JSON.stringify({
     ...plan,
-    warnings: null,
     warningDetails: withoutNotes(plan.warningDetails),
     steps: plan.steps?.map((step) => ({ ...step, warnings: withoutNotes(step.warnings) })),
   })

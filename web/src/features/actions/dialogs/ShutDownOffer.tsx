@@ -26,7 +26,7 @@ export function ShutDownOffer({ request, runningAction }: Props) {
   return (
     <Notice title="The guest is running" tone="warn" banner>
       <div className="stack">
-        {plan && <p>{[plan.summary, ...plan.warnings].join(' ')}</p>}
+        {plan && <p>{[plan.summary, ...plan.warningDetails.map(({ text }) => text)].join(' ')}</p>}
         <ErrorMessage error={preview && !plan ? preview.why : null} />
         <ActionError error={error ?? shutDown.error} />
         <div>

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace Jarvis.Safety.Tests.Approvals;
 
-public sealed class StoredPlanTests : IDisposable
+public sealed class FactsMigrationTests : IDisposable
 {
     private const string Guest101 = """{"guest":101}""";
     private static readonly NamedTarget Web = new("lab", Kind.Guest, "101", "web");
@@ -67,7 +67,10 @@ public sealed class StoredPlanTests : IDisposable
     public async Task An_old_request_has_targets_and_a_bare_reason_and_can_be_withdrawn()
     {
         var approval = await ReadOldAsync("Reboot pve1.");
-        _rig.Tamper("UPDATE approvals SET state = 2, reason = 'the request was withdrawn'");
+        _rig.Tamper(
+            "UPDATE approvals SET state = 2, reason = 'the request was withdrawn', plan = json_remove(plan, '$.bareReason')"
+        );
+        Upgrade();
 
         var target = Assert.Single(approval.Plan.Targets);
         Assert.Equal(new("lab", Kind.Node, "pve1", null), target.Target);
@@ -86,7 +89,7 @@ public sealed class StoredPlanTests : IDisposable
     [InlineData("storage pve1/local (local) in lab", "lab", Kind.Storage, "pve1/local", "local")]
     [InlineData("volume local:backup/a.zst (on pve1) in lab", "lab", Kind.Volume, "local:backup/a.zst", "on pve1")]
     [InlineData("entity lock.front (Front door)", null, Kind.Entity, "lock.front", "Front door")]
-    public void The_label_in_an_old_audit_row_gives_its_target(
+    public async Task The_label_in_an_old_audit_row_gives_its_target(
         string label,
         string? cluster,
         Kind kind,
@@ -95,8 +98,12 @@ public sealed class StoredPlanTests : IDisposable
     )
     {
         var payload = new JsonObject { ["targets"] = new JsonArray(label, "something else") };
+        await _rig.Invoke("start_vm", Guest101, Rig.Otto);
+        _rig.Tamper($"DROP TRIGGER payloads_stay; UPDATE payloads SET text = '{payload.ToJsonString()}'");
 
-        Assert.Equal([new(cluster, kind, id, name)], AuditTargets.Read(payload));
+        Upgrade();
+
+        Assert.Equal([new(cluster, kind, id, name)], Assert.Single(_rig.Kernel.Audit.ReadActions()).TargetDetails);
     }
 
     [Fact]
@@ -104,6 +111,7 @@ public sealed class StoredPlanTests : IDisposable
     {
         var old = await _rig.Invoke("start_vm", Guest101, Rig.Otto);
         _rig.Tamper("DROP TRIGGER payloads_stay; UPDATE payloads SET text = json_remove(text, '$.targetDetails')");
+        Upgrade();
         var current = await _rig.Invoke("start_vm", Guest101, Rig.Otto);
         await _rig.Invoke("start_vm", """{"guest":102}""", Rig.Otto);
 
@@ -111,6 +119,48 @@ public sealed class StoredPlanTests : IDisposable
 
         Assert.Equal([current.AuditId, old.AuditId], actions.Select(action => action.Id));
         Assert.All(actions, action => Assert.Equal("web", Assert.Single(action.TargetDetails).Name));
+    }
+
+    [Theory]
+    [InlineData("""{"text":"Stopped.","cause":"Cancelled","cancelledBy":"key:a"}""", CauseCode.Cancelled, "key:a")]
+    [InlineData("""{"text":"The script says: bob cancelled it.","cause":null}""", null, null)]
+    [InlineData("""{"text":"x","cause":"CauseOfALaterRelease"}""", null, null)]
+    [InlineData("""{"text":"It was stopped: person:ann cancelled it."}""", CauseCode.Cancelled, "person:ann")]
+    [InlineData("""{"text":"The server ended while it ran."}""", CauseCode.Interrupted, null)]
+    [InlineData("""{"text":"The task failed."}""", null, null)]
+    public async Task Only_an_outcome_without_a_stored_cause_gets_it_from_its_text(
+        string payload,
+        CauseCode? cause,
+        string? actor
+    )
+    {
+        var run = await _rig.Invoke("start_vm", Guest101, Rig.Otto);
+        _rig.Tamper($"DROP TRIGGER payloads_stay; UPDATE payloads SET text = '{payload}'");
+        Upgrade();
+
+        var outcome = _rig.Kernel.Audit.ReadSupplemented(run.AuditId).Single(row => row.Part is AuditPart.Outcome);
+
+        Assert.Equal(new(cause, actor), RunEnding.Read(JsonNode.Parse(outcome.Text!)!.AsObject()));
+        Assert.Equal(payload, _rig.Kernel.Audit.Of(run.AuditId)[^1].Text);
+    }
+
+    [Fact]
+    public async Task The_supplement_of_a_payload_is_deleted_with_it()
+    {
+        await _rig.Invoke("start_vm", Guest101, Rig.Otto);
+        _rig.Tamper("DROP TRIGGER payloads_stay; UPDATE payloads SET text = json_remove(text, '$.targetDetails')");
+        Upgrade();
+        Assert.Equal("1", $"{_rig.QueryDatabase("SELECT count(*) FROM payload_supplements")}");
+
+        _rig.Tamper("DELETE FROM payloads");
+
+        Assert.Equal("0", $"{_rig.QueryDatabase("SELECT count(*) FROM payload_supplements")}");
+    }
+
+    private void Upgrade()
+    {
+        _rig.Tamper("PRAGMA user_version = 8");
+        _rig.Reopen();
     }
 
     /// <summary>Stores a request as an earlier release did, and reads it.</summary>
@@ -131,6 +181,7 @@ public sealed class StoredPlanTests : IDisposable
         _rig.Tamper(
             $"UPDATE approvals SET plan = '{plan.ToJsonString()}', why = 'This action requires approval: the assistant proposed it.'"
         );
+        Upgrade();
         return _rig.Kernel.Approvals.Find(waiting.Id)!;
     }
 }

@@ -6,7 +6,7 @@ namespace Jarvis.Safety;
 /// Reads a target from a plan or an audit row of a release that stored only its label. The patterns must not follow
 /// later changes of the labels.
 /// </summary>
-internal static partial class OldTargetLabel
+internal static partial class TargetLabelParser
 {
     /// <summary>"node pve1 of lab", "guest 102 (db) in lab" or "guest 102 of lab (db)".</summary>
     [GeneratedRegex(
@@ -37,7 +37,4 @@ internal static partial class OldTargetLabel
 
     public static List<NamedTarget> ParseAll(IEnumerable<string> labels) =>
         [.. labels.Select(Parse).OfType<NamedTarget>()];
-
-    /// <summary>The text with which every label of the target starts in the audit log.</summary>
-    public static string GetPrefix(Target target) => $"{target.Kind.ToString().ToLowerInvariant()} {target.Id} ";
 }

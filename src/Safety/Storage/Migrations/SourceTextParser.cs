@@ -6,7 +6,7 @@ namespace Jarvis.Safety;
 /// Reads a source of untrusted text from a release that stored only its description. The pattern must not follow later
 /// changes of that description.
 /// </summary>
-internal static partial class OldSourceReader
+internal static partial class SourceTextParser
 {
     /// <summary>"get_journal of node pve1 of lab".</summary>
     [GeneratedRegex(@"\A(?<tool>[a-z_]+) of (?<targets>.+)\z")]
@@ -14,6 +14,6 @@ internal static partial class OldSourceReader
 
     public static UntrustedSource Read(string text) =>
         ToolCall.Match(text) is { Success: true } call
-            ? new(text, call.Groups["tool"].Value, OldTargetLabel.ParseAll(call.Groups["targets"].Value.Split(", ")))
+            ? new(text, call.Groups["tool"].Value, TargetLabelParser.ParseAll(call.Groups["targets"].Value.Split(", ")))
             : UntrustedSource.FromText(text);
 }

@@ -2,7 +2,7 @@ namespace Jarvis.Safety;
 
 internal static class SafetySchema
 {
-    public const int Version = 8;
+    public const int Version = 9;
 
     /// <summary>
     /// Migration n upgrades the database from version n to n + 1. Never edit a migration that has been released.
@@ -22,7 +22,25 @@ internal static class SafetySchema
         "ALTER TABLE runs ADD COLUMN undo TEXT; ALTER TABLE runs ADD COLUMN undone_by TEXT; "
             + "UPDATE runs SET text = json_set(text, '$.undo.args.undo_of', audit) "
             + "WHERE CASE WHEN json = 1 AND json_valid(text) THEN json_type(text, '$.undo.args') = 'object' END",
+        PayloadSupplements + RenamedResultFields,
     ];
+
+    /// <summary>
+    /// The fields that <see cref="FactsMigration"/> adds to payloads, outside the hash chain. The view has both.
+    /// </summary>
+    private const string PayloadSupplements = """
+        CREATE TABLE IF NOT EXISTS payload_supplements(seq INTEGER PRIMARY KEY, fields TEXT NOT NULL);
+        CREATE TRIGGER IF NOT EXISTS supplements_follow AFTER DELETE ON payloads
+            BEGIN DELETE FROM payload_supplements WHERE seq = old.seq; END;
+        CREATE VIEW IF NOT EXISTS supplemented_payloads AS
+            SELECT seq, COALESCE((SELECT json_patch(p.text, fields) FROM payload_supplements s WHERE s.seq = p.seq), text) AS text
+            FROM payloads p;
+        """;
+
+    private const string RenamedResultFields = """
+        UPDATE runs SET text = replace(replace(text, '"told":', '"detail":'), '{"what":', '{"description":')
+            WHERE json = 1 AND instr(text, '"told":') > 0;
+        """;
 
     private const string Tables = """
         CREATE TABLE approvals(

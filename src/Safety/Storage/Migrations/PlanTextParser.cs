@@ -7,7 +7,7 @@ namespace Jarvis.Safety;
 /// Recovers the facts of an approval from the texts that an earlier release stored. The wording here must not follow
 /// later changes of those texts.
 /// </summary>
-internal static partial class OldApprovalReader
+internal static partial class PlanTextParser
 {
     private const string WithdrawnReason = "the request was withdrawn";
 
@@ -26,7 +26,7 @@ internal static partial class OldApprovalReader
     [GeneratedRegex(@"(?<name>[\w.-]+) \((?<vmid>[0-9]{1,9})\)")]
     private static partial Regex GuestName { get; }
 
-    public static StoredPlan Complete(StoredPlan stored, string why, string? reason)
+    public static StoredPlan Complete(StoredPlan stored, string why, string reason)
     {
         var plan = stored.Plan;
         plan = plan with
@@ -52,8 +52,8 @@ internal static partial class OldApprovalReader
     private static ShownTarget Complete(ShownTarget target) =>
         target with
         {
-            Target = OldTargetLabel.Parse(target.Text),
-            Dependents = OldTargetLabel.ParseAll(target.Holds),
+            Target = TargetLabelParser.Parse(target.Text),
+            Dependents = TargetLabelParser.ParseAll(target.Holds),
         };
 
     private static PlanSubject? FindSubject(ShownPlan plan)

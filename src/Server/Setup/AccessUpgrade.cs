@@ -1,0 +1,119 @@
+using Jarvis.Server.Apps.Storage;
+using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Auth.WallDisplays;
+using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Hosting;
+using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Workers;
+using Microsoft.EntityFrameworkCore;
+
+namespace Jarvis.Server.Setup;
+
+/// <summary>
+/// Completes the rows of release 0.3.0 from the event log, which a migration of <c>jarvis.db</c> cannot read. Only the
+/// log tells an administrator's choice from a value that an upgrade wrote. Until then, the stricter value applies.
+/// </summary>
+internal sealed class AccessUpgrade(
+    AppDb db,
+    EventLog events,
+    AppDiscoveryStore discovery,
+    AccountStore accounts,
+    WallTokenStore wallTokens,
+    WallTokenService wallService,
+    IHostApplicationLifetime lifetime,
+    WorkerSupervisor supervisor
+) : Worker(supervisor, "data upgrade")
+{
+    /// <summary>The migration sets this field where it closes app logs. The next save removes it.</summary>
+    private const string ClosedLogsMarker = "\"logsWereOpen\":";
+    private static readonly TimeSpan MaxEventDelay = TimeSpan.FromSeconds(10);
+
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        await ConfirmSignInPolicyAsync(cancellationToken);
+        await ReopenAppLogsAsync(cancellationToken);
+        await AssignWallOwnersAsync(cancellationToken);
+    }
+
+    /// <summary>After a failure, the next start tries again.</summary>
+    protected override async Task WorkAsync(CancellationToken stoppingToken)
+    {
+        await lifetime.WaitUntilStartedAsync(stoppingToken);
+        await RunStepAsync(RunAsync, stoppingToken);
+    }
+
+    private async Task ConfirmSignInPolicyAsync(CancellationToken cancellationToken)
+    {
+        var isUnconfirmed = await db.ReadAsync(
+            context => context.Set<SignInPolicyEntity>().Any(row => !row.IsChosen),
+            cancellationToken
+        );
+        if (isUnconfirmed && await events.ReadAfterAsync(0, "auth.policy-changed", 1, cancellationToken) is not [])
+        {
+            await db.WriteAsync(
+                context => context.Set<SignInPolicyEntity>().ExecuteUpdate(s => s.SetProperty(e => e.IsChosen, true)),
+                cancellationToken
+            );
+        }
+    }
+
+    private async Task ReopenAppLogsAsync(CancellationToken cancellationToken)
+    {
+        var rows = await db.ReadAsync(context => context.Set<AppDiscoveryEntity>().ToList(), cancellationToken);
+        foreach (var row in rows.Where(row => row.Json.Contains(ClosedLogsMarker, StringComparison.Ordinal)))
+        {
+            var saves = await events.ReadAfterAsync(0, "app.settings", EventQuery.MaxLimit, cancellationToken);
+            var values = saves.Where(save => save.Event.Cluster == row.Cluster).Select(ReadLogAccess).ToList();
+
+            // A save from before the setting existed shows that an upgrade opened them, unless they were closed since.
+            var wasChosen = !values.Contains(null) || values.Contains(false);
+            await discovery.LoadAsync(cancellationToken);
+            var settings = discovery.Get(row.Cluster) with { LogsForViewers = wasChosen };
+            await discovery.SaveAsync(row.Cluster, settings, cancellationToken);
+        }
+    }
+
+    private static bool? ReadLogAccess(EventRow save) =>
+        save.Event.Data is { } data && data.TryGetProperty("logsForViewers", out var value) ? value.GetBoolean() : null;
+
+    /// <summary>Revokes the links of deleted accounts. A link whose event has expired stays without an owner.</summary>
+    private async Task AssignWallOwnersAsync(CancellationToken cancellationToken)
+    {
+        var tokens = await wallTokens.ListWallTokensAsync(cancellationToken);
+        foreach (var token in tokens.Where(token => token.Owner is null))
+        {
+            if (await FindCreatorAsync(token, cancellationToken) is not { } creator)
+            {
+                continue;
+            }
+
+            // A later account with the same name did not create the link.
+            if ((await accounts.FindAccountAsync(creator, cancellationToken))?.CreatedAt <= token.CreatedAt)
+            {
+                await wallTokens.SetOwnerAsync(token.Id, creator, cancellationToken);
+            }
+            else
+            {
+                await wallService.RemoveAsync(token.Id, "Jarvis", cancellationToken);
+            }
+        }
+    }
+
+    private async Task<string?> FindCreatorAsync(WallTokenView token, CancellationToken cancellationToken)
+    {
+        var page = await events.ReadAsync(
+            new()
+            {
+                Type = "wall.added",
+                From = token.CreatedAt,
+                To = token.CreatedAt + MaxEventDelay,
+            },
+            cancellationToken
+        );
+        // The text of an old event is deleted, but its actor remains.
+        var named = page.Items.LastOrDefault(row =>
+            row.Event.Summary.EndsWith($" token {token.Name}", StringComparison.Ordinal)
+        );
+        return (named ?? page.Items.MinBy(row => row.Id))?.Event.Actor;
+    }
+}
