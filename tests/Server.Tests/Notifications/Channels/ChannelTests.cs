@@ -47,7 +47,7 @@ public sealed class ChannelTests
         Assert.Equal(JsonValueKind.False, received.GetProperty("html").ValueKind);
         Assert.Contains("Exit code of QEMU: 137", received.GetProperty("text").GetString(), StringComparison.Ordinal);
         Assert.Contains(
-            $"{rig.Server.Address}incidents/i1",
+            $"{rig.Server.Address}problems/i1",
             received.GetProperty("text").GetString(),
             StringComparison.Ordinal
         );
