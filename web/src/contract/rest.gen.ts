@@ -2492,44 +2492,6 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
-    readonly "/api/cluster": {
-        readonly parameters: {
-            readonly query?: never;
-            readonly header?: never;
-            readonly path?: never;
-            readonly cookie?: never;
-        };
-        /** The full state. */
-        readonly get: {
-            readonly parameters: {
-                readonly query?: {
-                    readonly key?: string | null;
-                };
-                readonly header?: never;
-                readonly path?: never;
-                readonly cookie?: never;
-            };
-            readonly requestBody?: never;
-            readonly responses: {
-                /** @description OK */
-                readonly 200: {
-                    headers: {
-                        readonly [name: string]: unknown;
-                    };
-                    content: {
-                        readonly "application/json": components["schemas"]["ClusterResponse"];
-                    };
-                };
-            };
-        };
-        readonly put?: never;
-        readonly post?: never;
-        readonly delete?: never;
-        readonly options?: never;
-        readonly head?: never;
-        readonly patch?: never;
-        readonly trace?: never;
-    };
     readonly "/api/cluster/at": {
         readonly parameters: {
             readonly query?: never;
@@ -2537,7 +2499,7 @@ export interface paths {
             readonly path?: never;
             readonly cookie?: never;
         };
-        /** The state at a past time, as far as it was recorded. */
+        /** The state of the only cluster at a past time, as far as it was recorded. */
         readonly get: {
             readonly parameters: {
                 readonly query: {
@@ -2569,165 +2531,6 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
-    readonly "/api/nodes/{node}": {
-        readonly parameters: {
-            readonly query?: never;
-            readonly header?: never;
-            readonly path?: never;
-            readonly cookie?: never;
-        };
-        /** One node. */
-        readonly get: {
-            readonly parameters: {
-                readonly query?: {
-                    readonly key?: string | null;
-                };
-                readonly header?: never;
-                readonly path: {
-                    readonly node: string;
-                };
-                readonly cookie?: never;
-            };
-            readonly requestBody?: never;
-            readonly responses: {
-                /** @description OK */
-                readonly 200: {
-                    headers: {
-                        readonly [name: string]: unknown;
-                    };
-                    content: {
-                        readonly "application/json": components["schemas"]["NodeDetail"];
-                    };
-                };
-            };
-        };
-        readonly put?: never;
-        readonly post?: never;
-        readonly delete?: never;
-        readonly options?: never;
-        readonly head?: never;
-        readonly patch?: never;
-        readonly trace?: never;
-    };
-    readonly "/api/guests/{vmid}": {
-        readonly parameters: {
-            readonly query?: never;
-            readonly header?: never;
-            readonly path?: never;
-            readonly cookie?: never;
-        };
-        /** One guest. */
-        readonly get: {
-            readonly parameters: {
-                readonly query?: {
-                    readonly key?: string | null;
-                };
-                readonly header?: never;
-                readonly path: {
-                    readonly vmid: number;
-                };
-                readonly cookie?: never;
-            };
-            readonly requestBody?: never;
-            readonly responses: {
-                /** @description OK */
-                readonly 200: {
-                    headers: {
-                        readonly [name: string]: unknown;
-                    };
-                    content: {
-                        readonly "application/json": components["schemas"]["GuestDetail"];
-                    };
-                };
-            };
-        };
-        readonly put?: never;
-        readonly post?: never;
-        readonly delete?: never;
-        readonly options?: never;
-        readonly head?: never;
-        readonly patch?: never;
-        readonly trace?: never;
-    };
-    readonly "/api/observer": {
-        readonly parameters: {
-            readonly query?: never;
-            readonly header?: never;
-            readonly path?: never;
-            readonly cookie?: never;
-        };
-        /** Proxmox API usage. */
-        readonly get: {
-            readonly parameters: {
-                readonly query?: {
-                    readonly key?: string | null;
-                };
-                readonly header?: never;
-                readonly path?: never;
-                readonly cookie?: never;
-            };
-            readonly requestBody?: never;
-            readonly responses: {
-                /** @description OK */
-                readonly 200: {
-                    headers: {
-                        readonly [name: string]: unknown;
-                    };
-                    content: {
-                        readonly "application/json": components["schemas"]["ApiUsageResponse"];
-                    };
-                };
-            };
-        };
-        readonly put?: never;
-        readonly post?: never;
-        readonly delete?: never;
-        readonly options?: never;
-        readonly head?: never;
-        readonly patch?: never;
-        readonly trace?: never;
-    };
-    readonly "/api/metrics/{target}": {
-        readonly parameters: {
-            readonly query?: never;
-            readonly header?: never;
-            readonly path?: never;
-            readonly cookie?: never;
-        };
-        /** History of node/NAME, guest/VMID or storage/ID. */
-        readonly get: {
-            readonly parameters: {
-                readonly query?: {
-                    readonly key?: string | null;
-                    readonly range?: string | null;
-                };
-                readonly header?: never;
-                readonly path: {
-                    readonly target: string;
-                };
-                readonly cookie?: never;
-            };
-            readonly requestBody?: never;
-            readonly responses: {
-                /** @description OK */
-                readonly 200: {
-                    headers: {
-                        readonly [name: string]: unknown;
-                    };
-                    content: {
-                        readonly "application/json": components["schemas"]["MetricsResponse"];
-                    };
-                };
-            };
-        };
-        readonly put?: never;
-        readonly post?: never;
-        readonly delete?: never;
-        readonly options?: never;
-        readonly head?: never;
-        readonly patch?: never;
-        readonly trace?: never;
-    };
     readonly "/api/clusters/{key}": {
         readonly parameters: {
             readonly query?: never;
@@ -2735,7 +2538,7 @@ export interface paths {
             readonly path?: never;
             readonly cookie?: never;
         };
-        /** The full state of the cluster with this key. */
+        /** The full state of a cluster. */
         readonly get: {
             readonly parameters: {
                 readonly query?: never;
@@ -2821,7 +2624,7 @@ export interface paths {
             readonly path?: never;
             readonly cookie?: never;
         };
-        /** The state of the cluster with this key at a past time, as far as it was recorded. */
+        /** The state of a cluster at a past time, as far as it was recorded. */
         readonly get: {
             readonly parameters: {
                 readonly query: {
@@ -2861,7 +2664,7 @@ export interface paths {
             readonly path?: never;
             readonly cookie?: never;
         };
-        /** One node of the cluster with this key. */
+        /** One node of a cluster. */
         readonly get: {
             readonly parameters: {
                 readonly query?: never;
@@ -2900,7 +2703,7 @@ export interface paths {
             readonly path?: never;
             readonly cookie?: never;
         };
-        /** One guest of the cluster with this key. */
+        /** One guest of a cluster. */
         readonly get: {
             readonly parameters: {
                 readonly query?: never;
@@ -2939,7 +2742,7 @@ export interface paths {
             readonly path?: never;
             readonly cookie?: never;
         };
-        /** Proxmox API usage of the cluster with this key. */
+        /** The Proxmox API usage of a cluster. */
         readonly get: {
             readonly parameters: {
                 readonly query?: never;
@@ -2977,7 +2780,7 @@ export interface paths {
             readonly path?: never;
             readonly cookie?: never;
         };
-        /** History of node/NAME, guest/VMID or storage/ID of the cluster with this key. */
+        /** The history of node/NAME, guest/VMID or storage/ID. */
         readonly get: {
             readonly parameters: {
                 readonly query?: {
@@ -12255,7 +12058,7 @@ export interface components {
             /** @description A one-sentence description for users. */
             readonly summary: string;
             /** @description The measurements and facts that raised the alert. */
-            readonly why: readonly components["schemas"]["Evidence"][];
+            readonly evidence: readonly components["schemas"]["Evidence"][];
             readonly facts?: null | components["schemas"]["JsonElement"];
             /** @description Identifies the unrelated causes that share this alert, such as apps or sensors. Missing in data formats 1 to 3. */
             readonly causeKeys?: null | readonly string[];
@@ -12281,13 +12084,13 @@ export interface components {
             readonly problemId?: null | string;
         };
         /**
-         * @description A page of alerts, newest first. Pass `Next` as `before` to get the next page. `trouble` is the reason
+         * @description A page of alerts, newest first. Pass `Next` as `before` to get the next page. `error` is the reason
          *     why alerts cannot be raised, if any.
          */
         readonly AlertPage: {
             readonly items: readonly components["schemas"]["Alert"][];
             readonly next: null | string;
-            readonly trouble: null | string;
+            readonly error: null | string;
         };
         /** @enum {string} */
         readonly AlertSeverity: "warning" | "critical";
@@ -12521,7 +12324,7 @@ export interface components {
             readonly plan: components["schemas"]["ShownPlan"];
             readonly seen: string;
             /** Format: date-time */
-            readonly askedAt: string;
+            readonly requestedAt: string;
             /** Format: date-time */
             readonly expiresAt: string;
             /** Format: date-time */
@@ -12817,13 +12620,13 @@ export interface components {
             /** @description The reason, 5 to 500 characters. It is recorded and shown to all users. */
             readonly reason: string;
         };
-        /** @description An active break-glass session. `yours` is true if it is the current session. */
+        /** @description An active break-glass session. `isOwnSession` is true if it is the current session. */
         readonly BreakGlassView: {
             readonly user: string;
             readonly reason: string;
             /** Format: date-time */
             readonly until: string;
-            readonly yours: boolean;
+            readonly isOwnSession: boolean;
         };
         /** @description A bridge or an SDN vnet. */
         readonly BridgeOption: {
@@ -12904,9 +12707,9 @@ export interface components {
             /** @description All cameras, with their display names and whether each is an entrance. */
             readonly cameras: readonly components["schemas"]["CameraView"][];
             /** @description Whether Frigate pushes events over MQTT. */
-            readonly told: boolean;
+            readonly usesMqtt: boolean;
             /** @description Why no events arrive over MQTT. */
-            readonly brokerTrouble: null | string;
+            readonly brokerError: null | string;
         };
         /**
          * @description A camera. `Still`, `Live` and `Playlist` are signed URLs that need no token and are valid for at
@@ -12941,9 +12744,9 @@ export interface components {
             /** @description The Frigate version. */
             readonly version: null | string;
             /** @description Why the cameras are unavailable; null if they are available. */
-            readonly trouble: null | string;
+            readonly error: null | string;
             /** @description True if Frigate pushes events over MQTT; otherwise it is polled every five seconds. */
-            readonly told: boolean;
+            readonly usesMqtt: boolean;
             /** @description The cameras, in Frigate's order. */
             readonly cameras: readonly components["schemas"]["CameraView"][];
         };
@@ -13067,9 +12870,9 @@ export interface components {
             /** @description The IDs of stored secrets to delete. */
             readonly forget?: readonly string[];
         };
-        /** @description The result of a successful test: the service's response (`said`) and the duration. */
+        /** @description The result of a successful test: the service's response and the duration. */
         readonly ChannelTestResult: {
-            readonly said: string;
+            readonly response: string;
             /** Format: int64 */
             readonly milliseconds: number;
         };
@@ -13220,7 +13023,7 @@ export interface components {
             readonly name: string;
             /** Format: date-time */
             readonly observedAt: null | string;
-            readonly blind: boolean;
+            readonly isUnreachable: boolean;
             readonly quorate: null | boolean;
             /** Format: int32 */
             readonly nodes: number;
@@ -13241,7 +13044,7 @@ export interface components {
         };
         /**
          * @description A cluster in the REST API. CPU is a fraction, sizes are in bytes and uptime is in seconds. Null means unknown.
-         *     `blindSince` is the time since which the cluster has been unreachable. `trouble` is the current error, or
+         *     `unreachableSince` is the time since which the cluster has been unreachable. `error` is the current error, or
          *     null.
          */
         readonly ClusterResponse: {
@@ -13251,10 +13054,10 @@ export interface components {
             readonly sequence: number;
             /** Format: date-time */
             readonly observedAt: null | string;
-            readonly blind: boolean;
+            readonly isUnreachable: boolean;
             /** Format: date-time */
-            readonly blindSince: null | string;
-            readonly trouble: null | string;
+            readonly unreachableSince: null | string;
+            readonly error: null | string;
             readonly quorate: null | boolean;
             readonly version: null | string;
             readonly access: null | components["schemas"]["AccessView"];
@@ -13309,7 +13112,7 @@ export interface components {
             readonly token: string;
         };
         /**
-         * @description What a token can see of a cluster; a value is null if the token cannot see it. `cure` lists the commands that
+         * @description What a token can see of a cluster; a value is null if the token cannot see it. `fixCommands` lists the commands that
          *     grant the missing privileges.
          */
         readonly ConnectionTestResponse: {
@@ -13326,7 +13129,7 @@ export interface components {
             readonly canSeeGuests: boolean;
             readonly canSeeStorage: boolean;
             readonly missing: readonly string[];
-            readonly cure: readonly string[];
+            readonly fixCommands: readonly string[];
             readonly access: components["schemas"]["TokenAccess"];
             /**
              * Format: int32
@@ -13445,7 +13248,7 @@ export interface components {
          * @enum {string}
          */
         readonly DeliveryState: "waiting" | "sending" | "sent" | "failed" | "dropped";
-        /** @description A delivery as shown to users. `said` is the service's last response. */
+        /** @description A delivery as shown to users. `response` is the service's last response. */
         readonly DeliveryView: {
             /** Format: int64 */
             readonly id: number;
@@ -13459,7 +13262,7 @@ export interface components {
             readonly at: string;
             /** Format: date-time */
             readonly dueAt: null | string;
-            readonly said: null | string;
+            readonly response: null | string;
         };
         readonly DemoPowerRequest: {
             /** @description True cuts the simulated mains power, and false restores it. */
@@ -13669,14 +13472,11 @@ export interface components {
             readonly newest: number;
         };
         readonly EventView: Hubs.EventView;
-        /**
-         * @description An observed value (`seen`) with its label (`what`) and its threshold or expected value (`limit`),
-         *     formatted for display.
-         */
+        /** @description An observed value with its label and its threshold or expected value, formatted for display. */
         readonly Evidence: {
-            readonly what: string;
-            readonly seen: string;
-            readonly limit: null | string;
+            readonly label: string;
+            readonly value: string;
+            readonly expected: null | string;
             /** Format: date-time */
             readonly at: null | string;
             /** @description What the value is. The label is only for display. */
@@ -13714,7 +13514,7 @@ export interface components {
              * Format: int32
              * @description The number of training images; null before Frigate 0.16.
              */
-            readonly pictures: null | number;
+            readonly imageCount: null | number;
             readonly last: null | components["schemas"]["DetectionView"];
         };
         /** @description Known faces and recent unrecognized people. */
@@ -13738,7 +13538,7 @@ export interface components {
             /** @description A one-sentence description for users. */
             readonly summary: string;
             /** @description The evidence for the finding. */
-            readonly why: readonly components["schemas"]["Evidence"][];
+            readonly evidence: readonly components["schemas"]["Evidence"][];
             /** @description The kind of finding in a few words. Null for a kind that this version does not know. */
             readonly title: null | string;
             /** @description Why the finding matters. Null for a kind that this version does not know. */
@@ -13770,13 +13570,13 @@ export interface components {
             readonly reason?: null | string;
         };
         /**
-         * @description The unfixed findings, most important first, and each cluster's latest report. `roundAt` is when the last health
+         * @description The unfixed findings, most important first, and each cluster's latest report. `lastCheckAt` is when the last health
          *     check finished, or null before the first.
          */
         readonly FindingPage: {
             readonly items: readonly components["schemas"]["Finding"][];
             /** Format: date-time */
-            readonly roundAt: null | string;
+            readonly lastCheckAt: null | string;
             readonly reports: readonly components["schemas"]["HealthScanReport"][];
         };
         /** @enum {string} */
@@ -14121,7 +13921,7 @@ export interface components {
             /** Format: int32 */
             readonly alerts: number;
             /** @description A summary of the most important points, in a few sentences. */
-            readonly words: string;
+            readonly summary: string;
             /** @description The language model that wrote the summary, or null if none was used. */
             readonly model: null | string;
             /**
@@ -14191,7 +13991,7 @@ export interface components {
         };
         /**
          * @description The state of a cluster at a past time. `ObservedFrom` is the time of the baseline that it was reconstructed
-         *     from, `blindSince` is set if the cluster was unreachable, and `Gaps` describes missing data.
+         *     from, `unreachableSince` is set if the cluster was unreachable, and `Gaps` describes missing data.
          */
         readonly HistoricalClusterState: {
             readonly cluster: string;
@@ -14200,7 +14000,7 @@ export interface components {
             /** Format: date-time */
             readonly observedFrom: string;
             /** Format: date-time */
-            readonly blindSince: null | string;
+            readonly unreachableSince: null | string;
             readonly quorate: null | boolean;
             readonly nodes: {
                 readonly [key: string]: string;
@@ -14240,12 +14040,12 @@ export interface components {
          * @enum {string}
          */
         readonly HomeLink: "none" | "connecting" | "online" | "offline";
-        /** @description The state of the Home Assistant connection and when it last changed. `why` is the error, if any. */
+        /** @description The state of the Home Assistant connection and when it last changed. `reason` is the error, if any. */
         readonly HomeLinkView: {
             readonly state: components["schemas"]["HomeLink"];
             /** Format: date-time */
             readonly since: string;
-            readonly why: null | string;
+            readonly reason: null | string;
             readonly name: string;
             readonly version: string;
             readonly simulated: boolean;
@@ -14300,7 +14100,7 @@ export interface components {
             readonly unit: string;
             readonly thermostats: readonly components["schemas"]["ThermostatView"][];
             readonly locks: readonly components["schemas"]["LockView"][];
-            readonly things: readonly components["schemas"]["HomeEntityView"][];
+            readonly entities: readonly components["schemas"]["HomeEntityView"][];
             readonly people: readonly components["schemas"]["PersonView"][];
             readonly presence: boolean;
         };
@@ -14429,7 +14229,7 @@ export interface components {
             /** @description What to do about the likely cause. */
             readonly nextStep?: null | string;
             /** @description The cause and confidence from a language model's investigation. It is always labeled as model output. */
-            readonly guess: null | string;
+            readonly modelCause: null | string;
             readonly runbook: null | string;
             readonly proposal: null | components["schemas"]["ProposedCall"];
             /** @description Alternative tool calls that users can run under their own account. */
@@ -14627,12 +14427,12 @@ export interface components {
             /** Format: double */
             readonly outputPerMillion: number;
         };
-        /** @description Whether a channel accepted its last message (`taken`), and its response (`said`). */
+        /** @description Whether a channel accepted its last message, and its response. */
         readonly LastDeliveryAttempt: {
             /** Format: date-time */
             readonly at: string;
-            readonly taken: boolean;
-            readonly said: string;
+            readonly accepted: boolean;
+            readonly response: string;
         };
         /** @enum {string} */
         readonly LockState: "locked" | "unlocked" | "locking" | "unlocking" | "jammed" | "open" | "unknown";
@@ -14939,7 +14739,7 @@ export interface components {
             readonly dailyTokens?: null | number;
             readonly key?: null | string;
             /** @description Saves the model without testing it. */
-            readonly untried?: boolean;
+            readonly skipTest?: boolean;
         };
         /** @description The result of a successful test conversation. Warnings name settings that probably need a change. */
         readonly ModelTestResult: {
@@ -14950,7 +14750,7 @@ export interface components {
             readonly warnings: readonly string[];
         };
         /**
-         * @description A configured model. The API key is never returned. `trouble` is the reason why the model is unavailable, or
+         * @description A configured model. The API key is never returned. `error` is the reason why the model is unavailable, or
          *     null if it is available. `hideNamesByAddress` says that `hideNames` is the default for the address. A
          *     `hosted` model does background work only with `allowBackground`.
          */
@@ -14971,7 +14771,7 @@ export interface components {
             readonly outputPerMillion: null | number;
             readonly hasKey: boolean;
             readonly hideNames: boolean;
-            readonly trouble: null | string;
+            readonly error: null | string;
             readonly thinking: components["schemas"]["ThinkingMode"];
             /** Format: int32 */
             readonly dailyTokens: null | number;
@@ -15023,12 +14823,12 @@ export interface components {
             };
         };
         /**
-         * @description The monitor's status per cluster. `Stopped` is the kill switch. `trouble` is the reason why alerts and
+         * @description The monitor's status per cluster. `Stopped` is the kill switch. `error` is the reason why alerts and
          *     fixes are suspended, if any.
          */
         readonly MonitorStatus: {
             readonly stopped: boolean;
-            readonly trouble: null | string;
+            readonly error: null | string;
             readonly clusters: readonly components["schemas"]["MonitoredCluster"][];
         };
         readonly MonitoredCluster: {
@@ -15061,7 +14861,7 @@ export interface components {
              * Format: date-time
              * @description When nodes and guests were last evaluated, or null before the first evaluation.
              */
-            readonly lookedAt: null | string;
+            readonly lastEvaluatedAt: null | string;
         };
         /** @description A target with its name at the time of the call, as plans and the audit log record it. */
         readonly NamedTarget: {
@@ -15290,7 +15090,7 @@ export interface components {
             readonly fingerprint?: null | string;
             readonly broker?: null | components["schemas"]["BrokerRequest"];
             /** @description Saves the settings without testing the connection. */
-            readonly untried?: boolean;
+            readonly skipTest?: boolean;
         };
         /** @description The Frigate connection settings. Passwords are never returned. */
         readonly NvrView: {
@@ -15366,11 +15166,11 @@ export interface components {
         readonly OAuthRedirect: {
             readonly url: string;
         };
-        /** @description A tool call with its JSON arguments and a description (`inWords`) in the imperative. */
+        /** @description A tool call with its JSON arguments and a description in the imperative. */
         readonly OfferedFix: {
             readonly tool: string;
             readonly arguments: string;
-            readonly inWords: string;
+            readonly description: string;
         };
         /** @description The start of an authorization code flow. */
         readonly OidcAuthorization: {
@@ -15737,13 +15537,13 @@ export interface components {
             /** @description apk or dnf, whose updates only a guest update installs. Null for apt. */
             readonly packageManager: null | string;
         };
-        /** @description A resident. If the presence is unknown, the state is null and `why` gives the reason. */
+        /** @description A resident. If the presence is unknown, the state is null and `reason` gives the reason. */
         readonly PersonView: {
             readonly name: string;
             readonly state: null | components["schemas"]["PresenceState"];
             /** Format: date-time */
             readonly since: null | string;
-            readonly why: null | string;
+            readonly reason: null | string;
         };
         /** @description A guest, which need not exist anymore, or another item such as a backup job. */
         readonly PlanSubject: {
@@ -15760,7 +15560,7 @@ export interface components {
             readonly approvalId: string;
             /** Format: date-time */
             readonly expiresAt: string;
-            readonly inWords: string;
+            readonly description: string;
         };
         /**
          * @description The safety rules that administrators set at run time. Its protections add to those in the configuration, and its
@@ -15829,7 +15629,7 @@ export interface components {
             /** @description The two-person rules from the configuration. */
             readonly configuredTwoPersons: readonly components["schemas"]["TargetRule"][];
             /** @description The nodes or guests on which this server was detected to run. They are also protected. */
-            readonly own: readonly components["schemas"]["TargetRule"][];
+            readonly selfProtected: readonly components["schemas"]["TargetRule"][];
             /** @description Changes with any rule or tool. Requests made under another version can no longer run. */
             readonly version: string;
             /** @description The user who set the policy, or null if only the configuration applies. */
@@ -16160,11 +15960,11 @@ export interface components {
             readonly count: number;
             readonly error: null | string;
         };
-        /** @description A tool call with its JSON arguments and a description (`inWords`) in the imperative. */
+        /** @description A tool call with its JSON arguments and a description in the imperative. */
         readonly ProposedCall: {
             readonly tool: string;
             readonly arguments: string;
-            readonly inWords: string;
+            readonly description: string;
         };
         /** @description A protected node or guest that a shutdown affects. */
         readonly ProtectedResource: {
@@ -16434,14 +16234,14 @@ export interface components {
             /** @description The progress or error of the operation. Null if there is nothing to add. */
             readonly detail: null | string;
         };
-        /** @description A running call. `mine` is true if the current caller started it. */
+        /** @description A running call. `isOwnRun` is true if the current caller started it. */
         readonly RunView: {
             readonly auditId: string;
             readonly tool: string;
             readonly targets: string;
             readonly tier: components["schemas"]["Tier"];
             readonly actor: string;
-            readonly mine: boolean;
+            readonly isOwnRun: boolean;
             /** Format: date-time */
             readonly at: string;
             readonly progress: null | components["schemas"]["RunProgress"];
@@ -16470,7 +16270,7 @@ export interface components {
             /** @description The gate's verdict for the current user. */
             readonly verdict: null | string;
             /** @description The reason for the verdict. */
-            readonly why: null | string;
+            readonly reason: null | string;
             readonly plan: null | components["schemas"]["ShownPlan"];
             /** @description The facts that the call is based on. */
             readonly evidence: readonly components["schemas"]["Evidence"][];
@@ -16524,12 +16324,12 @@ export interface components {
             readonly resolved: boolean;
         };
         /**
-         * @description The result of starting a runbook manually. It either runs under the audit ID or waits for the approval. `why`
+         * @description The result of starting a runbook manually. It either runs under the audit ID or waits for the approval. `reason`
          *     is the reason for the verdict.
          */
         readonly RunbookStarted: {
             readonly verdict: string;
-            readonly why: string;
+            readonly reason: string;
             readonly auditId: string;
             readonly approvalId: null | string;
         };
@@ -16543,7 +16343,7 @@ export interface components {
             readonly name: string;
             readonly summary: string;
             /** @description The kind of alert that the runbook fixes. */
-            readonly cures: string;
+            readonly alertKind: string;
             readonly tool: string;
             /**
              * Format: int32
@@ -17103,18 +16903,14 @@ export interface components {
             readonly subject: null | components["schemas"]["PlanSubject"];
             readonly changes: readonly components["schemas"]["Change"][];
             readonly targets: readonly components["schemas"]["ShownTarget"][];
-            readonly warnings: readonly string[];
-            /** @description The same warnings with their severities. Those of an earlier release have the default severity. */
             readonly warningDetails: readonly components["schemas"]["ShownWarning"][];
             readonly duration: null | string;
             readonly undo: null | string;
             /** @description The sources of untrusted text that were read before the call was requested. */
-            readonly askedAfterReading: readonly string[];
-            /** @description The same sources with their tools and targets. */
             readonly untrustedSources: readonly components["schemas"]["UntrustedSource"][];
             /** @description The model's own explanation. It is not verified. */
             readonly modelSays: null | string;
-            /** @description The steps of a job, or null for other calls. IReadOnlyList&lt;ShownTarget&gt; ShownPlan.Targets and IReadOnlyList&lt;string&gt; ShownPlan.Warnings include those of all steps. */
+            /** @description The steps of a job, or null for other calls. IReadOnlyList&lt;ShownTarget&gt; ShownPlan.Targets and IReadOnlyList&lt;ShownWarning&gt; ShownPlan.WarningDetails include those of all steps. */
             readonly steps?: null | readonly components["schemas"]["ShownStep"][];
         };
         /** @description A step of a job as it is shown to the approver. */
@@ -17392,7 +17188,7 @@ export interface components {
             readonly acceptedAt: null | string;
             readonly offered: null | components["schemas"]["HostKey"];
             /** @description The last connection error, a warning from the last test, or null. */
-            readonly trouble: null | string;
+            readonly error: null | string;
             /**
              * @description A command to paste into a root shell on the node. It creates the account and prints the host keys for
              *     verification. Null unless the node's key is from the configuration.
@@ -17716,9 +17512,9 @@ export interface components {
             /** Format: double */
             readonly target: null | number;
             /** Format: double */
-            readonly least: number;
+            readonly min: number;
             /** Format: double */
-            readonly most: number;
+            readonly max: number;
             readonly modes: readonly string[];
         };
         /**
@@ -18041,7 +17837,7 @@ export interface components {
         /** @description Data that the health check could not read, so the checks that need it did not run. */
         readonly UnreadAuditData: {
             /** @description The data, such as `package repositories`. */
-            readonly what: string;
+            readonly source: string;
             /**
              * Format: int32
              * @description The number of failed reads.
@@ -18063,10 +17859,10 @@ export interface components {
             readonly source: string;
             readonly reason: string;
         };
-        /** @description A storage (`NAME` when shared, else `NODE/NAME`) that could not be read. `why` is the error. */
+        /** @description A storage (`NAME` when shared, else `NODE/NAME`) that could not be read. `reason` is the error. */
         readonly UnreadableStorage: {
             readonly storage: string;
-            readonly why: string;
+            readonly reason: string;
         };
         /** @description The origin of untrusted text that a turn has read. */
         readonly UntrustedSource: {
@@ -18299,7 +18095,7 @@ export interface components {
              */
             readonly brokenAt: null | number;
             /** @description A description of the problem. */
-            readonly why: null | string;
+            readonly reason: null | string;
         };
         readonly VmTemplateOption: {
             /** Format: int32 */

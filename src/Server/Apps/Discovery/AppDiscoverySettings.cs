@@ -16,9 +16,6 @@ internal sealed record AppDiscoverySettings(
     [Limit("Longest interval of app discovery that you can set")]
     public const int MaxIntervalMinutes = 60;
 
-    /// <summary>False in the row of an earlier release, where an upgrade may have set <see cref="LogsForViewers"/>.</summary>
-    public bool IsLogAccessChosen { get; init; }
-
     public static AppDiscoverySettings CreateDefault(bool enabled) => new(enabled);
 
     /// <summary>Apps print passwords in forms that no pattern recognizes.</summary>

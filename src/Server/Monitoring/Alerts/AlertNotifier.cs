@@ -1,5 +1,4 @@
 using System.Text.Json;
-using System.Text.Json.Serialization;
 using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Problems;
 using Jarvis.Server.Notifications;
@@ -61,7 +60,7 @@ internal sealed class AlertNotifier() : EventNotifier("alert")
     private static bool IsOutcome(Evidence item) => item.Kind is EvidenceKind.Failure or EvidenceKind.State;
 
     private static Notification Create(EventRow row, AlertEventData alert) =>
-        CreateBasic(row, alert.ProblemId ?? alert.Id, NotificationKind.Problem, DashboardLinks.Alert(alert.Id)) with
+        CreateBasic(row, alert.ProblemId ?? alert.Id, NotificationKind.Problem, DashboardLinks.Problem(alert.Id)) with
         {
             Severity = ParseSeverity(alert.Severity),
             Part = alert.Id,
@@ -94,7 +93,6 @@ internal sealed record AlertEventData
     public required string Summary { get; init; }
 
     /// <summary>The evidence for the alert.</summary>
-    [JsonPropertyName("why")]
     public IReadOnlyList<Evidence>? Evidence { get; init; }
     public DateTimeOffset? ClearedAt { get; init; }
     public string? AcknowledgedBy { get; init; }

@@ -37,7 +37,7 @@ internal sealed class IncidentNotifier() : EventNotifier("incident")
             row,
             incident.ProblemId ?? incident.PrimaryAlertId,
             NotificationKind.Problem,
-            DashboardLinks.Incident(incident.Id)
+            DashboardLinks.Problem(incident.Id)
         ) with
         {
             Severity = AlertNotifier.ParseSeverity(incident.Severity),
@@ -133,7 +133,6 @@ internal sealed record IncidentEventData
 
     public string? NextStep { get; init; }
 
-    [JsonPropertyName("guess")]
     public string? ModelCause { get; init; }
     public ProposalEventData? Proposal { get; init; }
 
@@ -155,4 +154,4 @@ internal sealed record IncidentEventData
     public bool IsProposed => string.Equals(State, "proposed", StringComparison.OrdinalIgnoreCase);
 }
 
-internal sealed record ProposalEventData([property: JsonPropertyName("inWords")] string Description);
+internal sealed record ProposalEventData(string Description);

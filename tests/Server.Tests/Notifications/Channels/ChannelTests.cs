@@ -25,7 +25,7 @@ public sealed class ChannelTests
 
         var result = await rig.SendAsync(HttpMethod.Post, $"/channels/{mail}/test");
 
-        Assert.Contains("OK", result.GetProperty("said").GetString(), StringComparison.Ordinal);
+        Assert.Contains("OK", result.GetProperty("response").GetString(), StringComparison.Ordinal);
         await rig.WaitUntilAsync(() => smtp.Received.Count > 0, TimeSpan.Zero);
         Assert.Equal(
             "[Jarvis] Test notification for Mail",
@@ -47,7 +47,7 @@ public sealed class ChannelTests
         Assert.Equal(JsonValueKind.False, received.GetProperty("html").ValueKind);
         Assert.Contains("Exit code of QEMU: 137", received.GetProperty("text").GetString(), StringComparison.Ordinal);
         Assert.Contains(
-            $"{rig.Server.Address}incidents/i1",
+            $"{rig.Server.Address}problems/i1",
             received.GetProperty("text").GetString(),
             StringComparison.Ordinal
         );
@@ -188,7 +188,7 @@ public sealed class ChannelTests
         await rig.WaitUntilAsync(() => push.Received.Count == 1);
         var received = push.Received[0];
         Assert.Equal(
-            ("Critical: web (101) crashed", "/incidents/i1", "a-i1"),
+            ("Critical: web (101) crashed", "/problems/i1", "a-i1"),
             (
                 received.GetProperty("message").GetProperty("title").GetString(),
                 received.GetProperty("message").GetProperty("href").GetString(),
@@ -257,7 +257,7 @@ public sealed class ChannelTests
 
             Assert.Equal(
                 "Success",
-                (await rig.SendAsync(HttpMethod.Post, $"/channels/{right}/test")).GetProperty("said").GetString()
+                (await rig.SendAsync(HttpMethod.Post, $"/channels/{right}/test")).GetProperty("response").GetString()
             );
             Assert.Contains(
                 "rejected the message",

@@ -22,7 +22,7 @@ const gotify = {
   name: 'Phone',
   values: { url: 'https://gotify.lan' },
   secrets: ['token'],
-  last: { at: '2026-06-01T12:00:00Z', taken: false, said: 'HTTP 401 Unauthorized' },
+  last: { at: '2026-06-01T12:00:00Z', accepted: false, response: 'HTTP 401 Unauthorized' },
 }
 const route = {
   name: 'Everything',
@@ -133,20 +133,20 @@ it('shows an operator the delivery log without edit buttons', async () => {
         {
           id: 1,
           title: 'Critical: web crashed',
-          path: '/incidents/i1',
+          path: '/problems/i1',
           channel: 'Phone',
           state: 'sent',
           attempts: 2,
           at: '2026-06-01T12:00:00Z',
           dueAt: null,
-          said: 'HTTP 200',
+          response: 'HTTP 200',
         },
       ],
     },
   })
   renderWithProviders(<NotificationSettings />)
   const link = await screen.findByRole('link', { name: 'Critical: web crashed' })
-  expect(link.getAttribute('href')).toBe('/incidents/i1')
+  expect(link.getAttribute('href')).toBe('/problems/i1')
   expect(screen.getByRole('img', { name: 'Sent' })).toBeTruthy()
   expect(screen.queryByRole('button', { name: /Test|Edit|Remove|Add|Save/ })).toBeNull()
 })
