@@ -69,7 +69,7 @@ public sealed class FrigateHost : IAsyncDisposable
         var frigate = new VirtualFrigate(options, clock);
         var streamCounts = new ConcurrentDictionary<string, int>();
         var requestCounts = new ConcurrentDictionary<string, int>();
-        var videos = new SimulatedGo2RtcApi(frigate, clock);
+        var videos = new SimulatedGo2RtcApi(clock);
         var api = new SimulatedFrigateApi(frigate, options, clock, streamCounts, requestCounts, videos);
         app.UseWebSockets();
         app.Run(api.ServeAsync);

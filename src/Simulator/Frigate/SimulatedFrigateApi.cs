@@ -19,11 +19,9 @@ internal sealed class SimulatedFrigateApi(
 {
     private const string Cookie = "frigate_token";
     private const int MaxBodyBytes = 4096;
-    private const int MaxCachedClips = 8;
     private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(5);
     private readonly string token = Convert.ToHexString(RandomNumberGenerator.GetBytes(24));
     private readonly ConcurrentDictionary<string, (DateTimeOffset At, string Body)> cache = new();
-    private readonly ConcurrentDictionary<string, Lazy<byte[]>> clips = new(StringComparer.Ordinal);
 
     private bool IsAtLeast(string version) => string.CompareOrdinal(options.Version, version) >= 0;
 
@@ -78,16 +76,13 @@ internal sealed class SimulatedFrigateApi(
                 ? SendJsonAsync(http, () => ToEventJson(trackedObject))
                 : SendErrorAsync(http, 404, "Event not found"),
             ["events", var id, "thumbnail.jpg"] => Find(id) is { } trackedObject
-                ? SendJpegAsync(http, SceneRenderer.RenderThumbnail(trackedObject, 175))
+                ? SendJpegAsync(http, CameraRecordings.GetThumbnail(trackedObject.Camera, trackedObject.Label))
                 : SendErrorAsync(http, 404, "Event not found"),
             ["events", var id, "snapshot.jpg"] => Find(id) is { } trackedObject
-                ? SendJpegAsync(
-                    http,
-                    SceneRenderer.RenderJpeg(trackedObject.Camera, trackedObject.BestFrameAt, [trackedObject], 720)
-                )
+                ? SendJpegAsync(http, CameraRecordings.GetPicture(trackedObject.Camera, trackedObject.Label))
                 : SendErrorAsync(http, 404, "Event not found"),
             ["events", var id, "clip.mp4"] => Find(id) is { } trackedObject && HasClip(trackedObject)
-                ? SendClipAsync(http, trackedObject)
+                ? SendClipAsync(http)
                 : SendErrorAsync(http, 404, "Clip not available"),
             [var camera, "latest.jpg"] when VirtualFrigate.Cameras.Contains(camera) => LatestAsync(http, camera),
             [var camera] when VirtualFrigate.Cameras.Contains(camera) => StreamAsync(http, camera),
@@ -100,14 +95,9 @@ internal sealed class SimulatedFrigateApi(
     private bool HasClip(VirtualTrackedObject trackedObject) => frigate.Now >= trackedObject.End;
 
     /// <summary>Supports range requests before 0.15. From 0.15 the clip is streamed without a content length.</summary>
-    private async Task SendClipAsync(HttpContext http, VirtualTrackedObject trackedObject)
+    private async Task SendClipAsync(HttpContext http)
     {
-        if (clips.Count > MaxCachedClips)
-        {
-            clips.Clear();
-        }
-
-        var clip = clips.GetOrAdd(trackedObject.Id, _ => new(() => SceneRenderer.RenderClip(trackedObject))).Value;
+        var clip = CameraRecordings.Clip;
         await (
             IsAtLeast("0.15")
                 ? Results.Stream(body => body.WriteAsync(clip, http.RequestAborted).AsTask(), "video/mp4")
@@ -150,10 +140,9 @@ internal sealed class SimulatedFrigateApi(
     private JsonObject ToEventJson(VirtualTrackedObject trackedObject)
     {
         var face = trackedObject.FaceAt(frigate.Now);
-        var (x, ground, objectHeight) = SceneRenderer.GetPosition(trackedObject, trackedObject.BestFrameAt);
         var data = new JsonObject
         {
-            ["box"] = new JsonArray(x - (objectHeight / 6), ground - objectHeight, objectHeight / 3, objectHeight),
+            ["box"] = new JsonArray(0.47, 0.34, 0.17, 0.52),
             ["score"] = trackedObject.Score,
             ["top_score"] = trackedObject.Score,
             ["type"] = "object",
@@ -284,17 +273,13 @@ internal sealed class SimulatedFrigateApi(
         );
 
     private Task LatestAsync(HttpContext http, string camera) =>
-        GetRequestedHeight(http, 720) is var height and > 0
-            ? SendJpegAsync(
-                http,
-                SceneRenderer.RenderJpeg(camera, frigate.Now, frigate.GetVisibleObjects(camera, frigate.Now), height)
-            )
+        HasValidHeight(http)
+            ? SendJpegAsync(http, GetCurrentPicture(camera))
             : SendErrorAsync(http, 400, "Invalid height / width requested");
 
     private async Task StreamAsync(HttpContext http, string camera)
     {
         var fps = int.TryParse(http.Request.Query["fps"], out var requestedFps) ? Math.Clamp(requestedFps, 1, 30) : 3;
-        var height = GetRequestedHeight(http, 360);
         streamCounts.AddOrUpdate(camera, 1, (_, count) => count + 1);
         http.Response.ContentType = "multipart/x-mixed-replace; boundary=frame";
         using var timer = new PeriodicTimer(TimeSpan.FromSeconds(1.0 / fps), clock);
@@ -307,15 +292,7 @@ internal sealed class SimulatedFrigateApi(
                     "--frame\r\nContent-Type: image/jpeg\r\n\r\n"u8.ToArray(),
                     http.RequestAborted
                 );
-                await http.Response.Body.WriteAsync(
-                    SceneRenderer.RenderJpeg(
-                        camera,
-                        frigate.Now,
-                        frigate.GetVisibleObjects(camera, frigate.Now),
-                        height
-                    ),
-                    http.RequestAborted
-                );
+                await http.Response.Body.WriteAsync(GetCurrentPicture(camera), http.RequestAborted);
                 await http.Response.Body.WriteAsync("\r\n\r\n"u8.ToArray(), http.RequestAborted);
                 await http.Response.Body.FlushAsync(http.RequestAborted);
             } while (await timer.WaitForNextTickAsync(http.RequestAborted));
@@ -326,15 +303,13 @@ internal sealed class SimulatedFrigateApi(
         }
     }
 
-    private int GetRequestedHeight(HttpContext http, int defaultHeight)
-    {
-        if (http.Request.Query[IsAtLeast("0.15") ? "height" : "h"].FirstOrDefault() is not { } text)
-        {
-            return defaultHeight;
-        }
+    private byte[] GetCurrentPicture(string camera) =>
+        CameraRecordings.GetPicture(camera, frigate.GetVisibleObjects(camera, frigate.Now).FirstOrDefault()?.Label);
 
-        return int.TryParse(text, out var height) && height > 0 ? Math.Clamp(height, 90, 1080) : 0;
-    }
+    /// <summary>The stored pictures have one size, so the requested height has no other effect.</summary>
+    private bool HasValidHeight(HttpContext http) =>
+        http.Request.Query[IsAtLeast("0.15") ? "height" : "h"].FirstOrDefault() is not { } text
+        || (int.TryParse(text, out var height) && height > 0);
 
     private bool IsAuthenticated(HttpRequest request) =>
         options.User is null

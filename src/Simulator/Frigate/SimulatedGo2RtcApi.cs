@@ -8,12 +8,8 @@ namespace Jarvis.Simulator.Frigate;
 /// <summary>
 /// Simulates the live video API of go2rtc, which ships with Frigate: fragmented MP4 over a WebSocket.
 /// </summary>
-internal sealed class SimulatedGo2RtcApi(VirtualFrigate frigate, TimeProvider clock) : JsonWebSocketHandler
+internal sealed class SimulatedGo2RtcApi(TimeProvider clock) : JsonWebSocketHandler
 {
-    private const int Width = 848;
-    private const int Height = 480;
-    private const int FrameRate = 10;
-    private const int KeyframeInterval = 40;
     private const string Codec = "avc1.640029";
     private readonly ConcurrentDictionary<string, int> openCounts = new();
 
@@ -60,36 +56,21 @@ internal sealed class SimulatedGo2RtcApi(VirtualFrigate frigate, TimeProvider cl
     private async Task PlayAsync(WebSocket socket, string camera, CancellationToken cancellationToken)
     {
         var closed = ReadAsync(socket, cancellationToken);
-        var encoder = new H264Encoder(Width, Height);
-        await socket.SendAsync(
-            Mp4Writer.CreateInitSegment(encoder),
-            WebSocketMessageType.Binary,
-            true,
-            cancellationToken
-        );
-        using var timer = new PeriodicTimer(TimeSpan.FromSeconds(1.0 / FrameRate), clock);
-        for (var frameNumber = 0u; !closed.IsCompleted; frameNumber++)
+        using var segments = CameraRecordings.LoopVideo(camera).GetEnumerator();
+        await SendNextAsync();
+        using var timer = new PeriodicTimer(TimeSpan.FromSeconds(1.0 / CameraRecordings.FrameRate), clock);
+        while (!closed.IsCompleted)
         {
-            var isKeyframe = frameNumber % KeyframeInterval == 0;
-            var frame = encoder.Encode(
-                SceneRenderer.RenderPlanes(
-                    camera,
-                    frigate.Now,
-                    frigate.GetVisibleObjects(camera, frigate.Now),
-                    Width,
-                    Height
-                ),
-                isKeyframe
-            );
-            await socket.SendAsync(
-                Mp4Writer.CreateFragment(frame, isKeyframe, frameNumber, FrameRate),
-                WebSocketMessageType.Binary,
-                true,
-                cancellationToken
-            );
+            await SendNextAsync();
             await timer.WaitForNextTickAsync(cancellationToken);
         }
 
         await closed;
+
+        Task SendNextAsync()
+        {
+            segments.MoveNext();
+            return socket.SendAsync(segments.Current, WebSocketMessageType.Binary, true, cancellationToken);
+        }
     }
 }

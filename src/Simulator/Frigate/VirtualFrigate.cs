@@ -109,23 +109,13 @@ internal sealed class VirtualFrigate(FrigateHostOptions options, TimeProvider cl
         string? face,
         double recognitionDelay,
         TimeSpan duration,
-        ulong appearanceSeed
+        ulong seed
     )
     {
         var suffix = string.Concat(
-            Enumerable.Range(0, 6).Select(i => "abcdefghijklmnopqrstuvwxyz"[(int)((appearanceSeed >> (i * 5)) % 26)])
+            Enumerable.Range(0, 6).Select(i => "abcdefghijklmnopqrstuvwxyz"[(int)((seed >> (i * 5)) % 26)])
         );
         var id = string.Create(CultureInfo.InvariantCulture, $"{start.ToUnixTimeMilliseconds() / 1000.0:F6}-{suffix}");
-        return new(
-            id,
-            camera,
-            label,
-            face,
-            recognitionDelay,
-            start,
-            start + duration,
-            0.7 + (appearanceSeed % 280 / 1000.0),
-            appearanceSeed
-        );
+        return new(id, camera, label, face, recognitionDelay, start, start + duration, 0.7 + (seed % 280 / 1000.0));
     }
 }

@@ -11,12 +11,8 @@ internal sealed record VirtualTrackedObject(
     double RecognitionDelaySeconds,
     DateTimeOffset Start,
     DateTimeOffset End,
-    double Score,
-    ulong AppearanceSeed
+    double Score
 )
 {
-    /// <summary>The time of the best frame, which is used for the snapshot and thumbnail.</summary>
-    public DateTimeOffset BestFrameAt => Start + ((End - Start) * 0.45);
-
     public string? FaceAt(DateTimeOffset now) => now >= Start.AddSeconds(RecognitionDelaySeconds) ? Face : null;
 }

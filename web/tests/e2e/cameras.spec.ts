@@ -184,7 +184,6 @@ test('keeps a chat snapshot after a reload', async ({ page }) => {
   await page.getByLabel('Message').fill('take a picture of the garden')
   await page.getByLabel('Message').press('Enter')
   const image = page.getByRole('log').getByRole('img', { name: 'Garden' })
-  // Each snapshot contains a timestamp, so a new snapshot would differ.
   const readPixels = async () => {
     await expectImagesLoaded(page, '[role=log] figure')
     return image.evaluate((image) => {
@@ -198,6 +197,8 @@ test('keeps a chat snapshot after a reload', async ({ page }) => {
   const before = await readPixels()
   expect(before.length).toBeGreaterThan(10_000)
   await checkAccessibility(page, 'a snapshot in the chat')
+  // The simulated camera's picture never changes, so a new snapshot must fail.
+  await page.route(/latest\.jpg/, (route) => route.abort())
   await page.reload()
   expect(await readPixels()).toBe(before)
 })
