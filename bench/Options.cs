@@ -9,7 +9,7 @@ internal sealed record Options
 
     public bool List { get; private init; }
 
-    /// <summary>The names of scenarios or figures, or null for the scenarios that have a bound.</summary>
+    /// <summary>The names of scenarios or figures, or null for all scenarios.</summary>
     public IReadOnlyList<string>? Only { get; private init; }
 
     /// <summary>Uses the build output of this configuration instead of the published programs.</summary>

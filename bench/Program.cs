@@ -1,9 +1,7 @@
 using System.Runtime.InteropServices;
 using Jarvis.Bench;
-using Jarvis.Bench.Chat;
 using Jarvis.Bench.Reporting;
 using Jarvis.Bench.Scenarios;
-using Jarvis.Bench.Ssh;
 using Jarvis.Bench.Voice;
 
 if (await CrashTests.RunAsync(args, CancellationToken.None) is { } exitCode)
@@ -43,14 +41,11 @@ IReadOnlyList<Scenario> scenarios =
     .. HealthAuditBench.Scenarios,
     .. HostileInputBench.Scenarios,
     .. AlertLatencyBench.Scenarios,
-    .. CameraEventBench.Scenarios,
     .. ServiceCheckBench.Scenarios,
     .. ExternalBench.Scenarios,
-    .. ChatBench.Scenarios,
     .. BackupCoverageBench.Scenarios,
     .. AppDiscoveryBench.Scenarios,
     .. WatcherBench.Scenarios,
-    .. SshBench.Scenarios,
     .. VoiceBench.Scenarios,
     .. SpokenActionBench.Scenarios,
     .. LoadMatrixBench.Scenarios,
@@ -65,7 +60,12 @@ if (unmatched.Count > 0)
 }
 
 var boundedFigures = bounds.Where(b => b.Limit is not null).Select(b => b.Name).ToHashSet();
-var defaultScenarios = scenarios.Where(s => boundedFigures.Overlaps(s.Figures)).ToList();
+if (scenarios.FirstOrDefault(s => !boundedFigures.Overlaps(s.Figures)) is { } unbounded)
+{
+    Console.Error.WriteLine($"bench: no figure of the scenario {unbounded.Name} has a bound in bench/bounds.tsv.");
+    return 2;
+}
+
 var unknownFilter = options.Only?.FirstOrDefault(filter => !scenarios.Any(s => s.Matches(filter)));
 if (options.List || unknownFilter is not null)
 {
@@ -74,16 +74,15 @@ if (options.List || unknownFilter is not null)
         Console.Error.WriteLine($"bench: no scenario or figure matches {unknownFilter}. Available scenarios:");
     }
 
-    foreach (var scenario in scenarios.OrderByDescending(defaultScenarios.Contains))
+    foreach (var scenario in scenarios)
     {
-        var when = defaultScenarios.Contains(scenario) ? "default" : "on request";
-        Console.WriteLine($"{scenario.Name, -16} {when, -11} {string.Join(' ', scenario.Figures)}");
+        Console.WriteLine($"{scenario.Name, -16} {string.Join(' ', scenario.Figures)}");
     }
 
     return options.List ? 0 : 2;
 }
 
-var selected = options.Only is { } filters ? [.. scenarios.Where(s => filters.Any(s.Matches))] : defaultScenarios;
+var selected = options.Only is { } filters ? [.. scenarios.Where(s => filters.Any(s.Matches))] : scenarios;
 List<Figure> figures = [];
 List<string> failures = [];
 

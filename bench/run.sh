@@ -7,8 +7,7 @@ usage() {
   cat <<'USAGE'
 Usage: bench/run.sh [options]
 
-Runs the scenarios that have a bound in bench/bounds.tsv, and fails if a figure exceeds its bound. That takes about
-18 minutes after the build.
+Runs every scenario, and fails if a figure exceeds its bound in bench/bounds.tsv. Allow half an hour after the build.
 
   --check         also write docs/development/performance.md
   --only NAMES    measure these scenarios or figures instead, separated by commas; see --list

@@ -47,8 +47,7 @@ internal sealed class Report(IReadOnlyList<Bound> bounds, IReadOnlyList<Figure> 
             # Performance
 
             `bench/run.sh --check` measures these figures, writes this page and fails if a figure exceeds its bound in `bench/bounds.tsv`.
-            `--list` also names the scenarios without a bound, such as chat, voice, terminals and 50,000 guests. Run those with
-            `--only NAME`. Browser figures are in [Web UI performance](web-performance.md).
+            `--list` names the scenarios, and `--only NAME` runs one. Browser figures are in [Web UI performance](web-performance.md).
 
             ## Method
 

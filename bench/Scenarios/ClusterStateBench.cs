@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Net.Http.Headers;
 using System.Text.Json.Nodes;
 using Jarvis.Bench.Harness;
 using Jarvis.Bench.Reporting;
@@ -7,107 +6,10 @@ using MessagePack;
 
 namespace Jarvis.Bench.Scenarios;
 
-/// <summary>Measures the size and delivery latency of the cluster state.</summary>
+/// <summary>Measures the delivery latency of the cluster state.</summary>
 internal static class ClusterStateBench
 {
-    public static IEnumerable<Scenario> Scenarios =>
-        [
-            new(
-                "state",
-                ["state-wire", "state-rest-wire", "state-rest-plain", "state-rest-p95", "delta-all-500"],
-                StateSizeAsync
-            ),
-            new("first-state", ["first-state-2000"], FirstStateAsync),
-            new("fan-out", ["fan-out-p99"], FanOutAsync),
-        ];
-
-    private static async Task<IReadOnlyList<Figure>> StateSizeAsync(Rig rig, CancellationToken cancellationToken)
-    {
-        await using var simulator = await SimulatorProcess.StartFleetAsync(rig, 10, 500, cancellationToken);
-        await using var server = await ServerProcess.StartWithClusterAsync(rig, simulator, cancellationToken);
-        await server.SignInAsync(cancellationToken);
-        await using var dashboards = await DashboardClientGroup.OpenAsync(server, 1, cancellationToken);
-        await dashboards.WaitForSnapshotsAsync(cancellationToken);
-        await Rig.PauseAsync(rig.WarmUp, cancellationToken);
-
-        var uncompressedBytes = 0;
-        List<double> medians = [];
-        for (var round = 0; round < rig.Repetitions; round++)
-        {
-            List<double> latencies = [];
-            for (var i = 0; i < 200; i++)
-            {
-                var started = Stopwatch.GetTimestamp();
-                uncompressedBytes = (await server.Http.GetByteArrayAsync("/api/cluster", cancellationToken)).Length;
-                latencies.Add(Stopwatch.GetElapsedTime(started).TotalMilliseconds);
-                // Stays below the account's rate limit.
-                await Rig.PauseAsync(TimeSpan.FromMilliseconds(20), cancellationToken);
-            }
-
-            medians.Add(latencies.Percentile(0.95));
-        }
-
-        using var request = new HttpRequestMessage(HttpMethod.Get, "/api/cluster");
-        request.Headers.AcceptEncoding.Add(new StringWithQualityHeaderValue("br"));
-        request.Headers.AcceptEncoding.Add(new StringWithQualityHeaderValue("gzip"));
-        using var response = await server.Http.SendAsync(request, cancellationToken);
-        response.EnsureSuccessStatusCode();
-        var compressedBytes = (await response.Content.ReadAsByteArrayAsync(cancellationToken)).Length;
-
-        // The largest delta is scaled as if all guests had changed in that poll.
-        await Rig.PauseAsync(TimeSpan.FromSeconds(25), cancellationToken);
-        var largest = dashboards
-            .GetMessages("Delta")
-            .Where(d => !d.Content.IsEmpty)
-            .Select(d => (d.Bytes, Moved: CountChangedGuests(d)))
-            .MaxBy(d => d.Moved);
-        return
-        [
-            new("state-wire", dashboards.GetMessages("Snapshot").Max(s => s.Bytes) / 1000.0, "snapshot on the hub"),
-            new(
-                "state-rest-wire",
-                compressedBytes / 1000.0,
-                string.Join(' ', response.Content.Headers.ContentEncoding.DefaultIfEmpty("not compressed"))
-            ),
-            new("state-rest-plain", uncompressedBytes / 1000.0),
-            new("state-rest-p95", medians.Median(), $"median of {medians.Count} rounds of 200"),
-            new(
-                "delta-all-500",
-                largest.Moved == 0 ? double.NaN : largest.Bytes / 1000.0 * 500 / largest.Moved,
-                $"{largest.Bytes} bytes for {largest.Moved} changed guests, scaled to 500"
-            ),
-        ];
-    }
-
-    private static async Task<IReadOnlyList<Figure>> FirstStateAsync(Rig rig, CancellationToken cancellationToken)
-    {
-        await using var simulator = await SimulatorProcess.StartFleetAsync(rig, 40, 2_000, cancellationToken);
-        await using var server = await ServerProcess.StartWithClusterAsync(rig, simulator, cancellationToken);
-        await server.SignInAsync(cancellationToken);
-        await Rig.PauseAsync(rig.WarmUp, cancellationToken);
-        List<double> times = [];
-        for (var i = 0; i < rig.Repetitions; i++)
-        {
-            var first = new TaskCompletionSource<ReceivedMessage>(TaskCreationOptions.RunContinuationsAsynchronously);
-            var started = Stopwatch.GetTimestamp();
-            await using var client = await DashboardClient.OpenAsync(
-                server,
-                false,
-                a =>
-                {
-                    if (a.Target == "Snapshot")
-                    {
-                        first.TrySetResult(a);
-                    }
-                },
-                cancellationToken
-            );
-            var receivedMessage = await first.Task.WaitAsync(TimeSpan.FromSeconds(30), cancellationToken);
-            times.Add(Stopwatch.GetElapsedTime(started, receivedMessage.At).TotalMilliseconds);
-        }
-
-        return [new("first-state-2000", times.Median(), $"slowest {times.Max():0} ms")];
-    }
+    public static IEnumerable<Scenario> Scenarios => [new("fan-out", ["fan-out-p99"], FanOutAsync)];
 
     private static async Task<IReadOnlyList<Figure>> FanOutAsync(Rig rig, CancellationToken cancellationToken)
     {

@@ -12,15 +12,13 @@ internal static class LoadMatrixBench
 
     public static IEnumerable<Scenario> Scenarios =>
         [
-            Cell("matrix", nodes: 3, guests: 30, clients: 25),
-            Cell("matrix", nodes: 10, guests: 500, clients: 0),
-            Cell("matrix", nodes: 10, guests: 500, clients: 25),
-            Cell("matrix", nodes: 100, guests: 5_000, clients: 25),
-            // A group of its own: scenarios in one group run concurrently, and this one would disturb the others.
-            Cell("large", nodes: 250, guests: 50_000, clients: 1),
+            Cell(nodes: 3, guests: 30, clients: 25),
+            Cell(nodes: 10, guests: 500, clients: 0),
+            Cell(nodes: 10, guests: 500, clients: 25),
+            Cell(nodes: 100, guests: 5_000, clients: 25),
         ];
 
-    private static Scenario Cell(string group, int nodes, int guests, int clients)
+    private static Scenario Cell(int nodes, int guests, int clients)
     {
         var cell = $"{guests}.{clients}";
         List<string> figures = ["calls", "cadence", "cpu", "private", "rss"];
@@ -29,7 +27,7 @@ internal static class LoadMatrixBench
             figures.Add("delta");
         }
 
-        return new($"{group}.{cell}", [.. figures.Select(figure => $"{figure}.{cell}")], (rig, cancellationToken) =>
+        return new($"matrix.{cell}", [.. figures.Select(figure => $"{figure}.{cell}")], (rig, cancellationToken) =>
             CellAsync(rig, nodes, guests, clients, cell, cancellationToken)
         );
     }

@@ -6,8 +6,7 @@ namespace Jarvis.Bench.Scenarios;
 /// <summary>Measures the time until the server is ready, each time with an empty data folder.</summary>
 internal static class StartupBench
 {
-    public static IEnumerable<Scenario> Scenarios =>
-        [new("start", ["start-ready"], StartAsync), new("demo", ["demo-ready", "demo-private", "demo-rss"], DemoAsync)];
+    public static IEnumerable<Scenario> Scenarios => [new("start", ["start-ready"], StartAsync)];
 
     private static async Task<IReadOnlyList<Figure>> StartAsync(Rig rig, CancellationToken cancellationToken)
     {
@@ -20,28 +19,5 @@ internal static class StartupBench
         }
 
         return [new("start-ready", seconds.Median(), $"slowest {seconds.Max():0.00} s")];
-    }
-
-    private static async Task<IReadOnlyList<Figure>> DemoAsync(Rig rig, CancellationToken cancellationToken)
-    {
-        List<double> seconds = [];
-        List<(double Private, double Resident)> memory = [];
-        for (var i = 0; i < rig.Repetitions; i++)
-        {
-            await using var server = await ServerProcess.StartDemoAsync(rig, cancellationToken);
-            seconds.Add(server.StartupTime.TotalSeconds);
-            memory.Add(ProcessLoad.Megabytes(server.Id));
-        }
-
-        return
-        [
-            new("demo-ready", seconds.Median(), $"slowest {seconds.Max():0.00} s"),
-            new(
-                "demo-private",
-                memory.Select(m => m.Private).Median(),
-                "server and simulator in one process, when ready"
-            ),
-            new("demo-rss", memory.Select(m => m.Resident).Median()),
-        ];
     }
 }

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Globalization;
 using System.Net.Http.Json;
 using Jarvis.Bench.Harness;
@@ -9,7 +8,7 @@ using Jarvis.Server.Voice.Synthesis;
 
 namespace Jarvis.Bench.Voice;
 
-/// <summary>Measures voice response latency and recognition accuracy, using only the embedded speech engines.</summary>
+/// <summary>Measures voice response latency and memory, using only the embedded speech engines.</summary>
 internal static class VoiceBench
 {
     private const int ClientCount = 4;
@@ -28,10 +27,7 @@ internal static class VoiceBench
     };
 
     public static IEnumerable<Scenario> Scenarios =>
-        [
-            new("answering", ["voice.first", "voice.four", "voice.memory"], MeasureLatencyAsync),
-            new("hearing", ["voice.errors", "voice.strangers"], MeasureRecognitionAsync),
-        ];
+        [new("answering", ["voice.first", "voice.four", "voice.memory"], MeasureLatencyAsync)];
 
     private static async Task<IReadOnlyList<Figure>> MeasureLatencyAsync(Rig rig, CancellationToken cancellationToken)
     {
@@ -122,68 +118,4 @@ internal static class VoiceBench
                 + $"{latencies.Select(w => w.Transcript).ToList().Median():0} ms, first audio at "
                 + $"{FirstAudioTimes(latencies).Median():0} ms"
         );
-
-    /// <summary>Six voices speak every command, half of the clips with fan noise.</summary>
-    private static async Task<IReadOnlyList<Figure>> MeasureRecognitionAsync(
-        Rig rig,
-        CancellationToken cancellationToken
-    )
-    {
-        await using var simulator = await SimulatorProcess.StartAsync(
-            rig,
-            ["--scenario", "three-nodes"],
-            cancellationToken
-        );
-        await using var server = await ServerProcess.StartWithClusterAsync(rig, simulator, Settings, cancellationToken);
-        await server.SignInAsync(cancellationToken);
-        var all =
-            from command in SpokenCommands.All.Index()
-            from voice in SpokenCommands.Voices.Index()
-            where !rig.Quick || (command.Index + voice.Index) % 6 == 0
-            select (command.Item, voice.Item, Noisy: (command.Index + voice.Index) % 2 == 1);
-        var (words, errors, nonCommands, falseAccepts) = (0, 0, 0, new ConcurrentBag<string>());
-        await Parallel.ForEachAsync(
-            all,
-            new ParallelOptions
-            {
-                MaxDegreeOfParallelism = Environment.ProcessorCount,
-                CancellationToken = cancellationToken,
-            },
-            async (sample, cancellationToken) =>
-            {
-                var ((spoken, expected, _), voice, noisy) = sample;
-                var clip = await SpokenCommands.SynthesizeAsync(
-                    spoken,
-                    voice,
-                    PcmAudio.MicrophoneRate / 2,
-                    cancellationToken
-                );
-                await using var client = await VoiceClient.ConnectAsync(server, "push", cancellationToken);
-                var transcript = await client.TranscribeAsync(noisy ? SpokenCommands.AddNoise(clip) : clip);
-                if (expected.Length == 0)
-                {
-                    Interlocked.Increment(ref nonCommands);
-                    if (transcript.Length > 0)
-                    {
-                        falseAccepts.Add($"; {voice}: “{transcript}” for “{spoken}”");
-                    }
-
-                    return;
-                }
-
-                Interlocked.Add(ref words, expected.Split(' ').Length);
-                Interlocked.Add(ref errors, SpokenCommands.CountWordErrors(expected, transcript));
-            }
-        );
-        return
-        [
-            new(
-                "voice.errors",
-                100.0 * errors / words,
-                $"{errors} of {words} words; {SpokenCommands.Voices.Count} synthetic voices, half of the "
-                    + $"clips with fan noise"
-            ),
-            new("voice.strangers", falseAccepts.Count, $"of {nonCommands}{string.Concat(falseAccepts)}"),
-        ];
-    }
 }
