@@ -13,7 +13,7 @@ const product = readFileSync(join(import.meta.dirname, '../Directory.Build.props
 process.env.VITE_VERSION = /<Version>([^<]+)</.exec(product)?.[1] ?? 'unknown'
 
 /**
- * Writes the precompressed files that the server sends. This is most of the build time, so run.sh sets `PRECOMPRESS=no`.
+ * Writes the precompressed files that the server sends. This is most of the build time, so run.sh and test.sh set `PRECOMPRESS=no`.
  */
 function precompress(): Plugin {
   let folder = ''

@@ -11,16 +11,16 @@ build_dotnet() {
     step "dotnet build" dotnet build Jarvis.slnx --no-restore -v quiet -clp:ErrorsOnly -warnaserror "${options[@]}"
 }
 
-# A build by run.sh does not count, because it lacks the precompressed files.
 is_web_build_current() (
   web=$root/web
-  [[ -f $web/dist/index.html.br ]] && source eng/run-build.sh && ! needs_web_build
+  source eng/run-build.sh && ! needs_web_build
 )
 
 build_web() {
   step "npm packages" install_npm_packages || return 1
   if [[ -n ${pattern:-} ]] && is_web_build_current; then return 0; fi
-  if [[ $level != quick ]]; then step "web build" npm --prefix web run --silent build -- --logLevel warn; fi
+  # Only the package journey needs the precompressed files, and it builds its own.
+  if [[ $level != quick ]]; then step "web build" env PRECOMPRESS=no npm --prefix web run --silent build -- --logLevel warn; fi
 }
 
 # build_beside COMMAND...: builds both, and starts the command in a lane as soon as only the .NET build is left.

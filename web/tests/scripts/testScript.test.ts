@@ -183,10 +183,9 @@ it('builds the web UI for a pattern only if its sources have changed', () => {
   const buildsWeb = (command: string) =>
     checkout.run(command).calls.some((call) => call.includes('silent build'))
   checkout.write('web/src/main.ts', '')
-  checkout.write('web/dist/index.html', '')
   expect(buildsWeb('./test.sh Sample')).toBe(true)
 
-  checkout.write('web/dist/index.html.br', '')
+  checkout.write('web/dist/index.html', '')
   expect(buildsWeb('./test.sh Sample')).toBe(false)
   expect(buildsWeb('./test.sh')).toBe(true)
 
