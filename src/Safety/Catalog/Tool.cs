@@ -11,6 +11,7 @@ public sealed class Tool
     private readonly ToolMethod? _escalate;
     private readonly ToolMethod? _outline;
     private readonly Lazy<JsonElement?> _resultSchema;
+    private object? _toolset;
 
     internal Tool(
         string name,
@@ -144,15 +145,23 @@ public sealed class Tool
             )
             .OfType<ReadBackDeclaration>();
 
+    /// <summary>Returns a copy that runs on this instance of <see cref="Toolset"/>, and shares everything else.</summary>
+    internal Tool BindTo(object toolset)
+    {
+        var bound = (Tool)MemberwiseClone();
+        bound._toolset = toolset;
+        return bound;
+    }
+
     internal ValueTask<object?> InvokeAsync(object?[] values, ToolRun run, CancellationToken cancellationToken) =>
-        _body.InvokeAsync(values, run, cancellationToken);
+        _body.InvokeAsync(_toolset, values, run, cancellationToken);
 
     internal async ValueTask<Plan?> PlanAsync(object?[] values, CancellationToken cancellationToken) =>
-        _plan is null ? null : (Plan?)await _plan.InvokeAsync(values, null, cancellationToken);
+        _plan is null ? null : (Plan?)await _plan.InvokeAsync(_toolset, values, null, cancellationToken);
 
     internal Raised? GetEscalation(object?[] values) =>
-        (Raised?)_escalate?.Invoke(values, null, CancellationToken.None);
+        (Raised?)_escalate?.Invoke(null, values, null, CancellationToken.None);
 
     internal StepOutline? GetOutline(object?[] values) =>
-        (StepOutline?)_outline?.Invoke(values, null, CancellationToken.None);
+        (StepOutline?)_outline?.Invoke(null, values, null, CancellationToken.None);
 }

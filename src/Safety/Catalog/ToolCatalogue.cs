@@ -1,7 +1,9 @@
+using System.Collections.Concurrent;
 using System.Collections.Frozen;
 using System.ComponentModel;
 using System.Globalization;
 using System.Reflection;
+using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
 using System.Text;
 
@@ -11,6 +13,10 @@ namespace Jarvis.Safety;
 public sealed class ToolCatalogue
 {
     private const int MaxTimeoutSeconds = 24 * 3600;
+
+    /// <summary>Each class is read once per process and path policy. A catalog only binds its own instances.</summary>
+    private static readonly ConditionalWeakTable<PathPolicy, ConcurrentDictionary<Type, Declarations>> ByPolicy = [];
+
     private readonly FrozenDictionary<string, Tool> _byName;
 
     private ToolCatalogue(IReadOnlyList<Tool> tools)
@@ -44,21 +50,12 @@ public sealed class ToolCatalogue
     {
         var problems = new List<string>();
         var tools = new List<Tool>();
+        var byClass = ByPolicy.GetOrAdd(files, _ => []);
         foreach (var toolset in toolsets)
         {
-            foreach (
-                var method in toolset
-                    .GetType()
-                    .GetMethods(
-                        BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static
-                    )
-            )
-            {
-                if (method.GetCustomAttribute<ToolAttribute>() is { } attribute)
-                {
-                    tools.Add(CreateTool(toolset, method, attribute, problems, files));
-                }
-            }
+            var declarations = byClass.GetOrAdd(toolset.GetType(), ReadDeclarations, files);
+            problems.AddRange(declarations.Problems);
+            tools.AddRange(declarations.Tools.Select(tool => tool.BindTo(toolset)));
         }
 
         problems.AddRange(
@@ -72,15 +69,31 @@ public sealed class ToolCatalogue
             : throw new ToolCatalogueException(problems);
     }
 
+    private static Declarations ReadDeclarations(Type type, PathPolicy files)
+    {
+        const BindingFlags AllMethods =
+            BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static;
+        var problems = new List<string>();
+        var tools = new List<Tool>();
+        foreach (var method in type.GetMethods(AllMethods))
+        {
+            if (method.GetCustomAttribute<ToolAttribute>() is { } attribute)
+            {
+                tools.Add(CreateTool(type, method, attribute, problems, files));
+            }
+        }
+
+        return new(tools, problems);
+    }
+
     private static Tool CreateTool(
-        object toolset,
+        Type type,
         MethodInfo method,
         ToolAttribute attribute,
         List<string> problems,
         PathPolicy files
     )
     {
-        var type = toolset.GetType();
         var location = $"{type.Name}.{method.Name}";
         var name = SignatureReader.ToJsonName(
             method.Name.EndsWith("Async", StringComparison.Ordinal) ? method.Name[..^5] : method.Name
@@ -174,10 +187,10 @@ public sealed class ToolCatalogue
             clusterWide,
             objectType,
             ToolMethod.GetResultType(method),
-            new ToolMethod(toolset, method, objectType.Members),
-            plan is null ? null : new ToolMethod(toolset, plan, objectType.Members),
-            raise is null ? null : new ToolMethod(toolset, raise, objectType.Members),
-            outline is null ? null : new ToolMethod(toolset, outline, objectType.Members)
+            new ToolMethod(method, objectType.Members),
+            plan is null ? null : new ToolMethod(plan, objectType.Members),
+            raise is null ? null : new ToolMethod(raise, objectType.Members),
+            outline is null ? null : new ToolMethod(outline, objectType.Members)
         );
     }
 
@@ -256,6 +269,9 @@ public sealed class ToolCatalogue
                 tool.Schema.GetRawText(),
             ]
         );
+
+    /// <summary>The unbound tools of one class, and what is wrong with their declarations.</summary>
+    private sealed record Declarations(IReadOnlyList<Tool> Tools, IReadOnlyList<string> Problems);
 }
 
 /// <summary>One or more tool declarations are invalid. The message lists each problem.</summary>

@@ -9,15 +9,13 @@ internal sealed class ToolMethod
     private const int CancellationTokenArgument = -1;
     private const int ToolRunArgument = -2;
     private readonly MethodInvoker _invoker;
-    private readonly object? _owner;
     private readonly int[] _argumentSources;
     private readonly PropertyInfo? _resultProperty;
     private readonly MethodInfo? _asTask;
 
-    public ToolMethod(object owner, MethodInfo method, IReadOnlyList<Parameter> members)
+    public ToolMethod(MethodInfo method, IReadOnlyList<Parameter> members)
     {
         _invoker = MethodInvoker.Create(method);
-        _owner = method.IsStatic ? null : owner;
         _argumentSources = [.. method.GetParameters().Select(p => GetArgumentSource(p, members))];
         var returned = method.ReturnType;
         var generic = returned.IsGenericType ? returned.GetGenericTypeDefinition() : null;
@@ -43,9 +41,14 @@ internal sealed class ToolMethod
             ? type.GetGenericArguments()[0]
             : method.ReturnType;
 
-    public async ValueTask<object?> InvokeAsync(object?[] values, ToolRun? run, CancellationToken cancellationToken)
+    public async ValueTask<object?> InvokeAsync(
+        object? toolset,
+        object?[] values,
+        ToolRun? run,
+        CancellationToken cancellationToken
+    )
     {
-        var returned = Invoke(values, run, cancellationToken);
+        var returned = Invoke(toolset, values, run, cancellationToken);
         if (returned is ValueTask valueTask)
         {
             await valueTask;
@@ -62,7 +65,7 @@ internal sealed class ToolMethod
         return _resultProperty?.GetValue(task);
     }
 
-    public object? Invoke(object?[] values, ToolRun? run, CancellationToken cancellationToken)
+    public object? Invoke(object? toolset, object?[] values, ToolRun? run, CancellationToken cancellationToken)
     {
         var arguments = new object?[_argumentSources.Length];
         for (var i = 0; i < arguments.Length; i++)
@@ -76,7 +79,7 @@ internal sealed class ToolMethod
         }
 
         RuntimeHelpers.EnsureSufficientExecutionStack();
-        return _invoker.Invoke(_owner, arguments.AsSpan());
+        return _invoker.Invoke(toolset, arguments.AsSpan());
     }
 
     private static int GetArgumentSource(ParameterInfo parameter, IReadOnlyList<Parameter> members)

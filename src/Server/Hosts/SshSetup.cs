@@ -31,7 +31,7 @@ internal static class SshSetup
         builder.Services.AddSingleton(s =>
         {
             var files = s.GetRequiredService<IOptions<FilesOptions>>().Value;
-            return new PathPolicy(files.Roots, files.Closed);
+            return files is { Roots: [], Closed: [] } ? PathPolicy.Usual : new PathPolicy(files.Roots, files.Closed);
         });
         builder
             .Services.AddClusterData<HostKeyStore>()

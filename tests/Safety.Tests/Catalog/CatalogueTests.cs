@@ -152,6 +152,21 @@ public sealed class CatalogueTests
         );
 
     [Fact]
+    public async Task Catalogs_share_the_description_of_a_tool_and_run_their_own_instances()
+    {
+        var first = ToolCatalogue.Of(new NamedTool("first")).Find("get_name")!;
+        var second = ToolCatalogue.Of(new NamedTool("second")).Find("get_name")!;
+        var withOtherPaths = ToolCatalogue
+            .Of(new PathPolicy(["/tank"], []), [new NamedTool("third")])
+            .Find("get_name")!;
+
+        Assert.Same(first.Parameters, second.Parameters);
+        Assert.NotSame(first.Parameters, withOtherPaths.Parameters);
+        Assert.Equal("first", await first.InvokeAsync([], null!, Rig.Cancellation));
+        Assert.Equal("second", await second.InvokeAsync([], null!, Rig.Cancellation));
+    }
+
+    [Fact]
     public void Every_schema_lists_its_parameters_and_forbids_others()
     {
         var catalogue = ToolCatalogue.Of(new RigTools(new FakeCluster()));
@@ -200,5 +215,11 @@ public sealed class CatalogueTests
             ToolCatalogue.Of(new ValidTool()).Version,
             ToolCatalogue.Of(new ValidTool(), new RigTools(new FakeCluster())).Version
         );
+    }
+
+    private sealed class NamedTool(string name)
+    {
+        [Tool(Tier.Green, Outside = false), Description("Returns the name.")]
+        public string GetName() => name;
     }
 }

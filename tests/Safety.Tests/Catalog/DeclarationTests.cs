@@ -239,9 +239,9 @@ public sealed class DeclarationTests
     [Fact]
     public async Task Async_method_without_a_result_is_awaited()
     {
-        var method = new ToolMethod(new Later(), typeof(Later).GetMethod(nameof(Later.ActAsync))!, []);
+        var method = new ToolMethod(typeof(Later).GetMethod(nameof(Later.ActAsync))!, []);
         await Assert.ThrowsAsync<InvalidOperationException>(async () =>
-            await method.InvokeAsync([], null, Rig.Cancellation)
+            await method.InvokeAsync(new Later(), [], null, Rig.Cancellation)
         );
     }
 
