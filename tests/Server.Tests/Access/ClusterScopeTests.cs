@@ -109,8 +109,16 @@ public sealed class ClusterScopeTests
     private static async Task<string> SendAsync(ToolRig rig, HttpMethod method, string url, string? bearer)
     {
         var body = method == HttpMethod.Get ? null : new { decision = "approve" };
-        using var response = await rig.WithClockAsync(rig.Cluster.RequestAsync(method, url, body, bearer));
-        Assert.True(response.StatusCode is not HttpStatusCode.Unauthorized, $"{method} {url}");
-        return await response.Content.ReadAsStringAsync(TestContext.Current.CancellationToken);
+        try
+        {
+            using var response = await rig.WithClockAsync(rig.Cluster.RequestAsync(method, url, body, bearer));
+            Assert.True(response.StatusCode is not HttpStatusCode.Unauthorized, $"{method} {url}");
+            return await response.Content.ReadAsStringAsync(TestContext.Current.CancellationToken);
+        }
+        catch (TimeoutException e)
+        {
+            var log = string.Join('\n', rig.Cluster.Server.Log.All.TakeLast(30));
+            throw new TimeoutException($"{method} {url} did not end. The last log lines:\n{log}", e);
+        }
     }
 }
