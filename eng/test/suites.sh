@@ -67,7 +67,8 @@ run_dotnet_program() {
 
   # More tests than cores run at once, because integration tests spend much of their time waiting.
   # No -longRunning: its watcher holds a pool thread, which a stepped clock would wait for.
-  run_logged "$name" "artifacts/bin/$project/debug/Jarvis.$project" -noColor -noLogo -maxThreads "$((4 * $(nproc)))" \
+  # A method is optimized after 2,048 calls (the value is hexadecimal), because most run only when a server starts.
+  DOTNET_TC_CallCountThreshold=800 run_logged "$name" "artifacts/bin/$project/debug/Jarvis.$project" -noColor -noLogo -maxThreads "$((4 * $(nproc)))" \
     -result-trx "$results/$name.trx" "$@" || code=$?
 
   read -r total errors failed skipped not_run < <(

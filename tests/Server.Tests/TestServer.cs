@@ -114,6 +114,7 @@ internal sealed class TestServer : IAsyncDisposable
             builder.Services.Replace(ServiceDescriptor.Singleton(new OperatorConsole(consoleOutput)));
             // The host's timeout runs in real time.
             builder.Services.Configure<HostOptions>(options => options.ShutdownTimeout = TestTimeout.Hang);
+            ProcessCaches.AddTo(builder.Services);
             TestServices.UseCheapHashes(builder);
             TestServices.RemovePolicyCache(builder);
             TestServices.WaitForChatActions(builder);

@@ -22,11 +22,11 @@ internal sealed class CapabilityIndex : IDisposable
     private readonly Lazy<CapabilityRanker> _ranker;
     private readonly Lazy<Task<VectorIndex?>> _vectors;
 
-    public CapabilityIndex(Func<IReadOnlyList<Capability>> readEntries, EmbeddingModel model, EmbeddingCache cache)
+    public CapabilityIndex(Func<CapabilityRanker> createRanker, EmbeddingModel model, EmbeddingCache cache)
     {
         var disposal = _disposal.Token;
         _model = model;
-        _ranker = new(() => new(readEntries()));
+        _ranker = new(createRanker);
         _vectors = new(() =>
             Task.Factory.StartNew(
                 () => VectorIndex.Create(Capabilities, cache, () => _embeddingStarted.TrySetResult(), disposal),

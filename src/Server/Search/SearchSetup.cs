@@ -14,9 +14,11 @@ internal static class SearchSetup
             .AddSingleton<CapabilityFilter>()
             .AddSingleton(s => new CapabilityIndex(
                 () =>
-                    CapabilitySource.Read(
-                        s.GetRequiredService<SafetyKernel>().Invoker.Catalogue,
-                        ManualReader.ReadAll()
+                    new(
+                        CapabilitySource.Read(
+                            s.GetRequiredService<SafetyKernel>().Invoker.Catalogue,
+                            ManualReader.ReadAll()
+                        )
                     ),
                 s.GetRequiredService<EmbeddingModel>(),
                 s.GetRequiredService<EmbeddingCache>()

@@ -20,7 +20,7 @@ internal sealed class IndexRig : IDisposable
         Model = new(modelFolder, Time, NullLogger<EmbeddingModel>.Instance);
         Cache = new(Model, new DataFolder(dataFolder ?? _folder.Path), NullLogger<EmbeddingCache>.Instance);
         Index = new(
-            () => entries ?? CapabilitySource.Read(ProductCatalogue.Instance, ManualReader.ReadAll()),
+            () => new(entries ?? CapabilitySource.Read(ProductCatalogue.Instance, ManualReader.ReadAll())),
             Model,
             Cache
         );

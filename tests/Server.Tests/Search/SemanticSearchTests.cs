@@ -62,7 +62,7 @@ public sealed class SemanticSearchTests(ITestOutputHelper output)
             NullLogger<EmbeddingModel>.Instance
         );
         using var index = new CapabilityIndex(
-            () => Entries,
+            () => new(Entries),
             model,
             new(model, new(data.Path), NullLogger<EmbeddingCache>.Instance)
         );

@@ -8,9 +8,14 @@ namespace Jarvis.Server.Platform.Persistence;
 /// <c>jarvis.db</c>, with the tables of every feature. It is created and migrated before any feature starts. If that
 /// fails, it is retried periodically.
 /// </summary>
-public sealed partial class AppDb(DataFolder folder, TimeProvider time, ILogger<AppDb> log, StorageGuard? guard = null)
-    : IHostedLifecycleService,
-        IDisposable
+/// <remarks>Test servers use <c>beforeMigration</c> to fill a new database with a migrated copy.</remarks>
+public sealed partial class AppDb(
+    DataFolder folder,
+    TimeProvider time,
+    ILogger<AppDb> log,
+    StorageGuard? guard = null,
+    Action<SqliteConnection>? beforeMigration = null
+) : IHostedLifecycleService, IDisposable
 {
     internal const string Name = "jarvis.db";
     private const int SqliteCantOpen = 14;
@@ -19,7 +24,11 @@ public sealed partial class AppDb(DataFolder folder, TimeProvider time, ILogger<
     {
         Guard = guard,
         OpensOnFullDisk = true,
-        Migrate = connection => AppDbMigrator.Migrate(connection, AppDbMigrator.Migrations, time),
+        Migrate = connection =>
+        {
+            beforeMigration?.Invoke(connection);
+            AppDbMigrator.Migrate(connection, AppDbMigrator.Migrations, time);
+        },
     };
     private readonly SemaphoreSlim _writeLock = new(1, 1);
 

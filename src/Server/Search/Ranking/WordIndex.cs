@@ -59,12 +59,14 @@ internal sealed class WordIndex
         var textWeight = TextWeight * Math.Min(1, Math.Sqrt(FullWeightTextTerms / entry.TextTerms.Count));
         var total = 0.0;
         var covered = 0.0;
+        var hasPhraseTerm = false;
         foreach (var (term, weight) in weights)
         {
             total += weight;
             if (entry.PhraseTerms.Contains(term))
             {
                 covered += weight;
+                hasPhraseTerm = true;
             }
             else if (entry.TextTerms.Contains(term))
             {
@@ -72,12 +74,14 @@ internal sealed class WordIndex
             }
         }
 
-        var bestPhrase = entry.Phrases.Max(phrase =>
-        {
-            var shared = phrase.Sum(term => weights.GetValueOrDefault(term));
-            return shared == 0 ? 0 : shared / Math.Sqrt(total * phrase.Sum(GetWeight));
-        });
+        var bestPhrase = hasPhraseTerm ? entry.Phrases.Max(phrase => ScorePhrase(phrase, weights, total)) : 0;
         return (PhraseWeight * bestPhrase) + ((1 - PhraseWeight) * covered / total);
+    }
+
+    private double ScorePhrase(string[] phrase, Dictionary<string, double> weights, double total)
+    {
+        var shared = phrase.Sum(term => weights.GetValueOrDefault(term));
+        return shared == 0 ? 0 : shared / Math.Sqrt(total * phrase.Sum(GetWeight));
     }
 
     /// <summary>The inverse document frequency. An unknown term has the highest, so off-topic queries score low.</summary>

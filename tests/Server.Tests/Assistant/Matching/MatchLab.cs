@@ -60,7 +60,11 @@ internal static class MatchLab
         );
         var cacheFolder = Directory.CreateDirectory(Path.Combine(AppContext.BaseDirectory, "match-lab"));
         var cache = new EmbeddingCache(model, new(cacheFolder.FullName), NullLogger<EmbeddingCache>.Instance);
-        var index = new CapabilityIndex(() => CapabilitySource.Read(catalog, ManualReader.ReadAll()), model, cache);
+        var index = new CapabilityIndex(
+            () => new(CapabilitySource.Read(catalog, ManualReader.ReadAll())),
+            model,
+            cache
+        );
         await index.PrepareAsync(CancellationToken.None);
         return new(index, new([]), catalog, new FakeTimeProvider(Lab.Now));
     }
