@@ -45,12 +45,14 @@ public sealed class TypeConventionTests
         typeof(Random),
     ];
 
-    // None shares state between servers: each belongs to a single request, run or immutable snapshot.
+    // None shares state between servers: each belongs to a single request, run or immutable snapshot, or holds only
+    // what the program declares.
     private static readonly string[] IsolatedStaticState =
     [
         "AmbientScope.Value",
         "ScopedState.Cache",
         "TaskProgressText.CurrentItem",
+        "ToolCatalogue.ByPolicy",
     ];
 
     [Fact]

@@ -1,5 +1,5 @@
 using System.Buffers.Binary;
-using System.Collections.Concurrent;
+using System.Collections.Frozen;
 using System.IO.Compression;
 
 namespace Jarvis.Simulator.Frigate;
@@ -14,7 +14,9 @@ internal static class CameraRecordings
     private const int SequenceNumberOffset = 20;
     private const int StartTimeOffset = 72;
 
-    private static readonly ConcurrentDictionary<string, byte[]?> Files = new(StringComparer.Ordinal);
+    private const string ResourcePrefix = "recordings/";
+
+    private static readonly Lazy<FrozenDictionary<string, byte[]>> Files = new(ReadAll);
 
     /// <summary>The one clip that every detection has.</summary>
     public static byte[] Clip => Find("clip.mp4.gz")!;
@@ -62,15 +64,17 @@ internal static class CameraRecordings
         return segments;
     }
 
-    private static byte[]? Find(string name) => Files.GetOrAdd(name, Read);
+    private static byte[]? Find(string name) => Files.Value.GetValueOrDefault(ResourcePrefix + name);
 
-    private static byte[]? Read(string name)
+    private static FrozenDictionary<string, byte[]> ReadAll() =>
+        typeof(CameraRecordings)
+            .Assembly.GetManifestResourceNames()
+            .Where(name => name.StartsWith(ResourcePrefix, StringComparison.Ordinal))
+            .ToFrozenDictionary(name => name, Read, StringComparer.Ordinal);
+
+    private static byte[] Read(string name)
     {
-        if (typeof(CameraRecordings).Assembly.GetManifestResourceStream($"recordings/{name}") is not { } stored)
-        {
-            return null;
-        }
-
+        var stored = typeof(CameraRecordings).Assembly.GetManifestResourceStream(name)!;
         using var content = name.EndsWith(".gz", StringComparison.Ordinal)
             ? new GZipStream(stored, CompressionMode.Decompress)
             : stored;
