@@ -77,7 +77,7 @@ internal sealed class StatusReader(
             // A health check never closes a dismissed finding, so that one says nothing about the node.
             var finding = findings[(HealthScan.UpdatesKind, node.Ref)].FirstOrDefault();
             var isKnown = finding is null
-                ? healthScans.WasChecked(cluster, HealthScan.UpdatesKind, node.Ref)
+                ? healthScans.WasCheckedForUpdates(cluster, node.Ref)
                     && !findings.Contains((NodeChecks.NoRepositoryKind, node.Ref))
                 : finding.State is not FindingState.Dismissed;
             if (isKnown)

@@ -1,11 +1,9 @@
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using Jarvis.Server.Clusters.History;
+using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Checks;
-using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.HealthChecks.Audit;
 using Jarvis.Server.Monitoring.Storage;
 using Jarvis.Server.Platform.Persistence;
@@ -19,10 +17,8 @@ internal sealed class HealthScanWorker(
     AppDb db,
     EventLog events,
     LiveClusters clusters,
-    HealthDataReader healthData,
+    CheckPacing pacing,
     MetricHistory history,
-    AlertStore alerts,
-    ExpectedStorageStates expectedStates,
     HealthScanReporter reporter,
     IEnumerable<IHealthScanStep> steps,
     IOptions<MonitoringOptions> options,
@@ -32,7 +28,7 @@ internal sealed class HealthScanWorker(
 {
     public static Projection<Finding> Projection { get; } = new("finding", MonitoringJson.Default.Finding);
     private readonly SemaphoreSlim _scanLock = new(1, 1);
-    private readonly ConditionalWeakTable<LiveCluster, HashSet<(string Kind, string Target)>> _lastChecked = [];
+    private readonly ConditionalWeakTable<LiveCluster, HashSet<string>> _checkedForUpdates = [];
 
     /// <summary>True for a user's request, false for the schedule.</summary>
     private readonly Channel<bool> _requests = Channel.CreateBounded<bool>(
@@ -44,9 +40,9 @@ internal sealed class HealthScanWorker(
 
     public EventSourcedStore<Finding> Findings { get; } = new(Projection, db, events);
 
-    /// <summary>Whether the cluster's last health check since the server started could run this check.</summary>
-    public bool WasChecked(LiveCluster cluster, string kind, string target) =>
-        _lastChecked.TryGetValue(cluster, out var checks) && checks.Contains((kind, target));
+    /// <summary>Whether the cluster's last health check since the server started could read the updates of a node.</summary>
+    public bool WasCheckedForUpdates(LiveCluster cluster, string target) =>
+        _checkedForUpdates.TryGetValue(cluster, out var targets) && targets.Contains(target);
 
     /// <summary>Accepts or dismisses a finding. Returns null if no open finding has this ID.</summary>
     /// <exception cref="EventStoreUnavailableException">The decision could not be stored.</exception>
@@ -176,19 +172,17 @@ internal sealed class HealthScanWorker(
 
         if (requested)
         {
-            healthData.Pacing.BeginBurst(cluster);
+            pacing.BeginBurst(cluster);
         }
 
-        var scan = new HealthScan(cluster, healthData, history, alerts, time);
-        await scan.RunAsync(steps, cancellationToken);
-        var facts = await healthData.GetAuditFactsAsync(cluster, cancellationToken) with
+        var scan = new HealthScan(cluster, history, time);
+        foreach (var step in steps)
         {
-            SometimesOffStorages = await expectedStates.ListSometimesOffAsync(cluster, cancellationToken),
-        };
-        var audit = AuditEvaluator.Evaluate(facts);
-        List<Finding> found = [.. scan.Findings, .. audit.Findings];
+            await step.RunAsync(scan, cancellationToken);
+        }
+
         var existing = Findings.Open.Where(f => f.Cluster == cluster.Key).ToDictionary(f => (f.Kind, f.Target));
-        foreach (var finding in found)
+        foreach (var finding in scan.Findings)
         {
             if (!existing.TryGetValue((finding.Kind, finding.Target), out var previous))
             {
@@ -220,13 +214,16 @@ internal sealed class HealthScanWorker(
             }
         }
 
-        var currentKeys = found.Select(f => (f.Kind, f.Target)).ToHashSet();
+        var currentKeys = scan.Findings.Select(f => (f.Kind, f.Target)).ToHashSet();
         foreach (var previous in existing.Values.Where(IsResolved))
         {
             await ResolveAsync(previous, cancellationToken);
         }
 
-        _lastChecked.AddOrUpdate(cluster, scan.Checked);
+        _checkedForUpdates.AddOrUpdate(
+            cluster,
+            [.. scan.Checked.Where(check => check.Kind is HealthScan.UpdatesKind).Select(check => check.Target)]
+        );
         if (!writesReport)
         {
             return true;
@@ -240,18 +237,18 @@ internal sealed class HealthScanWorker(
                     .OrderBy(f => f.Rank)
                     .ThenBy(f => f.Id, StringComparer.Ordinal),
             ],
-            facts.Unread,
+            scan.Unread,
             cancellationToken
         );
         return true;
 
-        // The evidence of the other checks includes ages and rates, which change with every run.
+        // Outside the audit, evidence includes ages and rates, which change with every run.
         bool HasChanged(Finding previous, Finding finding) =>
             previous.Summary != finding.Summary
             || previous.Proposal?.Tool != finding.Proposal?.Tool
             || !previous.Commands.SequenceEqual(finding.Commands)
             || (
-                audit.Checked.Contains((finding.Kind, finding.Target))
+                AuditCheck.All.Any(check => check.Kind == finding.Kind)
                 && (
                     !previous.Evidence.SequenceEqual(finding.Evidence)
                     || previous.Proposal != finding.Proposal
@@ -268,11 +265,8 @@ internal sealed class HealthScanWorker(
             }
 
             // Also closes an ignored finding, so that a new guest with the same VMID does not inherit it.
-            return (facts.SeesAllGuests && IsRemovedGuest(cluster.Current, previous.Target))
-                || (
-                    previous.State is not FindingState.Dismissed
-                    && (scan.Checked.Contains(key) || audit.Checked.Contains(key))
-                );
+            return (scan.SeesAllGuests && IsRemovedGuest(cluster.Current, previous.Target))
+                || (previous.State is not FindingState.Dismissed && scan.Checked.Contains(key));
         }
     }
 

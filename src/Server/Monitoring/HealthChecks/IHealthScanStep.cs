@@ -1,8 +1,8 @@
 namespace Jarvis.Server.Monitoring.HealthChecks;
 
 /// <summary>
-/// A feature's part of the health check, for findings that need their own API calls. Every implementation is found and
-/// created by dependency injection. Each kind of finding needs a row in <c>finding-kinds.tsv</c>.
+/// A part of the health check, which makes one API call at a time. Every implementation is found and created by
+/// dependency injection. Each kind of finding needs a row in <c>finding-kinds.tsv</c>.
 /// </summary>
 internal interface IHealthScanStep
 {

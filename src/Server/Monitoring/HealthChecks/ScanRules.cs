@@ -4,7 +4,7 @@ using Jarvis.Server.Monitoring.Detection;
 
 namespace Jarvis.Server.Monitoring.HealthChecks;
 
-/// <summary>The conditions of the checks in <see cref="HealthScan"/>, which look at history and usage.</summary>
+/// <summary>The conditions of the checks that look at history and usage.</summary>
 internal static class ScanRules
 {
     public const int FrequentCrashCount = 3;

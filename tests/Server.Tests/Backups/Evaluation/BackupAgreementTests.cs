@@ -329,13 +329,7 @@ public sealed class BackupAgreementTests
     private static async Task<HealthScan> ScanAsync(CheckHarness lab)
     {
         lab.Get<CheckPacing>().BeginBurst(lab.Cluster);
-        var scan = new HealthScan(
-            lab.Cluster,
-            lab.Get<HealthDataReader>(),
-            lab.Get<MetricHistory>(),
-            lab.Get<AlertStore>(),
-            lab.Rig.Server.Time
-        );
+        var scan = new HealthScan(lab.Cluster, lab.Get<MetricHistory>(), lab.Rig.Server.Time);
         await ActivatorUtilities
             .CreateInstance<MissingBackupScan>(lab.Rig.Server.Services)
             .RunAsync(scan, CheckHarness.Cancellation);

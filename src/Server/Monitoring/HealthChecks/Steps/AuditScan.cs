@@ -1,0 +1,22 @@
+using Jarvis.Server.Monitoring.Checks;
+using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Monitoring.HealthChecks.Audit;
+
+namespace Jarvis.Server.Monitoring.HealthChecks.Steps;
+
+/// <summary>Reads the cluster's configuration, and runs every <see cref="AuditCheck"/> on it.</summary>
+internal sealed class AuditScan(HealthDataReader healthData, ExpectedStorageStates expectedStates) : IHealthScanStep
+{
+    public async Task RunAsync(HealthScan scan, CancellationToken cancellationToken)
+    {
+        var facts = await healthData.GetAuditFactsAsync(scan.Cluster, cancellationToken) with
+        {
+            SometimesOffStorages = await expectedStates.ListSometimesOffAsync(scan.Cluster, cancellationToken),
+        };
+        var outcome = AuditEvaluator.Evaluate(facts);
+        scan.Findings.AddRange(outcome.Findings);
+        scan.Checked.UnionWith(outcome.Checked);
+        scan.Unread.AddRange(facts.Unread);
+        scan.SeesAllGuests = facts.SeesAllGuests;
+    }
+}

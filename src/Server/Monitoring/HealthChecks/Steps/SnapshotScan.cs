@@ -1,0 +1,44 @@
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Checks;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Monitoring.HealthChecks.Steps;
+
+/// <summary>Finds old snapshots.</summary>
+internal sealed class SnapshotScan(HealthDataReader healthData) : IHealthScanStep
+{
+    private const int MaxListed = 8;
+
+    public async Task RunAsync(HealthScan scan, CancellationToken cancellationToken)
+    {
+        // A large cluster can take a higher request rate.
+        var pause = HealthScan.Pause / Math.Max(1, scan.Cluster.Current.View.Nodes.Count / 2);
+        foreach (var guest in scan.GetGuests().ToList())
+        {
+            if (await healthData.GetSnapshotsAsync(scan.Cluster, guest, cancellationToken) is { } snapshots)
+            {
+                scan.Checked.Add(("old-snapshot", guest.Ref));
+                if (ScanRules.FindOldSnapshots(snapshots, scan.StartedAt) is [var oldest, ..] old)
+                {
+                    scan.AddFinding(
+                        "old-snapshot",
+                        guest.Ref,
+                        $"{guest.DisplayName} has an old snapshot, {oldest.Name}, from {Timestamps.FormatDate(oldest.At)}.",
+                        [
+                            .. old.Take(MaxListed)
+                                .Select(s => new Evidence(
+                                    s.Name,
+                                    $"{Durations.FormatAge(scan.StartedAt - s.At)} old",
+                                    "30 days",
+                                    s.At
+                                )),
+                        ],
+                        HealthScan.CreateSnapshotDeletion(guest, oldest.Name)
+                    );
+                }
+            }
+
+            await healthData.Pacing.PauseAsync(scan.Cluster, pause, cancellationToken);
+        }
+    }
+}
