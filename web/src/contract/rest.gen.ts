@@ -710,6 +710,47 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/api/alerts": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Lists alerts, newest first. With active=true, lists only active alerts. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: {
+                    readonly cluster?: string | null;
+                    readonly active?: boolean | null;
+                    readonly before?: string | null;
+                    readonly limit?: number | null;
+                };
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["AlertPage"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/api/service-checks/suggestions": {
         readonly parameters: {
             readonly query?: never;
@@ -7258,131 +7299,6 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
-    readonly "/api/alerts": {
-        readonly parameters: {
-            readonly query?: never;
-            readonly header?: never;
-            readonly path?: never;
-            readonly cookie?: never;
-        };
-        /** Lists alerts, newest first. With active=true, lists only active alerts. */
-        readonly get: {
-            readonly parameters: {
-                readonly query?: {
-                    readonly cluster?: string | null;
-                    readonly active?: boolean | null;
-                    readonly before?: string | null;
-                    readonly limit?: number | null;
-                };
-                readonly header?: never;
-                readonly path?: never;
-                readonly cookie?: never;
-            };
-            readonly requestBody?: never;
-            readonly responses: {
-                /** @description OK */
-                readonly 200: {
-                    headers: {
-                        readonly [name: string]: unknown;
-                    };
-                    content: {
-                        readonly "application/json": components["schemas"]["AlertPage"];
-                    };
-                };
-            };
-        };
-        readonly put?: never;
-        readonly post?: never;
-        readonly delete?: never;
-        readonly options?: never;
-        readonly head?: never;
-        readonly patch?: never;
-        readonly trace?: never;
-    };
-    readonly "/api/alerts/{id}/acknowledge": {
-        readonly parameters: {
-            readonly query?: never;
-            readonly header?: never;
-            readonly path?: never;
-            readonly cookie?: never;
-        };
-        readonly get?: never;
-        readonly put?: never;
-        /** Acknowledges an alert and stops its reminders. */
-        readonly post: {
-            readonly parameters: {
-                readonly query?: never;
-                readonly header?: never;
-                readonly path: {
-                    readonly id: string;
-                };
-                readonly cookie?: never;
-            };
-            readonly requestBody?: {
-                readonly content: {
-                    readonly "application/json": null | components["schemas"]["AcknowledgeRequest"];
-                };
-            };
-            readonly responses: {
-                /** @description OK */
-                readonly 200: {
-                    headers: {
-                        readonly [name: string]: unknown;
-                    };
-                    content: {
-                        readonly "application/json": components["schemas"]["Alert"];
-                    };
-                };
-            };
-        };
-        readonly delete?: never;
-        readonly options?: never;
-        readonly head?: never;
-        readonly patch?: never;
-        readonly trace?: never;
-    };
-    readonly "/api/alerts/{id}/silence": {
-        readonly parameters: {
-            readonly query?: never;
-            readonly header?: never;
-            readonly path?: never;
-            readonly cookie?: never;
-        };
-        readonly get?: never;
-        readonly put?: never;
-        /** Silences notifications for an alert for a given time. */
-        readonly post: {
-            readonly parameters: {
-                readonly query?: never;
-                readonly header?: never;
-                readonly path: {
-                    readonly id: string;
-                };
-                readonly cookie?: never;
-            };
-            readonly requestBody: {
-                readonly content: {
-                    readonly "application/json": components["schemas"]["SilenceRequest"];
-                };
-            };
-            readonly responses: {
-                /** @description OK */
-                readonly 200: {
-                    headers: {
-                        readonly [name: string]: unknown;
-                    };
-                    content: {
-                        readonly "application/json": components["schemas"]["Alert"];
-                    };
-                };
-            };
-        };
-        readonly delete?: never;
-        readonly options?: never;
-        readonly head?: never;
-        readonly patch?: never;
-        readonly trace?: never;
-    };
     readonly "/api/monitor/health": {
         readonly parameters: {
             readonly query?: never;
@@ -7562,7 +7478,7 @@ export interface paths {
             readonly path?: never;
             readonly cookie?: never;
         };
-        /** Lists the open findings of the latest health checks. */
+        /** Lists the open recommendations of the latest health checks. */
         readonly get: {
             readonly parameters: {
                 readonly query?: {
@@ -7580,7 +7496,7 @@ export interface paths {
                         readonly [name: string]: unknown;
                     };
                     content: {
-                        readonly "application/json": components["schemas"]["FindingPage"];
+                        readonly "application/json": components["schemas"]["RecommendationPage"];
                     };
                 };
             };
@@ -7602,7 +7518,7 @@ export interface paths {
         };
         readonly get?: never;
         readonly put?: never;
-        /** Accepts or dismisses a finding. */
+        /** Accepts or dismisses a recommendation. */
         readonly post: {
             readonly parameters: {
                 readonly query?: never;
@@ -7614,7 +7530,7 @@ export interface paths {
             };
             readonly requestBody: {
                 readonly content: {
-                    readonly "application/json": components["schemas"]["FindingDecision"];
+                    readonly "application/json": components["schemas"]["RecommendationDecision"];
                 };
             };
             readonly responses: {
@@ -7624,7 +7540,7 @@ export interface paths {
                         readonly [name: string]: unknown;
                     };
                     content: {
-                        readonly "application/json": components["schemas"]["Finding"];
+                        readonly "application/json": components["schemas"]["Recommendation"];
                     };
                 };
             };
@@ -7669,47 +7585,6 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
-    readonly "/api/incidents": {
-        readonly parameters: {
-            readonly query?: never;
-            readonly header?: never;
-            readonly path?: never;
-            readonly cookie?: never;
-        };
-        /** Lists incidents, newest first. The state filter is open, resolved or another incident state. */
-        readonly get: {
-            readonly parameters: {
-                readonly query?: {
-                    readonly cluster?: string | null;
-                    readonly state?: string | null;
-                    readonly before?: string | null;
-                    readonly limit?: number | null;
-                };
-                readonly header?: never;
-                readonly path?: never;
-                readonly cookie?: never;
-            };
-            readonly requestBody?: never;
-            readonly responses: {
-                /** @description OK */
-                readonly 200: {
-                    headers: {
-                        readonly [name: string]: unknown;
-                    };
-                    content: {
-                        readonly "application/json": components["schemas"]["IncidentPage"];
-                    };
-                };
-            };
-        };
-        readonly put?: never;
-        readonly post?: never;
-        readonly delete?: never;
-        readonly options?: never;
-        readonly head?: never;
-        readonly patch?: never;
-        readonly trace?: never;
-    };
     readonly "/api/incidents/{id}": {
         readonly parameters: {
             readonly query?: never;
@@ -7742,90 +7617,6 @@ export interface paths {
         };
         readonly put?: never;
         readonly post?: never;
-        readonly delete?: never;
-        readonly options?: never;
-        readonly head?: never;
-        readonly patch?: never;
-        readonly trace?: never;
-    };
-    readonly "/api/incidents/{id}/acknowledge": {
-        readonly parameters: {
-            readonly query?: never;
-            readonly header?: never;
-            readonly path?: never;
-            readonly cookie?: never;
-        };
-        readonly get?: never;
-        readonly put?: never;
-        /** Acknowledges an incident and stops its reminders. */
-        readonly post: {
-            readonly parameters: {
-                readonly query?: never;
-                readonly header?: never;
-                readonly path: {
-                    readonly id: string;
-                };
-                readonly cookie?: never;
-            };
-            readonly requestBody?: {
-                readonly content: {
-                    readonly "application/json": null | components["schemas"]["AcknowledgeRequest"];
-                };
-            };
-            readonly responses: {
-                /** @description OK */
-                readonly 200: {
-                    headers: {
-                        readonly [name: string]: unknown;
-                    };
-                    content: {
-                        readonly "application/json": components["schemas"]["Incident"];
-                    };
-                };
-            };
-        };
-        readonly delete?: never;
-        readonly options?: never;
-        readonly head?: never;
-        readonly patch?: never;
-        readonly trace?: never;
-    };
-    readonly "/api/incidents/{id}/silence": {
-        readonly parameters: {
-            readonly query?: never;
-            readonly header?: never;
-            readonly path?: never;
-            readonly cookie?: never;
-        };
-        readonly get?: never;
-        readonly put?: never;
-        /** Silences notifications for an incident for a given time. */
-        readonly post: {
-            readonly parameters: {
-                readonly query?: never;
-                readonly header?: never;
-                readonly path: {
-                    readonly id: string;
-                };
-                readonly cookie?: never;
-            };
-            readonly requestBody: {
-                readonly content: {
-                    readonly "application/json": components["schemas"]["SilenceRequest"];
-                };
-            };
-            readonly responses: {
-                /** @description OK */
-                readonly 200: {
-                    headers: {
-                        readonly [name: string]: unknown;
-                    };
-                    content: {
-                        readonly "application/json": components["schemas"]["Incident"];
-                    };
-                };
-            };
-        };
         readonly delete?: never;
         readonly options?: never;
         readonly head?: never;
@@ -12060,7 +11851,7 @@ export interface components {
             /** @description The measurements and facts that raised the alert. */
             readonly evidence: readonly components["schemas"]["Evidence"][];
             readonly facts?: null | components["schemas"]["JsonElement"];
-            /** @description Identifies the unrelated causes that share this alert, such as apps or sensors. Missing in data formats 1 to 3. */
+            /** @description Identifies the unrelated causes that share this alert, such as apps or sensors. */
             readonly causeKeys?: null | readonly string[];
             /** Format: date-time */
             readonly raisedAt: string;
@@ -12080,8 +11871,8 @@ export interface components {
             readonly cause: null | string;
             /** @description Its target is off or unreadable, so the alert shows the last measurement. */
             readonly isNotChecked?: boolean;
-            /** @description The ID of the problem. Missing in data formats 1 and 2. */
-            readonly problemId?: null | string;
+            /** @description The ID of the problem, which is the alert's own unless it has joined an earlier one. */
+            readonly problemId: string;
         };
         /**
          * @description A page of alerts, newest first. Pass `Next` as `before` to get the next page. `error` is the reason
@@ -13526,61 +13317,6 @@ export interface components {
             /** @description The latest detections of unrecognized people. */
             readonly unknown: readonly components["schemas"]["DetectionView"][];
         };
-        /** @description A recommendation from a health check. Unlike an alert, it does not mean that something is broken. */
-        readonly Finding: {
-            /** @description A unique ID of 1 to 64 characters that is never reused. */
-            readonly id: string;
-            /** @description The type of finding, such as `no-backup`. */
-            readonly kind: string;
-            readonly cluster: string;
-            /** @description `cluster`, `node/NAME`, `storage/ID` or `guest/VMID`. */
-            readonly target: string;
-            /** @description A one-sentence description for users. */
-            readonly summary: string;
-            /** @description The evidence for the finding. */
-            readonly evidence: readonly components["schemas"]["Evidence"][];
-            /** @description The kind of finding in a few words. Null for a kind that this version does not know. */
-            readonly title: null | string;
-            /** @description Why the finding matters. Null for a kind that this version does not know. */
-            readonly impact: null | string;
-            /** @description How to fix the finding. Null for a kind that this version does not know. */
-            readonly fix: null | string;
-            /** @description Findings with one remedy have the same group, and are shown as one recommendation. */
-            readonly group: null | string;
-            /**
-             * Format: int32
-             * @description The priority, from 1 (highest) to 9 (lowest).
-             */
-            readonly rank: number;
-            readonly proposal: null | components["schemas"]["ProposedCall"];
-            /** @description The fixes of a finding that needs several, one for each guest or disk. ProposedCall? Finding.Proposal is then null. */
-            readonly proposals: readonly components["schemas"]["ProposedCall"][];
-            /** @description Commands that fix the finding or show its cause, with the real names filled in. */
-            readonly commands: readonly components["schemas"]["FixCommand"][];
-            readonly state: components["schemas"]["FindingState"];
-            /** Format: date-time */
-            readonly foundAt: string;
-            readonly by: null | string;
-            /** @description The reason given for dismissing the finding. */
-            readonly reason: null | string;
-        };
-        /** @description A decision on a finding. The reason for a dismissal is stored. */
-        readonly FindingDecision: {
-            readonly state: components["schemas"]["FindingState"];
-            readonly reason?: null | string;
-        };
-        /**
-         * @description The unfixed findings, most important first, and each cluster's latest report. `lastCheckAt` is when the last health
-         *     check finished, or null before the first.
-         */
-        readonly FindingPage: {
-            readonly items: readonly components["schemas"]["Finding"][];
-            /** Format: date-time */
-            readonly lastCheckAt: null | string;
-            readonly reports: readonly components["schemas"]["HealthScanReport"][];
-        };
-        /** @enum {string} */
-        readonly FindingState: "new" | "accepted" | "dismissed" | "fixed";
         /** @description A command for the user to run as root. Only identifiers are inserted into it. */
         readonly FixCommand: {
             /** @description The machine, such as "pve1", "a node" or a guest's name. */
@@ -13915,9 +13651,9 @@ export interface components {
             readonly at: string;
             /**
              * Format: int32
-             * @description The number of open findings.
+             * @description The number of open recommendations.
              */
-            readonly findings: number;
+            readonly recommendations: number;
             /** Format: int32 */
             readonly alerts: number;
             /** @description A summary of the most important points, in a few sentences. */
@@ -14185,7 +13921,10 @@ export interface components {
             readonly kind: string;
             readonly fingerprint: string;
         };
-        /** @description An alert that needs action, with its diagnosis and remediation attempts. */
+        /**
+         * @description The diagnosis and remediation of a problem. It names its subject, because it outlasts its alerts. The alerts hold the
+         *     acknowledgement, the silence and their own evidence.
+         */
         readonly Incident: {
             /**
              * @description A unique ID of 1 to 64 characters that is never reused. It is the `correlation` of all the incident's
@@ -14209,20 +13948,13 @@ export interface components {
             readonly resolvedAt: null | string;
             /** @description The summary of the warning that remained when the incident ended. The problem is then still open. */
             readonly remainingWarning?: null | string;
-            readonly acknowledgedBy: null | string;
-            readonly acknowledgeReason?: null | string;
-            /** Format: date-time */
-            readonly silencedUntil: null | string;
-            /** @description Null if the autonomy level set the silence. */
-            readonly silencedBy?: null | string;
-            readonly silenceReason?: null | string;
-            /** @description The silence was set by the autonomy level, not by a user. It ends when an operator is needed. */
-            readonly quiet: boolean;
-            /** @description The facts collected by the monitor, without a language model. */
+            /** @description A fix was proposed or the incident was escalated, which ends a silence that the autonomy level set. */
+            readonly hasNeededOperator: boolean;
+            /** @description The facts that the diagnosis and the runbook added to the evidence of the primary alert. */
             readonly evidence: readonly components["schemas"]["Evidence"][];
-            /** @description The cause keys that the alert had when the evidence was collected. Missing in data formats 1 to 3. */
+            /** @description The cause keys that the alert had when the evidence was collected. */
             readonly causeKeys?: null | readonly string[];
-            /** @description Whether the guest agent responded before the problem. Null before the diagnosis, and in data formats 1 and 2. */
+            /** @description Whether the guest agent responded before the problem. Null before the diagnosis. */
             readonly hadGuestAgent?: null | boolean;
             /** @description The cause that the diagnosis found without a language model. */
             readonly likelyCause: null | string;
@@ -14240,18 +13972,13 @@ export interface components {
             readonly blocked: null | string;
             readonly escalationReason?: null | components["schemas"]["EscalationReason"];
             readonly attempts: readonly components["schemas"]["RemediationAttempt"][];
-            /** @description The ID of the problem. Missing in data formats 1 and 2. */
-            readonly problemId?: null | string;
+            /** @description The ID of the problem. By default, the primary alert has begun it. */
+            readonly problemId: string;
         };
         /** @description An incident and its events, oldest first. */
         readonly IncidentDetails: {
             readonly incident: components["schemas"]["Incident"];
             readonly events: readonly components["schemas"]["EventView"][];
-        };
-        /** @description A page of incidents, newest first, without their evidence. Pass `Next` as `before` to get the next page. */
-        readonly IncidentPage: {
-            readonly items: readonly components["schemas"]["Incident"][];
-            readonly next: null | string;
         };
         /** @enum {string} */
         readonly IncidentState: "open" | "diagnosing" | "proposed" | "acting" | "verifying" | "resolved" | "escalated";
@@ -16004,6 +15731,61 @@ export interface components {
          * @enum {string}
          */
         readonly ReadBackKind: "readBack" | "noReadBack" | "changesNothing";
+        /** @description A risk that a health check has found. Unlike an alert, it does not mean that something is broken. */
+        readonly Recommendation: {
+            /** @description A unique ID of 1 to 64 characters that is never reused. */
+            readonly id: string;
+            /** @description The type of recommendation, such as `no-backup`. */
+            readonly kind: string;
+            readonly cluster: string;
+            /** @description `cluster`, `node/NAME`, `storage/ID` or `guest/VMID`. */
+            readonly target: string;
+            /** @description A one-sentence description for users. */
+            readonly summary: string;
+            /** @description The evidence for the recommendation. */
+            readonly evidence: readonly components["schemas"]["Evidence"][];
+            /** @description The kind of recommendation in a few words. Null for a kind that this version does not know. */
+            readonly title: null | string;
+            /** @description Why the recommendation matters. Null for a kind that this version does not know. */
+            readonly impact: null | string;
+            /** @description How to fix the recommendation. Null for a kind that this version does not know. */
+            readonly fix: null | string;
+            /** @description Recommendations with one remedy have the same group, and are shown together. */
+            readonly group: null | string;
+            /**
+             * Format: int32
+             * @description The priority, from 1 (highest) to 9 (lowest).
+             */
+            readonly rank: number;
+            readonly proposal: null | components["schemas"]["ProposedCall"];
+            /** @description The fixes of a recommendation that needs several, one for each guest or disk. ProposedCall? Recommendation.Proposal is then null. */
+            readonly proposals: readonly components["schemas"]["ProposedCall"][];
+            /** @description Commands that fix the recommendation or show its cause, with the real names filled in. */
+            readonly commands: readonly components["schemas"]["FixCommand"][];
+            readonly state: components["schemas"]["RecommendationState"];
+            /** Format: date-time */
+            readonly foundAt: string;
+            readonly by: null | string;
+            /** @description The reason given for dismissing the recommendation. */
+            readonly reason: null | string;
+        };
+        /** @description A decision on a recommendation. The reason for a dismissal is stored. */
+        readonly RecommendationDecision: {
+            readonly state: components["schemas"]["RecommendationState"];
+            readonly reason?: null | string;
+        };
+        /**
+         * @description The unfixed recommendations, most important first, and each cluster's latest report. `lastCheckAt` is when the last health
+         *     check finished, or null before the first.
+         */
+        readonly RecommendationPage: {
+            readonly items: readonly components["schemas"]["Recommendation"][];
+            /** Format: date-time */
+            readonly lastCheckAt: null | string;
+            readonly reports: readonly components["schemas"]["HealthScanReport"][];
+        };
+        /** @enum {string} */
+        readonly RecommendationState: "new" | "accepted" | "dismissed" | "fixed";
         /** @description New recovery codes, which are shown only once. Empty if the existing codes stay valid. */
         readonly RecoveryCodesResponse: {
             readonly recoveryCodes: readonly string[];
@@ -18397,7 +18179,7 @@ export interface components {
             readonly health: string;
             /**
              * Format: date-time
-             * @description When the last health check finished. Null if none has run, so that the findings are unknown.
+             * @description When the last health check finished. Null if none has run, so that the recommendations are unknown.
              */
             readonly checkedAt: null | string;
             /**
@@ -18412,11 +18194,11 @@ export interface components {
             /** Format: int32 */
             readonly incidentsResolved: number;
             /** Format: int32 */
-            readonly findingsFixed: number;
+            readonly recommendationsFixed: number;
             readonly storages: readonly components["schemas"]["WeeklyStorageUsage"][];
-            /** @description The open findings by kind, most important first. */
-            readonly findings: readonly components["schemas"]["WeeklyFindingGroup"][];
-            readonly ignored: readonly components["schemas"]["WeeklyIgnoredFinding"][];
+            /** @description The open recommendations by kind, most important first. */
+            readonly recommendations: readonly components["schemas"]["WeeklyRecommendationGroup"][];
+            readonly ignored: readonly components["schemas"]["WeeklyIgnoredRecommendation"][];
             readonly notChecked: readonly components["schemas"]["UnreadAuditData"][];
             readonly nodes: readonly components["schemas"]["WeeklyAvailability"][];
             /** @description The guests' service checks, least available first. */
@@ -18426,8 +18208,8 @@ export interface components {
             readonly fixes: readonly components["schemas"]["WeeklyFix"][];
             /** Format: int32 */
             readonly fixCount: number;
-            /** @description The three most important kinds of findings. */
-            readonly recommendations: readonly components["schemas"]["WeeklyRecommendation"][];
+            /** @description The three most important kinds of recommendations. */
+            readonly topRecommendations: readonly components["schemas"]["WeeklyTopRecommendation"][];
         };
         /** @description The problems and backup tasks that began on one day. `Date` is in UTC, such as 2026-01-31. */
         readonly WeeklyDay: {
@@ -18439,23 +18221,6 @@ export interface components {
             /** Format: int32 */
             readonly backupsFailed: number;
         };
-        /** @description A finding. `IsNew` means that it was found in the report's period. */
-        readonly WeeklyFinding: {
-            readonly id: string;
-            readonly summary: string;
-            readonly isNew: boolean;
-            readonly evidence: readonly components["schemas"]["Evidence"][];
-        };
-        /** @description The findings of one kind. `Count` can exceed the number of listed items. */
-        readonly WeeklyFindingGroup: {
-            readonly kind: string;
-            readonly title: string;
-            readonly impact: string;
-            readonly fix: string;
-            /** Format: int32 */
-            readonly count: number;
-            readonly items: readonly components["schemas"]["WeeklyFinding"][];
-        };
         /** @description An incident, and the action that resolved it. */
         readonly WeeklyFix: {
             readonly incident: string;
@@ -18464,20 +18229,28 @@ export interface components {
             readonly problem: string;
             readonly action: string;
         };
-        readonly WeeklyIgnoredFinding: {
+        readonly WeeklyIgnoredRecommendation: {
             readonly id: string;
             readonly summary: string;
             readonly by: string;
             readonly reason: string;
         };
-        /** @description A kind of finding. `Summary` describes the first of its `Count` findings. */
+        /** @description A recommendation. `IsNew` means that it was found in the report's period. */
         readonly WeeklyRecommendation: {
-            readonly title: string;
+            readonly id: string;
             readonly summary: string;
-            /** Format: int32 */
-            readonly count: number;
+            readonly isNew: boolean;
+            readonly evidence: readonly components["schemas"]["Evidence"][];
+        };
+        /** @description The recommendations of one kind. `Count` can exceed the number of listed items. */
+        readonly WeeklyRecommendationGroup: {
+            readonly kind: string;
+            readonly title: string;
             readonly impact: string;
             readonly fix: string;
+            /** Format: int32 */
+            readonly count: number;
+            readonly items: readonly components["schemas"]["WeeklyRecommendation"][];
         };
         /** @description The state of every cluster, and what happened in the last seven days. */
         readonly WeeklyReport: {
@@ -18511,6 +18284,15 @@ export interface components {
              * @description Null unless the storage grows steadily.
              */
             readonly daysUntilFull: null | number;
+        };
+        /** @description A kind of recommendation. `Summary` describes the first of its `Count` recommendations. */
+        readonly WeeklyTopRecommendation: {
+            readonly title: string;
+            readonly summary: string;
+            /** Format: int32 */
+            readonly count: number;
+            readonly impact: string;
+            readonly fix: string;
         };
         /**
          * @description A new maintenance window. Without a start it begins now, and without an end it needs a target, and lasts until a user
@@ -18698,10 +18480,6 @@ export type ExportRequest = components['schemas']['ExportRequest'];
 export type ExposedEntity = components['schemas']['ExposedEntity'];
 export type FaceView = components['schemas']['FaceView'];
 export type FacesView = components['schemas']['FacesView'];
-export type Finding = components['schemas']['Finding'];
-export type FindingDecision = components['schemas']['FindingDecision'];
-export type FindingPage = components['schemas']['FindingPage'];
-export type FindingState = components['schemas']['FindingState'];
 export type FixCommand = components['schemas']['FixCommand'];
 export type Grant = components['schemas']['Grant'];
 export type GuestAddressList = components['schemas']['GuestAddressList'];
@@ -18759,7 +18537,6 @@ export type HostConfigVersion = components['schemas']['HostConfigVersion'];
 export type HostKey = components['schemas']['HostKey'];
 export type Incident = components['schemas']['Incident'];
 export type IncidentDetails = components['schemas']['IncidentDetails'];
-export type IncidentPage = components['schemas']['IncidentPage'];
 export type IncidentState = components['schemas']['IncidentState'];
 export type IntegrationTestResult = components['schemas']['IntegrationTestResult'];
 export type InvestigationClaim = components['schemas']['InvestigationClaim'];
@@ -18917,6 +18694,10 @@ export type ProvisioningChoices = components['schemas']['ProvisioningChoices'];
 export type ProxmoxLink = components['schemas']['ProxmoxLink'];
 export type ReadBackDeclaration = components['schemas']['ReadBackDeclaration'];
 export type ReadBackKind = components['schemas']['ReadBackKind'];
+export type Recommendation = components['schemas']['Recommendation'];
+export type RecommendationDecision = components['schemas']['RecommendationDecision'];
+export type RecommendationPage = components['schemas']['RecommendationPage'];
+export type RecommendationState = components['schemas']['RecommendationState'];
 export type RecoveryCodesResponse = components['schemas']['RecoveryCodesResponse'];
 export type RecoveryFix = components['schemas']['RecoveryFix'];
 export type RecoveryKeyStatus = components['schemas']['RecoveryKeyStatus'];
@@ -19134,14 +18915,14 @@ export type WeeklyAvailability = components['schemas']['WeeklyAvailability'];
 export type WeeklyBackups = components['schemas']['WeeklyBackups'];
 export type WeeklyClusterReport = components['schemas']['WeeklyClusterReport'];
 export type WeeklyDay = components['schemas']['WeeklyDay'];
-export type WeeklyFinding = components['schemas']['WeeklyFinding'];
-export type WeeklyFindingGroup = components['schemas']['WeeklyFindingGroup'];
 export type WeeklyFix = components['schemas']['WeeklyFix'];
-export type WeeklyIgnoredFinding = components['schemas']['WeeklyIgnoredFinding'];
+export type WeeklyIgnoredRecommendation = components['schemas']['WeeklyIgnoredRecommendation'];
 export type WeeklyRecommendation = components['schemas']['WeeklyRecommendation'];
+export type WeeklyRecommendationGroup = components['schemas']['WeeklyRecommendationGroup'];
 export type WeeklyReport = components['schemas']['WeeklyReport'];
 export type WeeklyReportRecipients = components['schemas']['WeeklyReportRecipients'];
 export type WeeklyStorageUsage = components['schemas']['WeeklyStorageUsage'];
+export type WeeklyTopRecommendation = components['schemas']['WeeklyTopRecommendation'];
 export type WindowRequest = components['schemas']['WindowRequest'];
 export type $defs = Record<string, never>;
 export interface operations {
