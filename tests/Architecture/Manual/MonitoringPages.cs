@@ -97,7 +97,7 @@ internal static class MonitoringPages
         HealthChecksIntroduction
         + Markdown.Sections(
             "Kind | Priority | Risk | Why it matters",
-            from kind in FindingKind.All.Values
+            from kind in RecommendationKind.All.Values
             orderby kind.Position
             select (kind.Topic, new[] { $"`{kind.Kind}`", $"{kind.Rank}", kind.Title, kind.Impact })
         );
