@@ -1,5 +1,4 @@
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Coverage;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Workers;

@@ -1,7 +1,6 @@
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Jarvis.Server.Clusters.Dependencies;

@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;

@@ -1,14 +1,11 @@
-using System.Collections.Concurrent;
 using System.Globalization;
 using System.Text.Json;
-using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Events;
 using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Platform.Persistence;
-using Jarvis.Server.Platform.Workers;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Hosts.Terminals;

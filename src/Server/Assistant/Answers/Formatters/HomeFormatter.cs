@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text.Json;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Home;
-using Jarvis.Server.Home.Presence;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
