@@ -30,7 +30,7 @@ internal static class DependencyRules
     {
         // A hint for models in a description. No code depends on it.
         ["src/Server/Cameras/CameraTools.cs"] = "analyze_camera_snapshot",
-        // The fix of a finding about an excluded disk. The tool refreshes the backup coverage.
+        // The fix of a recommendation about an excluded disk. The tool refreshes the backup coverage.
         ["src/Server/Monitoring/HealthChecks/Audit/HardwareFixes.cs"] = "include_disk_in_backup",
         // The undo of a new guest. The deletion is above the provisioning because it takes a final backup.
         ["src/Server/Operations/UndoCall.cs"] = "delete_guest",

@@ -33,14 +33,14 @@ internal static class TestServices
     public static void CheckHealthOnlyOnRequest(WebApplicationBuilder builder)
     {
         RemoveWorker<FirstHealthScanWorker>(builder);
-        RemoveWorker<FindingRecheckWorker>(builder);
+        RemoveWorker<RecommendationRecheckWorker>(builder);
     }
 
     /// <summary>Restores the health checks that start by themselves.</summary>
     public static void CheckHealthAsInProduct(WebApplicationBuilder builder) =>
         builder
             .Services.AddHostedService(services => services.GetRequiredService<FirstHealthScanWorker>())
-            .AddHostedService(services => services.GetRequiredService<FindingRecheckWorker>());
+            .AddHostedService(services => services.GetRequiredService<RecommendationRecheckWorker>());
 
     /// <summary>Keeps a worker from starting. It can still be resolved.</summary>
     public static void RemoveWorker<TWorker>(WebApplicationBuilder builder) =>

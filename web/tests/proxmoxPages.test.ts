@@ -14,7 +14,7 @@ const KNOWN_ERRORS = 'Clusters/KnownErrors/Entries'
 const ADVICE_FILES = [
   'Monitoring/Remedies/remedies.tsv',
   'Monitoring/Problems/problem-kinds.tsv',
-  'Monitoring/HealthChecks/finding-kinds.tsv',
+  'Monitoring/HealthChecks/recommendation-kinds.tsv',
   ...readdirSync(join(server, KNOWN_ERRORS)).map((file) => `${KNOWN_ERRORS}/${file}`),
 ]
 /** The pages of Jarvis itself. */

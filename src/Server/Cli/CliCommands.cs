@@ -147,7 +147,7 @@ internal static class CliCommands
         new(
             "rebuild",
             " [options]",
-            "Rebuilds alerts, incidents and findings from the event log; the server must not be running.",
+            "Rebuilds alerts, incidents and recommendations from the event log; the server must not be running.",
             [DataOption],
             0,
             RebuildCommand.RunAsync

@@ -10,7 +10,7 @@ using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Cli;
 
-/// <summary><c>jarvis rebuild</c>: rebuilds alerts, incidents and findings from the event log.</summary>
+/// <summary><c>jarvis rebuild</c>: rebuilds alerts, incidents and recommendations from the event log.</summary>
 internal static class RebuildCommand
 {
     public static async Task<int> RunAsync(ParsedArguments args, CancellationToken cancellationToken)
@@ -47,7 +47,7 @@ internal static class RebuildCommand
                 [
                     RebuildProjection(context, AlertStore.Projection, "alerts"),
                     RebuildProjection(context, IncidentStore.Projection, "incidents"),
-                    RebuildProjection(context, HealthScanWorker.Projection, "findings"),
+                    RebuildProjection(context, HealthScanWorker.Projection, "recommendations"),
                 ]
             );
             foreach (var line in summary)

@@ -22,7 +22,7 @@ internal static class EventDataUpgrade
         ["alert"] = ProblemFields,
         ["incident"] = ProblemFields,
         ["finding"] = ProblemFields,
-        ["round"] = [("words", "summary"), ("what", "source")],
+        ["round"] = [("words", "summary"), ("what", "source"), ("findings", "recommendations")],
         ["camera"] = [("why", "reason")],
         ["home"] = [("why", "reason")],
         ["terminal"] = [("bytesSaid", "outputBytes"), ("recordingTrouble", "recordingError")],

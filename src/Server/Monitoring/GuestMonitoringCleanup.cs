@@ -7,13 +7,13 @@ using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Monitoring;
 
-/// <summary>Ends the service checks, thresholds, maintenance windows, alerts and findings of a deleted guest.</summary>
+/// <summary>Ends the service checks, thresholds, maintenance windows, alerts and recommendations of a deleted guest.</summary>
 internal sealed class GuestMonitoringCleanup(
     ServiceCheckRegistry checks,
     MonitorSettingsStore settings,
     RemediationRuleStore rules,
     AlertReconciler alerts,
-    FindingCleanup findings,
+    RecommendationCleanup recommendations,
     TimeProvider time
 ) : IGuestData
 {
@@ -85,7 +85,7 @@ internal sealed class GuestMonitoringCleanup(
         string target = ResourceRef.Guest(guest.Vmid);
         var summary = $"{ResourceRef.FormatGuest(guest.Name, guest.Vmid)} was deleted.";
         await alerts.ClearDeletedTargetAsync(guest.Cluster, target, summary, cancellationToken);
-        await findings.CloseAsync(f => f.Cluster == guest.Cluster && f.Target == target, cancellationToken);
+        await recommendations.CloseAsync(f => f.Cluster == guest.Cluster && f.Target == target, cancellationToken);
     }
 
     private static bool BelongsTo(ServiceCheck check, GuestKey guest) =>

@@ -8,10 +8,8 @@ namespace Jarvis.Server.Monitoring;
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
 [JsonSerializable(typeof(Alert))]
-[JsonSerializable(typeof(AlertEventData))]
 [JsonSerializable(typeof(Incident))]
-[JsonSerializable(typeof(IncidentEventData))]
 [JsonSerializable(typeof(MonitorSettings))]
-[JsonSerializable(typeof(Finding))]
+[JsonSerializable(typeof(Recommendation))]
 [JsonSerializable(typeof(HealthScanReport))]
 internal sealed partial class MonitoringJson : JsonSerializerContext;

@@ -5,6 +5,7 @@ using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Monitoring.HealthChecks.JarvisUpdates;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Migration;
 using Jarvis.Server.Monitoring.Patrol;
 using Jarvis.Server.Monitoring.Problems;
 using Jarvis.Server.Monitoring.Remediation;
@@ -40,6 +41,7 @@ internal static class MonitoringSetup
         ));
         builder
             .Services.AddSingleton(checks)
+            .AddSingleton<RecordMigration>()
             .AddSingleton<AlertStore>()
             .AddClusterData<MonitorSettingsStore>()
             .AddSingleton<GuestStopAnalyzer>()
@@ -78,14 +80,14 @@ internal static class MonitoringSetup
             .Services.AddSingleton<HealthScanReporter>()
             .AddWorker<HealthScanWorker>()
             .AddWorker<FirstHealthScanWorker>()
-            .AddWorker<FindingRecheckWorker>()
+            .AddWorker<RecommendationRecheckWorker>()
             .AddSingleton(s => new AptPackageReader(
                 "/",
                 AppContext.BaseDirectory,
                 s.GetRequiredService<TimeProvider>()
             ))
             .AddWorker<InstalledUpdateWorker>()
-            .AddClusterData<FindingCleanup>();
+            .AddClusterData<RecommendationCleanup>();
         foreach (var step in ServerTypes.GetSubclasses<IHealthScanStep>())
         {
             builder.Services.AddSingleton(typeof(IHealthScanStep), step);
@@ -101,7 +103,7 @@ internal static class MonitoringSetup
     {
         app.MapProblemsApi();
         app.MapAlertsApi();
-        app.MapFindingsApi();
+        app.MapRecommendationsApi();
         app.MapIncidentsApi();
         app.MapMonitorApi();
         app.MapRunbooksApi();

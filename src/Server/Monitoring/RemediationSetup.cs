@@ -3,6 +3,7 @@ using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Runbooks;
 using Jarvis.Server.Monitoring.Runbooks.Custom;
+using Jarvis.Server.Notifications.Routing;
 using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Workers;
@@ -27,6 +28,7 @@ internal static class RemediationSetup
             .AddSingleton<RunbookResolver>()
             .AddSingleton<IAlertSilencePolicy>(s => s.GetRequiredService<RunbookResolver>())
             .AddSingleton<EvidenceCollector>()
+            .AddSingleton<IRecordNotifier, IncidentNotifier>()
             .AddSingleton<RemediationEngine>()
             .AddSingleton<ProposalPreviewCache>()
             .AddSingleton<FixProposalService>()

@@ -69,20 +69,20 @@ internal sealed class StatusReader(
             return hasUpdates;
         }
 
-        var findings = healthScans
-            .Findings.Open.Where(finding => finding.Cluster == cluster.Key)
-            .ToLookup(finding => (finding.Kind, finding.Target));
+        var recommendations = healthScans
+            .Recommendations.Open.Where(recommendation => recommendation.Cluster == cluster.Key)
+            .ToLookup(recommendation => (recommendation.Kind, recommendation.Target));
         foreach (var node in cluster.Current.View.Nodes)
         {
-            // A health check never closes a dismissed finding, so that one says nothing about the node.
-            var finding = findings[(HealthScan.UpdatesKind, node.Ref)].FirstOrDefault();
-            var isKnown = finding is null
+            // A health check never closes a dismissed recommendation, so that one says nothing about the node.
+            var recommendation = recommendations[(HealthScan.UpdatesKind, node.Ref)].FirstOrDefault();
+            var isKnown = recommendation is null
                 ? healthScans.WasCheckedForUpdates(cluster, node.Ref)
-                    && !findings.Contains((NodeChecks.NoRepositoryKind, node.Ref))
-                : finding.State is not FindingState.Dismissed;
+                    && !recommendations.Contains((NodeChecks.NoRepositoryKind, node.Ref))
+                : recommendation.State is not RecommendationState.Dismissed;
             if (isKnown)
             {
-                hasUpdates[node.Name] = finding is not null;
+                hasUpdates[node.Name] = recommendation is not null;
             }
         }
 

@@ -77,7 +77,7 @@ internal sealed class FailingWatcherMonitor(
         ));
         return new(Kind, ResourceRef.Cluster, null, cluster.Entry.Name, AlertSeverity.Warning, summary, evidence)
         {
-            Causes = failing.ConvertAll(watcher => new AlertCause(watcher.Name)),
+            CauseKeys = failing.ConvertAll(watcher => watcher.Name),
         };
     }
 }

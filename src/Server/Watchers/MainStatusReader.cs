@@ -86,6 +86,6 @@ internal sealed class MainStatusReader(
             alert.SilencedUntil > now ? alert.SilencedUntil : null
         ));
 
-        string GetThread(Alert alert) => ProblemGroup.FindRoot(alert, alertsById).ProblemKey;
+        string GetThread(Alert alert) => ProblemGroup.FindRoot(alert, alertsById).ProblemId;
     }
 }

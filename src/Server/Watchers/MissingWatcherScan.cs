@@ -19,14 +19,14 @@ internal sealed class MissingWatcherScan(WatcherStore store, Heartbeat heartbeat
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            // The monitor of the watchers reports the error. An earlier finding stays as it is.
+            // The monitor of the watchers reports the error. An earlier recommendation stays as it is.
             return Task.CompletedTask;
         }
 
         scan.Checked.Add((Kind, ResourceRef.Cluster));
         if (!isWatched && !scan.Cluster.Entry.IsDemo && scan.Cluster == clusters.Primary)
         {
-            scan.AddFinding(
+            scan.AddRecommendation(
                 Kind,
                 ResourceRef.Cluster,
                 "Nothing would notify you if Jarvis itself failed.",

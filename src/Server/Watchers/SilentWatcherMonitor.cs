@@ -84,7 +84,7 @@ internal sealed class SilentWatcherMonitor(
         ));
         return new(Kind, ResourceRef.Cluster, null, cluster.Entry.Name, AlertSeverity.Warning, summary, evidence)
         {
-            Causes = silent.ConvertAll(watcher => new AlertCause(watcher.Name)),
+            CauseKeys = silent.ConvertAll(watcher => watcher.Name),
         };
     }
 }

@@ -90,7 +90,7 @@ internal static class WatchersApi
         WatcherPairRequest request,
         HttpContext context,
         WatcherPairingService pairing,
-        FindingCleanup findings
+        RecommendationCleanup recommendations
     )
     {
         if (pairing.Pair(request.Code, context.Connection.RemoteIpAddress?.ToString()) is not { } response)
@@ -103,7 +103,7 @@ internal static class WatchersApi
                 .ToProblem();
         }
 
-        await findings.TryResolveAsync(MissingWatcherScan.Kind);
+        await recommendations.TryResolveAsync(MissingWatcherScan.Kind);
         return TypedResults.Ok(response);
     }
 

@@ -132,7 +132,7 @@ public sealed class SecondRouteTests
 
         Assert.Contains(command, incident.Proposal!.Arguments, StringComparison.Ordinal);
         foreach (
-            var path in (string[])["/api/events", "/api/activity", "/api/incidents", $"/api/incidents/{incident.Id}"]
+            var path in (string[])["/api/events", "/api/activity", "/api/problems", $"/api/incidents/{incident.Id}"]
         )
         {
             var (_, answer) = await rig.Tools.SendAsync("", viewer, path, method: HttpMethod.Get);

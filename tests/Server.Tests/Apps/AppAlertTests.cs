@@ -50,7 +50,7 @@ public sealed class AppAlertTests
         await rig.SendAsync(HttpMethod.Post, $"/api/problems/{incident.Id}/silence", new { minutes = 60 });
         await BreakAsync(rig, "app-exit", 100, "nginx");
         incident = await rig.WaitForIncidentAsync(Web, i => i.Proposal!.Description == "Restart nginx in web (100)");
-        Assert.Null(incident.SilencedUntil);
+        Assert.Null(rig.Alerts.FindActive(incident.Alerts[0])!.SilencedUntil);
         Assert.Equal(["nginx, shop in web (100) have failed"], await ListTitlesAsync(rig));
 
         await BreakAsync(rig, "app-oversized", 100);

@@ -226,8 +226,8 @@ internal sealed partial class ConsistencyChecks(ConsistencyWorld world, Measurem
             .Where(guest => guest.GetText("protection") is "ok")
             .Select(guest => $"guest/{guest.GetProperty("vmid")}");
         var saidToHaveNone = (await world.ListAsync("/api/findings"))
-            .Where(finding => finding.GetText("kind") is "no-backup")
-            .Select(finding => finding.GetText("target"));
+            .Where(recommendation => recommendation.GetText("kind") is "no-backup")
+            .Select(recommendation => recommendation.GetText("target"));
         return
         [
             .. failed.Select(guest => $"coverage and the alerts disagree on the last backup of {guest}"),
@@ -275,13 +275,13 @@ internal sealed partial class ConsistencyChecks(ConsistencyWorld world, Measurem
     {
         // These are for the dashboard's buttons and links.
         string[] hidden = ["tool", "arguments", "taskId"];
-        var findings = await world.ListAsync("/api/findings");
+        var recommendations = await world.ListAsync("/api/findings");
         var resolved = await world.ListAsync("/api/problems?state=resolved");
         _texts.AddRange((await world.ListAsync("/api/events?limit=100")).Select(row => row.GetText("summary")!));
         _texts.AddRange((await world.ListAsync("/api/audit/actions")).Select(row => row.GetText("detail") ?? ""));
         return problems
             .Concat(messages)
-            .Concat(findings)
+            .Concat(recommendations)
             .Concat(resolved)
             .SelectMany(element => element.ListStrings(hidden))
             .Concat(_texts)

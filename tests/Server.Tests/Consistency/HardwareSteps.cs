@@ -27,8 +27,8 @@ internal static class HardwareSteps
     public static async Task<string?> ApplyRecommendationAsync(ConsistencyWorld world)
     {
         var fixes = (await world.ListAsync("/api/findings"))
-            .SelectMany(finding =>
-                finding.GetProperty("proposals").EnumerateArray().Append(finding.GetProperty("proposal"))
+            .SelectMany(recommendation =>
+                recommendation.GetProperty("proposals").EnumerateArray().Append(recommendation.GetProperty("proposal"))
             )
             .Where(fix => fix.ValueKind is JsonValueKind.Object && FixTools.Contains(fix.GetText("tool")))
             .ToList();

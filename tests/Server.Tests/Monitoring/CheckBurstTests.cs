@@ -49,7 +49,7 @@ public sealed class CheckBurstTests
     }
 
     [Fact]
-    public async Task Findings_are_listed_after_a_restart_before_the_next_health_check()
+    public async Task Recommendations_are_listed_after_a_restart_before_the_next_health_check()
     {
         await using var rig = await ClusterRig.StartAsync(1);
         Assert.True(

@@ -22,20 +22,25 @@ public sealed class IncidentScenarioTests
     public static TheoryData<int> ClusterCounts => Bench.Long ? [1, 2] : [2];
 
     [Fact]
-    public async Task Acknowledging_or_silencing_an_alert_also_applies_to_its_incident()
+    public async Task An_acknowledgement_and_a_silence_are_stored_once_whichever_ID_names_the_problem()
     {
         await using var rig = await RemediationRig.StartAsync(level: 1);
         await rig.FaultAsync("guest-crash", "102");
-        var alert =
-            $"/api/alerts/{(await rig.WaitForIncidentAsync("guest/102", i => i.Blocked is not null)).Alerts[0]}";
+        var incident = await rig.WaitForIncidentAsync("guest/102", i => i.Blocked is not null);
+        var byAlert = $"/api/problems/{incident.Alerts[0]}";
 
-        await rig.SendAsync(HttpMethod.Post, $"{alert}/acknowledge");
-        Assert.Equal("admin", rig.LatestIncident("guest/102")!.AcknowledgedBy);
+        await rig.SendAsync(HttpMethod.Post, $"{byAlert}/acknowledge");
         Assert.Equal("admin", Assert.Single(rig.Alerts.Active).AcknowledgedBy);
-        await rig.SendAsync(HttpMethod.Post, $"{alert}/silence", new { minutes = 30 });
-        Assert.True(rig.LatestIncident("guest/102")!.SilencedUntil > rig.Now);
-        await rig.SendAsync(HttpMethod.Post, $"{alert}/silence", new { minutes = (int?)null });
-        Assert.Null(rig.LatestIncident("guest/102")!.SilencedUntil);
+        await rig.SendAsync(HttpMethod.Post, $"/api/problems/{incident.Id}/silence", new { minutes = 30 });
+        Assert.True(Assert.Single(rig.Alerts.Active).SilencedUntil > rig.Now);
+        await rig.SendAsync(HttpMethod.Post, $"{byAlert}/silence", new { minutes = (int?)null });
+        Assert.Null(Assert.Single(rig.Alerts.Active).SilencedUntil);
+
+        var byUser = await rig.SendAsync(HttpMethod.Get, "/api/events?source=user&target=guest/102");
+        Assert.Equal(
+            ["alert.changed", "alert.changed", "alert.changed"],
+            byUser.GetProperty("items").EnumerateArray().Select(e => e.GetProperty("type").GetString())
+        );
     }
 
     [Theory]
@@ -144,7 +149,12 @@ public sealed class IncidentScenarioTests
         var incident = Assert.Single(rig.ListIncidents());
         Assert.Equal(
             ("guest/102", AlertSeverity.Warning, IncidentState.Proposed, null),
-            (incident.Target, incident.Severity, incident.State, incident.SilencedUntil)
+            (
+                incident.Target,
+                incident.Severity,
+                incident.State,
+                incident.GetSilenceEnd(rig.Alerts.FindActive(incident.Alerts[0])!)
+            )
         );
         Assert.Empty(await rig.GetToolCallersAsync());
 
@@ -470,16 +480,14 @@ public sealed class IncidentScenarioTests
         );
 
     [Fact]
-    public async Task The_API_lists_acknowledges_and_silences_incidents_and_a_higher_autonomy_level_unblocks_the_fix()
+    public async Task The_API_shows_acknowledges_and_silences_incidents_and_a_higher_autonomy_level_unblocks_the_fix()
     {
         await using var rig = await RemediationRig.StartAsync(level: 1);
         await rig.FaultAsync("guest-crash", "102");
         var incident = await rig.WaitForIncidentAsync("guest/102", i => i.Blocked is not null);
         Assert.Contains("Automatic fixes are set to Notify", incident.Blocked, StringComparison.Ordinal);
 
-        var listed = Assert.Single(
-            (await rig.SendAsync(HttpMethod.Get, "/api/incidents?state=open")).GetProperty("items").EnumerateArray()
-        );
+        var listed = (await rig.SendAsync(HttpMethod.Get, $"/api/incidents/{incident.Id}")).GetProperty("incident");
         Assert.Equal(
             ("diagnosing", "guest-crashed", "guest/102", "critical"),
             (
@@ -491,16 +499,16 @@ public sealed class IncidentScenarioTests
         );
         Assert.Equal(
             "admin",
-            (await rig.SendAsync(HttpMethod.Post, $"/api/incidents/{incident.Id}/acknowledge"))
+            (await rig.SendAsync(HttpMethod.Post, $"/api/problems/{incident.Id}/acknowledge"))
                 .GetProperty("acknowledgedBy")
                 .GetString()
         );
         Assert.True(
             (
-                await rig.SendAsync(HttpMethod.Post, $"/api/incidents/{incident.Id}/silence", new { minutes = 30 })
+                await rig.SendAsync(HttpMethod.Post, $"/api/problems/{incident.Id}/silence", new { minutes = 30 })
             ).TryGetProperty("silencedUntil", out _)
         );
-        await rig.SendAsync(HttpMethod.Get, "/api/incidents?state=odd", expected: HttpStatusCode.BadRequest);
+        await rig.SendAsync(HttpMethod.Get, "/api/problems?state=odd", expected: HttpStatusCode.BadRequest);
         Assert.Equal(
             1,
             (await rig.SendAsync(HttpMethod.Get, "/api/monitor/status"))

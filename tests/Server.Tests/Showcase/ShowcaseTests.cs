@@ -246,7 +246,7 @@ public sealed class ShowcaseTests
                 Severity = Severity.Warning,
                 Source = Source.Monitor,
                 Cluster = DemoSimulator.Key,
-                Summary = "A finding in the demo.",
+                Summary = "A recommendation in the demo.",
             },
             ToolRig.Cancellation
         );
@@ -260,7 +260,7 @@ public sealed class ShowcaseTests
         var digest = Assert.Single(digests.Items).Event.Data!.Value;
         var text = digest.GetProperty("text").GetString()!;
         Assert.Equal(!hasRealCluster, digest.GetProperty("simulated").GetBoolean());
-        Assert.Equal(!hasRealCluster, text.Contains("A finding in the demo.", StringComparison.Ordinal));
+        Assert.Equal(!hasRealCluster, text.Contains("A recommendation in the demo.", StringComparison.Ordinal));
         Assert.Equal(!hasRealCluster, text.Contains("simulated", StringComparison.OrdinalIgnoreCase));
     }
 

@@ -32,7 +32,7 @@ public sealed class StatusApiTests
             (Get(all, "nodesOnline"), Get(all, "nodesTotal"), Get(all, "guestsTotal"), Get(all, "pendingApprovals"))
         );
         Assert.Equal(
-            scans.Findings.Open.Count(finding => finding.Kind is HealthScan.UpdatesKind),
+            scans.Recommendations.Open.Count(recommendation => recommendation.Kind is HealthScan.UpdatesKind),
             all.GetProperty("nodesWithUpdates").GetInt32()
         );
         Assert.Equal("1", Get(await GetAsync(rig, operatorKey), "pendingApprovals"));

@@ -198,8 +198,13 @@ public sealed class SpokenAlertsTests
                         {
                             id,
                             kind = "memory",
+                            cluster = "lab1",
+                            target = "node/pve1",
+                            name = "pve1",
                             severity,
                             summary,
+                            evidence = Array.Empty<object>(),
+                            raisedAt = rig.Cluster.Server.Time.GetUtcNow(),
                         },
                         JsonSerializerOptions.Web
                     ),

@@ -197,7 +197,7 @@ public sealed class WatcherPairingTests
                     .Single()
                     .RunAsync(scan, Cancellation);
                 Assert.Contains(("no-watcher", "cluster"), scan.Checked);
-                clusters.AddRange(scan.Findings.Select(finding => finding.Cluster));
+                clusters.AddRange(scan.Recommendations.Select(recommendation => recommendation.Cluster));
             }
 
             return clusters;
@@ -210,12 +210,12 @@ public sealed class WatcherPairingTests
         await using var rig = await ClusterRig.StartAsync(1);
         var scans = rig.Server.Services.GetRequiredService<HealthScanWorker>();
         await scans.ScanAsync(requested: true, Cancellation);
-        Assert.Contains(scans.Findings.Open, finding => finding.Kind == "no-watcher");
+        Assert.Contains(scans.Recommendations.Open, recommendation => recommendation.Kind == "no-watcher");
 
         var code = await CreateCodeAsync(rig.Server);
         using var paired = await rig.Server.SendAsync(HttpMethod.Post, "/api/watchers/pair", new { code });
 
-        Assert.DoesNotContain(scans.Findings.Open, finding => finding.Kind == "no-watcher");
+        Assert.DoesNotContain(scans.Recommendations.Open, recommendation => recommendation.Kind == "no-watcher");
     }
 
     private static async Task<string> CreateCodeAsync(TestServer server)

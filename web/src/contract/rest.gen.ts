@@ -710,6 +710,47 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/api/alerts": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Lists alerts, newest first. With active=true, lists only active alerts. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: {
+                    readonly cluster?: string | null;
+                    readonly active?: boolean | null;
+                    readonly before?: string | null;
+                    readonly limit?: number | null;
+                };
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["AlertPage"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/api/service-checks/suggestions": {
         readonly parameters: {
             readonly query?: never;
@@ -7491,131 +7532,6 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
-    readonly "/api/alerts": {
-        readonly parameters: {
-            readonly query?: never;
-            readonly header?: never;
-            readonly path?: never;
-            readonly cookie?: never;
-        };
-        /** Lists alerts, newest first. With active=true, lists only active alerts. */
-        readonly get: {
-            readonly parameters: {
-                readonly query?: {
-                    readonly cluster?: string | null;
-                    readonly active?: boolean | null;
-                    readonly before?: string | null;
-                    readonly limit?: number | null;
-                };
-                readonly header?: never;
-                readonly path?: never;
-                readonly cookie?: never;
-            };
-            readonly requestBody?: never;
-            readonly responses: {
-                /** @description OK */
-                readonly 200: {
-                    headers: {
-                        readonly [name: string]: unknown;
-                    };
-                    content: {
-                        readonly "application/json": components["schemas"]["AlertPage"];
-                    };
-                };
-            };
-        };
-        readonly put?: never;
-        readonly post?: never;
-        readonly delete?: never;
-        readonly options?: never;
-        readonly head?: never;
-        readonly patch?: never;
-        readonly trace?: never;
-    };
-    readonly "/api/alerts/{id}/acknowledge": {
-        readonly parameters: {
-            readonly query?: never;
-            readonly header?: never;
-            readonly path?: never;
-            readonly cookie?: never;
-        };
-        readonly get?: never;
-        readonly put?: never;
-        /** Acknowledges an alert and stops its reminders. */
-        readonly post: {
-            readonly parameters: {
-                readonly query?: never;
-                readonly header?: never;
-                readonly path: {
-                    readonly id: string;
-                };
-                readonly cookie?: never;
-            };
-            readonly requestBody?: {
-                readonly content: {
-                    readonly "application/json": null | components["schemas"]["AcknowledgeRequest"];
-                };
-            };
-            readonly responses: {
-                /** @description OK */
-                readonly 200: {
-                    headers: {
-                        readonly [name: string]: unknown;
-                    };
-                    content: {
-                        readonly "application/json": components["schemas"]["Alert"];
-                    };
-                };
-            };
-        };
-        readonly delete?: never;
-        readonly options?: never;
-        readonly head?: never;
-        readonly patch?: never;
-        readonly trace?: never;
-    };
-    readonly "/api/alerts/{id}/silence": {
-        readonly parameters: {
-            readonly query?: never;
-            readonly header?: never;
-            readonly path?: never;
-            readonly cookie?: never;
-        };
-        readonly get?: never;
-        readonly put?: never;
-        /** Silences notifications for an alert for a given time. */
-        readonly post: {
-            readonly parameters: {
-                readonly query?: never;
-                readonly header?: never;
-                readonly path: {
-                    readonly id: string;
-                };
-                readonly cookie?: never;
-            };
-            readonly requestBody: {
-                readonly content: {
-                    readonly "application/json": components["schemas"]["SilenceRequest"];
-                };
-            };
-            readonly responses: {
-                /** @description OK */
-                readonly 200: {
-                    headers: {
-                        readonly [name: string]: unknown;
-                    };
-                    content: {
-                        readonly "application/json": components["schemas"]["Alert"];
-                    };
-                };
-            };
-        };
-        readonly delete?: never;
-        readonly options?: never;
-        readonly head?: never;
-        readonly patch?: never;
-        readonly trace?: never;
-    };
     readonly "/api/monitor/health": {
         readonly parameters: {
             readonly query?: never;
@@ -7795,7 +7711,7 @@ export interface paths {
             readonly path?: never;
             readonly cookie?: never;
         };
-        /** Lists the open findings of the latest health checks. */
+        /** Lists the open recommendations of the latest health checks. */
         readonly get: {
             readonly parameters: {
                 readonly query?: {
@@ -7813,7 +7729,7 @@ export interface paths {
                         readonly [name: string]: unknown;
                     };
                     content: {
-                        readonly "application/json": components["schemas"]["FindingPage"];
+                        readonly "application/json": components["schemas"]["RecommendationPage"];
                     };
                 };
             };
@@ -7835,7 +7751,7 @@ export interface paths {
         };
         readonly get?: never;
         readonly put?: never;
-        /** Accepts or dismisses a finding. */
+        /** Accepts or dismisses a recommendation. */
         readonly post: {
             readonly parameters: {
                 readonly query?: never;
@@ -7847,7 +7763,7 @@ export interface paths {
             };
             readonly requestBody: {
                 readonly content: {
-                    readonly "application/json": components["schemas"]["FindingDecision"];
+                    readonly "application/json": components["schemas"]["RecommendationDecision"];
                 };
             };
             readonly responses: {
@@ -7857,7 +7773,7 @@ export interface paths {
                         readonly [name: string]: unknown;
                     };
                     content: {
-                        readonly "application/json": components["schemas"]["Finding"];
+                        readonly "application/json": components["schemas"]["Recommendation"];
                     };
                 };
             };
@@ -7902,47 +7818,6 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
-    readonly "/api/incidents": {
-        readonly parameters: {
-            readonly query?: never;
-            readonly header?: never;
-            readonly path?: never;
-            readonly cookie?: never;
-        };
-        /** Lists incidents, newest first. The state filter is open, resolved or another incident state. */
-        readonly get: {
-            readonly parameters: {
-                readonly query?: {
-                    readonly cluster?: string | null;
-                    readonly state?: string | null;
-                    readonly before?: string | null;
-                    readonly limit?: number | null;
-                };
-                readonly header?: never;
-                readonly path?: never;
-                readonly cookie?: never;
-            };
-            readonly requestBody?: never;
-            readonly responses: {
-                /** @description OK */
-                readonly 200: {
-                    headers: {
-                        readonly [name: string]: unknown;
-                    };
-                    content: {
-                        readonly "application/json": components["schemas"]["IncidentPage"];
-                    };
-                };
-            };
-        };
-        readonly put?: never;
-        readonly post?: never;
-        readonly delete?: never;
-        readonly options?: never;
-        readonly head?: never;
-        readonly patch?: never;
-        readonly trace?: never;
-    };
     readonly "/api/incidents/{id}": {
         readonly parameters: {
             readonly query?: never;
@@ -7975,90 +7850,6 @@ export interface paths {
         };
         readonly put?: never;
         readonly post?: never;
-        readonly delete?: never;
-        readonly options?: never;
-        readonly head?: never;
-        readonly patch?: never;
-        readonly trace?: never;
-    };
-    readonly "/api/incidents/{id}/acknowledge": {
-        readonly parameters: {
-            readonly query?: never;
-            readonly header?: never;
-            readonly path?: never;
-            readonly cookie?: never;
-        };
-        readonly get?: never;
-        readonly put?: never;
-        /** Acknowledges an incident and stops its reminders. */
-        readonly post: {
-            readonly parameters: {
-                readonly query?: never;
-                readonly header?: never;
-                readonly path: {
-                    readonly id: string;
-                };
-                readonly cookie?: never;
-            };
-            readonly requestBody?: {
-                readonly content: {
-                    readonly "application/json": null | components["schemas"]["AcknowledgeRequest"];
-                };
-            };
-            readonly responses: {
-                /** @description OK */
-                readonly 200: {
-                    headers: {
-                        readonly [name: string]: unknown;
-                    };
-                    content: {
-                        readonly "application/json": components["schemas"]["Incident"];
-                    };
-                };
-            };
-        };
-        readonly delete?: never;
-        readonly options?: never;
-        readonly head?: never;
-        readonly patch?: never;
-        readonly trace?: never;
-    };
-    readonly "/api/incidents/{id}/silence": {
-        readonly parameters: {
-            readonly query?: never;
-            readonly header?: never;
-            readonly path?: never;
-            readonly cookie?: never;
-        };
-        readonly get?: never;
-        readonly put?: never;
-        /** Silences notifications for an incident for a given time. */
-        readonly post: {
-            readonly parameters: {
-                readonly query?: never;
-                readonly header?: never;
-                readonly path: {
-                    readonly id: string;
-                };
-                readonly cookie?: never;
-            };
-            readonly requestBody: {
-                readonly content: {
-                    readonly "application/json": components["schemas"]["SilenceRequest"];
-                };
-            };
-            readonly responses: {
-                /** @description OK */
-                readonly 200: {
-                    headers: {
-                        readonly [name: string]: unknown;
-                    };
-                    content: {
-                        readonly "application/json": components["schemas"]["Incident"];
-                    };
-                };
-            };
-        };
         readonly delete?: never;
         readonly options?: never;
         readonly head?: never;
@@ -12293,7 +12084,7 @@ export interface components {
             /** @description The measurements and facts that raised the alert. */
             readonly evidence: readonly components["schemas"]["Evidence"][];
             readonly facts?: null | components["schemas"]["JsonElement"];
-            /** @description Identifies the unrelated causes that share this alert, such as apps or sensors. Missing in data formats 1 to 3. */
+            /** @description Identifies the unrelated causes that share this alert, such as apps or sensors. */
             readonly causeKeys?: null | readonly string[];
             /** Format: date-time */
             readonly raisedAt: string;
@@ -12313,11 +12104,11 @@ export interface components {
             readonly cause: null | string;
             /** @description Its target is off or unreadable, so the alert shows the last measurement. */
             readonly isNotChecked?: boolean;
-            /** @description The ID of the problem. Missing in data formats 1 and 2. */
-            readonly problemId?: null | string;
+            /** @description The ID of the problem, which is the alert's own unless it has joined an earlier one. */
+            readonly problemId: string;
         };
         /**
-         * @description A page of alerts, newest first. Pass `Next` as `before` to get the next page. `trouble` is the reason
+         * @description A page of alerts, newest first. Pass `Next` as `before` to get the next page. `error` is the reason
          *     why alerts cannot be raised, if any.
          */
         readonly AlertPage: {
@@ -12853,7 +12644,7 @@ export interface components {
             /** @description The reason, 5 to 500 characters. It is recorded and shown to all users. */
             readonly reason: string;
         };
-        /** @description An active break-glass session. `yours` is true if it is the current session. */
+        /** @description An active break-glass session. `isOwnSession` is true if it is the current session. */
         readonly BreakGlassView: {
             readonly user: string;
             readonly reason: string;
@@ -13103,7 +12894,7 @@ export interface components {
             /** @description The IDs of stored secrets to delete. */
             readonly forget?: readonly string[];
         };
-        /** @description The result of a successful test: the service's response (`said`) and the duration. */
+        /** @description The result of a successful test: the service's response and the duration. */
         readonly ChannelTestResult: {
             readonly response: string;
             /** Format: int64 */
@@ -13277,7 +13068,7 @@ export interface components {
         };
         /**
          * @description A cluster in the REST API. CPU is a fraction, sizes are in bytes and uptime is in seconds. Null means unknown.
-         *     `blindSince` is the time since which the cluster has been unreachable. `trouble` is the current error, or
+         *     `unreachableSince` is the time since which the cluster has been unreachable. `error` is the current error, or
          *     null.
          */
         readonly ClusterResponse: {
@@ -13345,7 +13136,7 @@ export interface components {
             readonly token: string;
         };
         /**
-         * @description What a token can see of a cluster; a value is null if the token cannot see it. `cure` lists the commands that
+         * @description What a token can see of a cluster; a value is null if the token cannot see it. `fixCommands` lists the commands that
          *     grant the missing privileges.
          */
         readonly ConnectionTestResponse: {
@@ -13481,7 +13272,7 @@ export interface components {
          * @enum {string}
          */
         readonly DeliveryState: "waiting" | "sending" | "sent" | "failed" | "dropped";
-        /** @description A delivery as shown to users. `said` is the service's last response. */
+        /** @description A delivery as shown to users. `response` is the service's last response. */
         readonly DeliveryView: {
             /** Format: int64 */
             readonly id: number;
@@ -13705,10 +13496,7 @@ export interface components {
             readonly newest: number;
         };
         readonly EventView: Hubs.EventView;
-        /**
-         * @description An observed value (`seen`) with its label (`what`) and its threshold or expected value (`limit`),
-         *     formatted for display.
-         */
+        /** @description An observed value with its label and its threshold or expected value, formatted for display. */
         readonly Evidence: {
             readonly label: string;
             readonly value: string;
@@ -13762,61 +13550,6 @@ export interface components {
             /** @description The latest detections of unrecognized people. */
             readonly unknown: readonly components["schemas"]["DetectionView"][];
         };
-        /** @description A recommendation from a health check. Unlike an alert, it does not mean that something is broken. */
-        readonly Finding: {
-            /** @description A unique ID of 1 to 64 characters that is never reused. */
-            readonly id: string;
-            /** @description The type of finding, such as `no-backup`. */
-            readonly kind: string;
-            readonly cluster: string;
-            /** @description `cluster`, `node/NAME`, `storage/ID` or `guest/VMID`. */
-            readonly target: string;
-            /** @description A one-sentence description for users. */
-            readonly summary: string;
-            /** @description The evidence for the finding. */
-            readonly evidence: readonly components["schemas"]["Evidence"][];
-            /** @description The kind of finding in a few words. Null for a kind that this version does not know. */
-            readonly title: null | string;
-            /** @description Why the finding matters. Null for a kind that this version does not know. */
-            readonly impact: null | string;
-            /** @description How to fix the finding. Null for a kind that this version does not know. */
-            readonly fix: null | string;
-            /** @description Findings with one remedy have the same group, and are shown as one recommendation. */
-            readonly group: null | string;
-            /**
-             * Format: int32
-             * @description The priority, from 1 (highest) to 9 (lowest).
-             */
-            readonly rank: number;
-            readonly proposal: null | components["schemas"]["ProposedCall"];
-            /** @description The fixes of a finding that needs several, one for each guest or disk. ProposedCall? Finding.Proposal is then null. */
-            readonly proposals: readonly components["schemas"]["ProposedCall"][];
-            /** @description Commands that fix the finding or show its cause, with the real names filled in. */
-            readonly commands: readonly components["schemas"]["FixCommand"][];
-            readonly state: components["schemas"]["FindingState"];
-            /** Format: date-time */
-            readonly foundAt: string;
-            readonly by: null | string;
-            /** @description The reason given for dismissing the finding. */
-            readonly reason: null | string;
-        };
-        /** @description A decision on a finding. The reason for a dismissal is stored. */
-        readonly FindingDecision: {
-            readonly state: components["schemas"]["FindingState"];
-            readonly reason?: null | string;
-        };
-        /**
-         * @description The unfixed findings, most important first, and each cluster's latest report. `roundAt` is when the last health
-         *     check finished, or null before the first.
-         */
-        readonly FindingPage: {
-            readonly items: readonly components["schemas"]["Finding"][];
-            /** Format: date-time */
-            readonly lastCheckAt: null | string;
-            readonly reports: readonly components["schemas"]["HealthScanReport"][];
-        };
-        /** @enum {string} */
-        readonly FindingState: "new" | "accepted" | "dismissed" | "fixed";
         /** @description A command for the user to run as root. Only identifiers are inserted into it. */
         readonly FixCommand: {
             /** @description The machine, such as "pve1", "a node" or a guest's name. */
@@ -14151,9 +13884,9 @@ export interface components {
             readonly at: string;
             /**
              * Format: int32
-             * @description The number of open findings.
+             * @description The number of open recommendations.
              */
-            readonly findings: number;
+            readonly recommendations: number;
             /** Format: int32 */
             readonly alerts: number;
             /** @description A summary of the most important points, in a few sentences. */
@@ -14227,7 +13960,7 @@ export interface components {
         };
         /**
          * @description The state of a cluster at a past time. `ObservedFrom` is the time of the baseline that it was reconstructed
-         *     from, `blindSince` is set if the cluster was unreachable, and `Gaps` describes missing data.
+         *     from, `unreachableSince` is set if the cluster was unreachable, and `Gaps` describes missing data.
          */
         readonly HistoricalClusterState: {
             readonly cluster: string;
@@ -14276,7 +14009,7 @@ export interface components {
          * @enum {string}
          */
         readonly HomeLink: "none" | "connecting" | "online" | "offline";
-        /** @description The state of the Home Assistant connection and when it last changed. `why` is the error, if any. */
+        /** @description The state of the Home Assistant connection and when it last changed. `reason` is the error, if any. */
         readonly HomeLinkView: {
             readonly state: components["schemas"]["HomeLink"];
             /** Format: date-time */
@@ -14421,7 +14154,10 @@ export interface components {
             readonly kind: string;
             readonly fingerprint: string;
         };
-        /** @description An alert that needs action, with its diagnosis and remediation attempts. */
+        /**
+         * @description The diagnosis and remediation of a problem. It names its subject, because it outlasts its alerts. The alerts hold the
+         *     acknowledgement, the silence and their own evidence.
+         */
         readonly Incident: {
             /**
              * @description A unique ID of 1 to 64 characters that is never reused. It is the `correlation` of all the incident's
@@ -14445,20 +14181,13 @@ export interface components {
             readonly resolvedAt: null | string;
             /** @description The summary of the warning that remained when the incident ended. The problem is then still open. */
             readonly remainingWarning?: null | string;
-            readonly acknowledgedBy: null | string;
-            readonly acknowledgeReason?: null | string;
-            /** Format: date-time */
-            readonly silencedUntil: null | string;
-            /** @description Null if the autonomy level set the silence. */
-            readonly silencedBy?: null | string;
-            readonly silenceReason?: null | string;
-            /** @description The silence was set by the autonomy level, not by a user. It ends when an operator is needed. */
-            readonly quiet: boolean;
-            /** @description The facts collected by the monitor, without a language model. */
+            /** @description A fix was proposed or the incident was escalated, which ends a silence that the autonomy level set. */
+            readonly hasNeededOperator: boolean;
+            /** @description The facts that the diagnosis and the runbook added to the evidence of the primary alert. */
             readonly evidence: readonly components["schemas"]["Evidence"][];
-            /** @description The cause keys that the alert had when the evidence was collected. Missing in data formats 1 to 3. */
+            /** @description The cause keys that the alert had when the evidence was collected. */
             readonly causeKeys?: null | readonly string[];
-            /** @description Whether the guest agent responded before the problem. Null before the diagnosis, and in data formats 1 and 2. */
+            /** @description Whether the guest agent responded before the problem. Null before the diagnosis. */
             readonly hadGuestAgent?: null | boolean;
             /** @description The cause that the diagnosis found without a language model. */
             readonly likelyCause: null | string;
@@ -14476,18 +14205,13 @@ export interface components {
             readonly blocked: null | string;
             readonly escalationReason?: null | components["schemas"]["EscalationReason"];
             readonly attempts: readonly components["schemas"]["RemediationAttempt"][];
-            /** @description The ID of the problem. Missing in data formats 1 and 2. */
-            readonly problemId?: null | string;
+            /** @description The ID of the problem. By default, the primary alert has begun it. */
+            readonly problemId: string;
         };
         /** @description An incident and its events, oldest first. */
         readonly IncidentDetails: {
             readonly incident: components["schemas"]["Incident"];
             readonly events: readonly components["schemas"]["EventView"][];
-        };
-        /** @description A page of incidents, newest first, without their evidence. Pass `Next` as `before` to get the next page. */
-        readonly IncidentPage: {
-            readonly items: readonly components["schemas"]["Incident"][];
-            readonly next: null | string;
         };
         /** @enum {string} */
         readonly IncidentState: "open" | "diagnosing" | "proposed" | "acting" | "verifying" | "resolved" | "escalated";
@@ -14663,7 +14387,7 @@ export interface components {
             /** Format: double */
             readonly outputPerMillion: number;
         };
-        /** @description Whether a channel accepted its last message (`taken`), and its response (`said`). */
+        /** @description Whether a channel accepted its last message, and its response. */
         readonly LastDeliveryAttempt: {
             /** Format: date-time */
             readonly at: string;
@@ -14986,7 +14710,7 @@ export interface components {
             readonly warnings: readonly string[];
         };
         /**
-         * @description A configured model. The API key is never returned. `trouble` is the reason why the model is unavailable, or
+         * @description A configured model. The API key is never returned. `error` is the reason why the model is unavailable, or
          *     null if it is available. `hideNamesByAddress` says that `hideNames` is the default for the address. A
          *     `hosted` model does background work only with `allowBackground`.
          */
@@ -15059,7 +14783,7 @@ export interface components {
             };
         };
         /**
-         * @description The monitor's status per cluster. `Stopped` is the kill switch. `trouble` is the reason why alerts and
+         * @description The monitor's status per cluster. `Stopped` is the kill switch. `error` is the reason why alerts and
          *     fixes are suspended, if any.
          */
         readonly MonitorStatus: {
@@ -15402,7 +15126,7 @@ export interface components {
         readonly OAuthRedirect: {
             readonly url: string;
         };
-        /** @description A tool call with its JSON arguments and a description (`inWords`) in the imperative. */
+        /** @description A tool call with its JSON arguments and a description in the imperative. */
         readonly OfferedFix: {
             readonly tool: string;
             readonly arguments: string;
@@ -15773,7 +15497,7 @@ export interface components {
             /** @description apk or dnf, whose updates only a guest update installs. Null for apt. */
             readonly packageManager: null | string;
         };
-        /** @description A resident. If the presence is unknown, the state is null and `why` gives the reason. */
+        /** @description A resident. If the presence is unknown, the state is null and `reason` gives the reason. */
         readonly PersonView: {
             readonly name: string;
             readonly state: null | components["schemas"]["PresenceState"];
@@ -16196,7 +15920,7 @@ export interface components {
             readonly count: number;
             readonly error: null | string;
         };
-        /** @description A tool call with its JSON arguments and a description (`inWords`) in the imperative. */
+        /** @description A tool call with its JSON arguments and a description in the imperative. */
         readonly ProposedCall: {
             readonly tool: string;
             readonly arguments: string;
@@ -16240,6 +15964,61 @@ export interface components {
          * @enum {string}
          */
         readonly ReadBackKind: "readBack" | "noReadBack" | "changesNothing";
+        /** @description A risk that a health check has found. Unlike an alert, it does not mean that something is broken. */
+        readonly Recommendation: {
+            /** @description A unique ID of 1 to 64 characters that is never reused. */
+            readonly id: string;
+            /** @description The type of recommendation, such as `no-backup`. */
+            readonly kind: string;
+            readonly cluster: string;
+            /** @description `cluster`, `node/NAME`, `storage/ID` or `guest/VMID`. */
+            readonly target: string;
+            /** @description A one-sentence description for users. */
+            readonly summary: string;
+            /** @description The evidence for the recommendation. */
+            readonly evidence: readonly components["schemas"]["Evidence"][];
+            /** @description The kind of recommendation in a few words. Null for a kind that this version does not know. */
+            readonly title: null | string;
+            /** @description Why the recommendation matters. Null for a kind that this version does not know. */
+            readonly impact: null | string;
+            /** @description How to fix the recommendation. Null for a kind that this version does not know. */
+            readonly fix: null | string;
+            /** @description Recommendations with one remedy have the same group, and are shown together. */
+            readonly group: null | string;
+            /**
+             * Format: int32
+             * @description The priority, from 1 (highest) to 9 (lowest).
+             */
+            readonly rank: number;
+            readonly proposal: null | components["schemas"]["ProposedCall"];
+            /** @description The fixes of a recommendation that needs several, one for each guest or disk. ProposedCall? Recommendation.Proposal is then null. */
+            readonly proposals: readonly components["schemas"]["ProposedCall"][];
+            /** @description Commands that fix the recommendation or show its cause, with the real names filled in. */
+            readonly commands: readonly components["schemas"]["FixCommand"][];
+            readonly state: components["schemas"]["RecommendationState"];
+            /** Format: date-time */
+            readonly foundAt: string;
+            readonly by: null | string;
+            /** @description The reason given for dismissing the recommendation. */
+            readonly reason: null | string;
+        };
+        /** @description A decision on a recommendation. The reason for a dismissal is stored. */
+        readonly RecommendationDecision: {
+            readonly state: components["schemas"]["RecommendationState"];
+            readonly reason?: null | string;
+        };
+        /**
+         * @description The unfixed recommendations, most important first, and each cluster's latest report. `lastCheckAt` is when the last health
+         *     check finished, or null before the first.
+         */
+        readonly RecommendationPage: {
+            readonly items: readonly components["schemas"]["Recommendation"][];
+            /** Format: date-time */
+            readonly lastCheckAt: null | string;
+            readonly reports: readonly components["schemas"]["HealthScanReport"][];
+        };
+        /** @enum {string} */
+        readonly RecommendationState: "new" | "accepted" | "dismissed" | "fixed";
         /** @description New recovery codes, which are shown only once. Empty if the existing codes stay valid. */
         readonly RecoveryCodesResponse: {
             readonly recoveryCodes: readonly string[];
@@ -16470,7 +16249,7 @@ export interface components {
             /** @description The progress or error of the operation. Null if there is nothing to add. */
             readonly detail: null | string;
         };
-        /** @description A running call. `mine` is true if the current caller started it. */
+        /** @description A running call. `isOwnRun` is true if the current caller started it. */
         readonly RunView: {
             readonly auditId: string;
             readonly tool: string;
@@ -16560,7 +16339,7 @@ export interface components {
             readonly resolved: boolean;
         };
         /**
-         * @description The result of starting a runbook manually. It either runs under the audit ID or waits for the approval. `why`
+         * @description The result of starting a runbook manually. It either runs under the audit ID or waits for the approval. `reason`
          *     is the reason for the verdict.
          */
         readonly RunbookStarted: {
@@ -18102,7 +17881,7 @@ export interface components {
             readonly source: string;
             readonly reason: string;
         };
-        /** @description A storage (`NAME` when shared, else `NODE/NAME`) that could not be read. `why` is the error. */
+        /** @description A storage (`NAME` when shared, else `NODE/NAME`) that could not be read. `reason` is the error. */
         readonly UnreadableStorage: {
             readonly storage: string;
             readonly reason: string;
@@ -18640,7 +18419,7 @@ export interface components {
             readonly health: string;
             /**
              * Format: date-time
-             * @description When the last health check finished. Null if none has run, so that the findings are unknown.
+             * @description When the last health check finished. Null if none has run, so that the recommendations are unknown.
              */
             readonly checkedAt: null | string;
             /**
@@ -18655,11 +18434,11 @@ export interface components {
             /** Format: int32 */
             readonly incidentsResolved: number;
             /** Format: int32 */
-            readonly findingsFixed: number;
+            readonly recommendationsFixed: number;
             readonly storages: readonly components["schemas"]["WeeklyStorageUsage"][];
-            /** @description The open findings by kind, most important first. */
-            readonly findings: readonly components["schemas"]["WeeklyFindingGroup"][];
-            readonly ignored: readonly components["schemas"]["WeeklyIgnoredFinding"][];
+            /** @description The open recommendations by kind, most important first. */
+            readonly recommendations: readonly components["schemas"]["WeeklyRecommendationGroup"][];
+            readonly ignored: readonly components["schemas"]["WeeklyIgnoredRecommendation"][];
             readonly notChecked: readonly components["schemas"]["UnreadAuditData"][];
             readonly nodes: readonly components["schemas"]["WeeklyAvailability"][];
             /** @description The guests' service checks, least available first. */
@@ -18669,8 +18448,8 @@ export interface components {
             readonly fixes: readonly components["schemas"]["WeeklyFix"][];
             /** Format: int32 */
             readonly fixCount: number;
-            /** @description The three most important kinds of findings. */
-            readonly recommendations: readonly components["schemas"]["WeeklyRecommendation"][];
+            /** @description The three most important kinds of recommendations. */
+            readonly topRecommendations: readonly components["schemas"]["WeeklyTopRecommendation"][];
         };
         /** @description The problems and backup tasks that began on one day. `Date` is in UTC, such as 2026-01-31. */
         readonly WeeklyDay: {
@@ -18682,23 +18461,6 @@ export interface components {
             /** Format: int32 */
             readonly backupsFailed: number;
         };
-        /** @description A finding. `IsNew` means that it was found in the report's period. */
-        readonly WeeklyFinding: {
-            readonly id: string;
-            readonly summary: string;
-            readonly isNew: boolean;
-            readonly evidence: readonly components["schemas"]["Evidence"][];
-        };
-        /** @description The findings of one kind. `Count` can exceed the number of listed items. */
-        readonly WeeklyFindingGroup: {
-            readonly kind: string;
-            readonly title: string;
-            readonly impact: string;
-            readonly fix: string;
-            /** Format: int32 */
-            readonly count: number;
-            readonly items: readonly components["schemas"]["WeeklyFinding"][];
-        };
         /** @description An incident, and the action that resolved it. */
         readonly WeeklyFix: {
             readonly incident: string;
@@ -18707,20 +18469,28 @@ export interface components {
             readonly problem: string;
             readonly action: string;
         };
-        readonly WeeklyIgnoredFinding: {
+        readonly WeeklyIgnoredRecommendation: {
             readonly id: string;
             readonly summary: string;
             readonly by: string;
             readonly reason: string;
         };
-        /** @description A kind of finding. `Summary` describes the first of its `Count` findings. */
+        /** @description A recommendation. `IsNew` means that it was found in the report's period. */
         readonly WeeklyRecommendation: {
-            readonly title: string;
+            readonly id: string;
             readonly summary: string;
-            /** Format: int32 */
-            readonly count: number;
+            readonly isNew: boolean;
+            readonly evidence: readonly components["schemas"]["Evidence"][];
+        };
+        /** @description The recommendations of one kind. `Count` can exceed the number of listed items. */
+        readonly WeeklyRecommendationGroup: {
+            readonly kind: string;
+            readonly title: string;
             readonly impact: string;
             readonly fix: string;
+            /** Format: int32 */
+            readonly count: number;
+            readonly items: readonly components["schemas"]["WeeklyRecommendation"][];
         };
         /** @description The state of every cluster, and what happened in the last seven days. */
         readonly WeeklyReport: {
@@ -18754,6 +18524,15 @@ export interface components {
              * @description Null unless the storage grows steadily.
              */
             readonly daysUntilFull: null | number;
+        };
+        /** @description A kind of recommendation. `Summary` describes the first of its `Count` recommendations. */
+        readonly WeeklyTopRecommendation: {
+            readonly title: string;
+            readonly summary: string;
+            /** Format: int32 */
+            readonly count: number;
+            readonly impact: string;
+            readonly fix: string;
         };
         /**
          * @description A new maintenance window. Without a start it begins now, and without an end it needs a target, and lasts until a user
@@ -18941,10 +18720,6 @@ export type ExportRequest = components['schemas']['ExportRequest'];
 export type ExposedEntity = components['schemas']['ExposedEntity'];
 export type FaceView = components['schemas']['FaceView'];
 export type FacesView = components['schemas']['FacesView'];
-export type Finding = components['schemas']['Finding'];
-export type FindingDecision = components['schemas']['FindingDecision'];
-export type FindingPage = components['schemas']['FindingPage'];
-export type FindingState = components['schemas']['FindingState'];
 export type FixCommand = components['schemas']['FixCommand'];
 export type Grant = components['schemas']['Grant'];
 export type GuestAddressList = components['schemas']['GuestAddressList'];
@@ -19002,7 +18777,6 @@ export type HostConfigVersion = components['schemas']['HostConfigVersion'];
 export type HostKey = components['schemas']['HostKey'];
 export type Incident = components['schemas']['Incident'];
 export type IncidentDetails = components['schemas']['IncidentDetails'];
-export type IncidentPage = components['schemas']['IncidentPage'];
 export type IncidentState = components['schemas']['IncidentState'];
 export type IntegrationTestResult = components['schemas']['IntegrationTestResult'];
 export type InvestigationClaim = components['schemas']['InvestigationClaim'];
@@ -19160,6 +18934,10 @@ export type ProvisioningChoices = components['schemas']['ProvisioningChoices'];
 export type ProxmoxLink = components['schemas']['ProxmoxLink'];
 export type ReadBackDeclaration = components['schemas']['ReadBackDeclaration'];
 export type ReadBackKind = components['schemas']['ReadBackKind'];
+export type Recommendation = components['schemas']['Recommendation'];
+export type RecommendationDecision = components['schemas']['RecommendationDecision'];
+export type RecommendationPage = components['schemas']['RecommendationPage'];
+export type RecommendationState = components['schemas']['RecommendationState'];
 export type RecoveryCodesResponse = components['schemas']['RecoveryCodesResponse'];
 export type RecoveryFix = components['schemas']['RecoveryFix'];
 export type RecoveryKeyStatus = components['schemas']['RecoveryKeyStatus'];
@@ -19377,14 +19155,14 @@ export type WeeklyAvailability = components['schemas']['WeeklyAvailability'];
 export type WeeklyBackups = components['schemas']['WeeklyBackups'];
 export type WeeklyClusterReport = components['schemas']['WeeklyClusterReport'];
 export type WeeklyDay = components['schemas']['WeeklyDay'];
-export type WeeklyFinding = components['schemas']['WeeklyFinding'];
-export type WeeklyFindingGroup = components['schemas']['WeeklyFindingGroup'];
 export type WeeklyFix = components['schemas']['WeeklyFix'];
-export type WeeklyIgnoredFinding = components['schemas']['WeeklyIgnoredFinding'];
+export type WeeklyIgnoredRecommendation = components['schemas']['WeeklyIgnoredRecommendation'];
 export type WeeklyRecommendation = components['schemas']['WeeklyRecommendation'];
+export type WeeklyRecommendationGroup = components['schemas']['WeeklyRecommendationGroup'];
 export type WeeklyReport = components['schemas']['WeeklyReport'];
 export type WeeklyReportRecipients = components['schemas']['WeeklyReportRecipients'];
 export type WeeklyStorageUsage = components['schemas']['WeeklyStorageUsage'];
+export type WeeklyTopRecommendation = components['schemas']['WeeklyTopRecommendation'];
 export type WindowRequest = components['schemas']['WindowRequest'];
 export type $defs = Record<string, never>;
 export interface operations {

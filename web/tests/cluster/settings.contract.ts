@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { FindingPage } from '../../src/contract/rest.gen.ts'
+import type { RecommendationPage } from '../../src/contract/rest.gen.ts'
 import { jarvis, proxmox, resources, setup } from './support/context.ts'
 import { Guest } from './support/guest.ts'
 import { FILE_STORAGES } from './support/resources.ts'
@@ -7,8 +7,9 @@ import { FILE_STORAGES } from './support/resources.ts'
 const vm = new Guest('settings-qemu')
 const container = new Guest('settings-lxc')
 
-async function runHealthCheck(): Promise<FindingPage> {
-  const read = () => jarvis.request<FindingPage>('GET', `/api/findings?cluster=${setup.jarvis.cluster}`)
+async function runHealthCheck(): Promise<RecommendationPage> {
+  const read = () =>
+    jarvis.request<RecommendationPage>('GET', `/api/findings?cluster=${setup.jarvis.cluster}`)
   // A health check that is already running may have read the cluster before the guests existed.
   for (let attempt = 0; attempt < 2; attempt++) {
     const before = (await read()).lastCheckAt
@@ -134,9 +135,11 @@ test('a VM with disks that Jarvis created on a file storage can have snapshots',
 test('the health check finds nothing wrong with the settings that Jarvis chose', async () => {
   await vm.ejectIso()
   const { items } = await runHealthCheck()
-  // A finding about several guests names them in its evidence.
+  // A recommendation about several guests names them in its evidence.
   const kinds = items
-    .filter((finding) => [vm, container].some(({ name }) => JSON.stringify(finding).includes(name)))
+    .filter((recommendation) =>
+      [vm, container].some(({ name }) => JSON.stringify(recommendation).includes(name)),
+    )
     .map(({ kind }) => kind)
   // Whether a guest is backed up is the user's choice.
   expect(kinds.filter((kind) => !['no-backup', 'backup-guest-no-job'].includes(kind))).toEqual([])

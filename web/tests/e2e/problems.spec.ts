@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import type { IncidentPage, MonitorStatus, SettingsPage } from '../../src/contract/rest.gen.ts'
+import type { MonitorStatus, ProblemPage, SettingsPage } from '../../src/contract/rest.gen.ts'
 import { openTaskTray, trayNotices } from '../support/actionResults.ts'
 import { FastClock } from '../support/clock.ts'
 import {
@@ -132,19 +132,17 @@ test.describe('on a phone', () => {
   test('plans a fix proposed before a server restart on the current state', async ({ page }) => {
     await sendApiRequest(server, 'PUT', '/api/monitor/autonomy', { level: 2 })
     await lab.injectFault('guest-crash', '102')
-    const getProposedIncident = async () =>
-      (await server.api<IncidentPage>('/api/incidents?state=open')).items.find(
-        ({ state }) => state === 'proposed',
-      )
-    await expect.poll(getProposedIncident).toBeTruthy()
-    const incident = await getProposedIncident()
-    expect(incident?.proposal?.description).toContain('db (102)')
+    const getProposed = async () =>
+      (await server.api<ProblemPage>('/api/problems')).items.find(({ fix }) => fix.state === 'proposed')
+    await expect.poll(getProposed).toBeTruthy()
+    const problem = await getProposed()
+    expect(problem?.fix.action).toContain('db (102)')
 
     await proxmoxRequest(lab, 'PUT', '/nodes/pve2/qemu/102/config', { name: 'db-renamed' })
     await server.kill()
     await server.run()
-    await signIn(page, server.url, `/incidents/${incident?.id}`)
-    await expect(page).toHaveURL(`${server.url}/c/lab/problems/${incident?.alerts[0]}`)
+    await signIn(page, server.url, `/incidents/${problem?.incidentId}`)
+    await expect(page).toHaveURL(`${server.url}/c/lab/problems/${problem?.id}`)
     const reviewButton = page.getByRole('button', { name: 'Review fix' })
     await expect(reviewButton).toBeInViewport()
     await reviewButton.tap()
@@ -157,8 +155,8 @@ test.describe('on a phone', () => {
     expect(await getGuestStatus(102)).toBe('running')
 
     // The link of the first notification still finds the problem.
-    await page.goto(`${server.url}/incidents?alert=${incident?.alerts[0]}`)
-    await expect(page).toHaveURL(`${server.url}/c/lab/problems/${incident?.alerts[0]}`)
+    await page.goto(`${server.url}/incidents?alert=${problem?.id}`)
+    await expect(page).toHaveURL(`${server.url}/c/lab/problems/${problem?.id}`)
     await expect(page.getByRole('heading', { level: 1 })).toContainText('(102)')
     await expect(page.locator('.problem-state')).toHaveText('Resolved')
   })

@@ -74,7 +74,7 @@ internal static class AppConditions
             {
                 Parent = outage is null ? null : (outage.Kind, outage.Target),
                 Measurement = broken[kind].Any() ? Measurement.Current : GetMeasurement(guest, apps),
-                Causes = apps.ConvertAll(app => app.ToCause()),
+                CauseKeys = apps.ConvertAll(app => app.Name),
                 Facts = AlertFacts.Write(new AppAlertFacts(apps)),
             };
         }

@@ -38,12 +38,12 @@ internal sealed class AppIncidentUpdater(AlertStore alerts, IncidentStore incide
         incident.Approval is null
         && incident.State is IncidentState.Diagnosing or IncidentState.Proposed or IncidentState.Escalated;
 
-    /// <summary>A further app starts the diagnosis again, and ends an acknowledgement or a user's silence.</summary>
+    /// <summary>A further app starts the diagnosis again.</summary>
     private static Incident Update(Incident incident, Alert alert)
     {
         var updated = incident with { Summary = alert.Summary };
         var apps = alert.GetFacts<AppAlertFacts>()?.Apps ?? [];
-        if (apps.All(app => app.ToCause().IsListedIn(incident.CauseKeys, incident.Evidence)))
+        if (apps.All(app => incident.CauseKeys?.Contains(app.Name) is true))
         {
             return updated;
         }
@@ -55,11 +55,6 @@ internal sealed class AppIncidentUpdater(AlertStore alerts, IncidentStore incide
             LikelyCause = null,
             NextStep = null,
             ModelCause = null,
-            AcknowledgedBy = null,
-            AcknowledgeReason = null,
-            SilencedUntil = incident.SilencedBy is null ? incident.SilencedUntil : null,
-            SilencedBy = null,
-            SilenceReason = null,
         };
     }
 }

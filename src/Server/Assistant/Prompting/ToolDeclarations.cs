@@ -58,8 +58,10 @@ internal sealed class ToolDeclarations(SafetyKernel kernel, SmallToolProfile sma
         return _standard.Value.Fits(card) ? _standard.Value.Tools : smallProfile.All;
     }
 
-    /// <summary>Models are not told about tools that they can never run.</summary>
-    internal static bool IsOffered(Tool? tool) => tool is { Tier: < Tier.Black, UserOnly: false, PowerPlanOnly: false };
+    /// <summary>Models are not told about tools that they can never run or do not need.</summary>
+    internal static bool IsOffered(Tool? tool) =>
+        tool is { Tier: < Tier.Black, UserOnly: false, PowerPlanOnly: false }
+        && !ToolFacts.Get(tool.Name).Has(ToolTraits.NotForModels);
 
     internal static IReadOnlyList<AITool> Create(ToolCatalogue catalog, bool withJobTools = false)
     {

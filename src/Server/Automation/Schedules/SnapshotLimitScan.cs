@@ -31,7 +31,7 @@ internal sealed class SnapshotLimitScan(ScheduleStore store, SnapshotLimits limi
         }
         catch (DbException)
         {
-            // An earlier finding stays as it is.
+            // An earlier recommendation stays as it is.
             return;
         }
 
@@ -45,13 +45,13 @@ internal sealed class SnapshotLimitScan(ScheduleStore store, SnapshotLimits limi
             ? $"The schedule {ScheduleService.Describe(only)} never deletes its snapshots."
             : $"{Plural.Format(unlimited.Count, "schedule")} never delete their snapshots.";
         var listed = unlimited.Take(MaxListed).ToList();
-        scan.AddFinding(
+        scan.AddRecommendation(
             Kind,
             ResourceRef.Cluster,
             summary,
             [.. listed.Select(s => new Evidence("schedule", ScheduleService.Describe(s)))]
         );
-        scan.Findings[^1] = scan.Findings[^1] with { Proposals = listed.ConvertAll(CreateFix) };
+        scan.Recommendations[^1] = scan.Recommendations[^1] with { Proposals = listed.ConvertAll(CreateFix) };
     }
 
     private static ProposedCall CreateFix(ScheduleEntity schedule) =>

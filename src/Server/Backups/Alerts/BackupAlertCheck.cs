@@ -78,7 +78,7 @@ internal sealed class BackupAlertCheck(
         var view = cluster.Current.View;
         var verdicts = evaluator.EvaluateAll(view);
         monitored.Update(cluster, sources.Status, verdicts);
-        await ResolveFindingsAsync(cluster, verdicts, cancellationToken);
+        await ResolveRecommendationsAsync(cluster, verdicts, cancellationToken);
         _evaluatedStatus = status;
         _evaluatedRuns = runs;
         _evaluatedDamage = damage;
@@ -106,33 +106,34 @@ internal sealed class BackupAlertCheck(
     /// <summary>A user who backs up by other means ignores the recommendation to create a job.</summary>
     private async Task<bool> NeedsNoJobAsync(LiveCluster cluster, CancellationToken cancellationToken)
     {
-        await healthScans.Findings.TryCatchUpAsync(cancellationToken);
-        return healthScans.Findings.Open.Any(finding =>
-            finding.Cluster == cluster.Key && finding is { Kind: BackupChecks.NoJobKind, State: FindingState.Dismissed }
+        await healthScans.Recommendations.TryCatchUpAsync(cancellationToken);
+        return healthScans.Recommendations.Open.Any(recommendation =>
+            recommendation.Cluster == cluster.Key
+            && recommendation is { Kind: BackupChecks.NoJobKind, State: RecommendationState.Dismissed }
         );
     }
 
     /// <summary>The next health check can be hours away, and would contradict the coverage until then.</summary>
-    private async Task ResolveFindingsAsync(
+    private async Task ResolveRecommendationsAsync(
         LiveCluster cluster,
         List<BackupVerdict> verdicts,
         CancellationToken cancellationToken
     )
     {
-        var findings = healthScans
-            .Findings.Open.Where(finding =>
-                finding.Cluster == cluster.Key && finding.State is not FindingState.Dismissed
+        var recommendations = healthScans
+            .Recommendations.Open.Where(recommendation =>
+                recommendation.Cluster == cluster.Key && recommendation.State is not RecommendationState.Dismissed
             )
-            .ToLookup(finding => (finding.Kind, finding.Target));
+            .ToLookup(recommendation => (recommendation.Kind, recommendation.Target));
         var backedUp = verdicts
             .Where(verdict => verdict is { Missing: null, Coverage.Protection: not BackupProtection.Unknown })
-            .SelectMany(verdict => findings[(BackupEvaluator.MissingFindingKind, verdict.Guest.Ref)]);
+            .SelectMany(verdict => recommendations[(BackupEvaluator.MissingRecommendationKind, verdict.Guest.Ref)]);
         var copied = verdicts
             .Where(verdict => verdict is { MissingCopy: null, AreTargetsKnown: true })
-            .SelectMany(verdict => findings[(BackupEvaluator.MissingCopyFindingKind, verdict.Guest.Ref)]);
-        foreach (var finding in backedUp.Concat(copied))
+            .SelectMany(verdict => recommendations[(BackupEvaluator.MissingCopyRecommendationKind, verdict.Guest.Ref)]);
+        foreach (var recommendation in backedUp.Concat(copied))
         {
-            await healthScans.ResolveAsync(finding, cancellationToken);
+            await healthScans.ResolveAsync(recommendation, cancellationToken);
         }
     }
 

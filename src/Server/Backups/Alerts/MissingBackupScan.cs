@@ -13,7 +13,7 @@ internal sealed class MissingBackupScan(
     BackupEvaluatorFactory evaluators
 ) : IHealthScanStep
 {
-    private const string Kind = BackupEvaluator.MissingFindingKind;
+    private const string Kind = BackupEvaluator.MissingRecommendationKind;
 
     public async Task RunAsync(HealthScan scan, CancellationToken cancellationToken)
     {
@@ -24,7 +24,7 @@ internal sealed class MissingBackupScan(
             return;
         }
 
-        EarlierGuestBackupFinding.AddTo(scan, sources.Status.Inventory);
+        EarlierGuestBackupRecommendation.AddTo(scan, sources.Status.Inventory);
         var evaluator = await evaluators.CreateAsync(cluster, sources, cancellationToken);
         var verdicts = evaluator.EvaluateAll(cluster.Current.View).ToList();
         // Without any job or any backup, one entry covers all guests.
@@ -41,17 +41,17 @@ internal sealed class MissingBackupScan(
             var guest = verdict.Guest;
             if (verdict.AreTargetsKnown)
             {
-                scan.Checked.Add((BackupEvaluator.MissingCopyFindingKind, guest.Ref));
+                scan.Checked.Add((BackupEvaluator.MissingCopyRecommendationKind, guest.Ref));
                 if (verdict.MissingCopy is { } missingCopy)
                 {
-                    scan.AddFinding(BackupEvaluator.MissingCopyFindingKind, guest.Ref, missingCopy, []);
+                    scan.AddRecommendation(BackupEvaluator.MissingCopyRecommendationKind, guest.Ref, missingCopy, []);
                 }
             }
 
             scan.Checked.Add((Kind, guest.Ref));
             if (verdict.Missing is { } summary && !isReportedOnce)
             {
-                scan.AddFinding(
+                scan.AddRecommendation(
                     Kind,
                     guest.Ref,
                     summary,

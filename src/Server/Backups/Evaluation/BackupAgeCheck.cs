@@ -65,7 +65,7 @@ internal static class BackupAgeCheck
         string? storage = null
     )
     {
-        // A guest without any backup is a finding of the health check.
+        // A guest without any backup gets a recommendation.
         if (jobs.Count == 0 || backups is not [var last, ..])
         {
             return CheckByUsualInterval(guest, backups, now, threshold);

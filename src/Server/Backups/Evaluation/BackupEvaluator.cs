@@ -16,12 +16,12 @@ internal sealed class BackupEvaluator(
     CoverageSources sources,
     BackupAttempts attempts,
     MonitorSettings settings,
-    IReadOnlyList<Finding> findings,
+    IReadOnlyList<Recommendation> recommendations,
     DateTimeOffset now
 )
 {
-    public const string MissingFindingKind = "no-backup";
-    public const string MissingCopyFindingKind = "backup-job-no-copy";
+    public const string MissingRecommendationKind = "no-backup";
+    public const string MissingCopyRecommendationKind = "backup-job-no-copy";
 
     /// <summary>Proxmox reports the end of a task in whole seconds.</summary>
     private static readonly TimeSpan TaskTimeResolution = TimeSpan.FromSeconds(1);
@@ -29,8 +29,10 @@ internal sealed class BackupEvaluator(
     private readonly BackupStatus _status = sources.Status;
     private readonly BackupCauseFinder _causeFinder = new(view, sources.Status);
 
-    private readonly ILookup<string, Finding> _dismissed = findings
-        .Where(f => f.Cluster == view.Key && f is { Kind: MissingFindingKind, State: FindingState.Dismissed })
+    private readonly ILookup<string, Recommendation> _dismissed = recommendations
+        .Where(f =>
+            f.Cluster == view.Key && f is { Kind: MissingRecommendationKind, State: RecommendationState.Dismissed }
+        )
         .ToLookup(f => f.Target, StringComparer.Ordinal);
 
     private readonly HashSet<string> _visibleStorages = [.. view.Storages.Where(s => !s.Missing).Select(s => s.Name)];
@@ -185,7 +187,7 @@ internal sealed class BackupEvaluator(
         return unlisted.Count == 0 ? listed : [.. unlisted.Concat(listed).OrderByDescending(b => b.CreatedAt)];
     }
 
-    /// <summary>A guest without any backup and a job without a usable storage have their own findings.</summary>
+    /// <summary>A guest without any backup and a job without a usable storage have their own recommendations.</summary>
     private static string? DescribeMissingCopy(GuestView guest, GuestBackupCoverage coverage)
     {
         if (coverage.Copies == 0 || coverage.Causes.Any(cause => cause.Kind is BackupCauseKind.JobStorage))
@@ -264,9 +266,9 @@ internal sealed class BackupEvaluator(
         List<BackupCause> causes
     )
     {
-        if (missing is not null && _dismissed[subject.Guest.Ref].FirstOrDefault() is { } finding)
+        if (missing is not null && _dismissed[subject.Guest.Ref].FirstOrDefault() is { } recommendation)
         {
-            return new(BackupProtection.Ignored, $"Ignored by {finding.By}: {finding.Reason}");
+            return new(BackupProtection.Ignored, $"Ignored by {recommendation.By}: {recommendation.Reason}");
         }
 
         var jobCause = causes.Find(c => c.Kind is BackupCauseKind.NoJob or BackupCauseKind.JobDisabled);

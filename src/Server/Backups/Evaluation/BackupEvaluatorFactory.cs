@@ -6,8 +6,8 @@ using Jarvis.Server.Monitoring.HealthChecks;
 
 namespace Jarvis.Server.Backups.Evaluation;
 
-/// <summary>Gives the evaluator the monitor's thresholds, alerts and dismissed findings.</summary>
-/// <remarks>The health check runs the evaluator and owns the findings, so its worker is resolved on first use.</remarks>
+/// <summary>Gives the evaluator the monitor's thresholds, alerts and dismissed recommendations.</summary>
+/// <remarks>The health check runs the evaluator and owns the recommendations, so its worker is resolved on first use.</remarks>
 internal sealed class BackupEvaluatorFactory(
     MonitorSettingsStore settingsStore,
     AlertStore alerts,
@@ -36,9 +36,9 @@ internal sealed class BackupEvaluatorFactory(
         CancellationToken cancellationToken
     )
     {
-        var findings = services.GetRequiredService<HealthScanWorker>().Findings;
-        await findings.TryCatchUpAsync(cancellationToken);
-        await findings.WaitForWritesAsync(cancellationToken);
+        var recommendations = services.GetRequiredService<HealthScanWorker>().Recommendations;
+        await recommendations.TryCatchUpAsync(cancellationToken);
+        await recommendations.WaitForWritesAsync(cancellationToken);
 
         // A scope hides jobs with several guests, but their failure must not leave a guest in the scope looking healthy.
         var view = cluster.Unfiltered.View;
@@ -47,6 +47,6 @@ internal sealed class BackupEvaluatorFactory(
         {
             HideJobErrors = !cluster.CanSeeAll(),
         };
-        return new(view, sources, attempts, settings, findings.Open, now);
+        return new(view, sources, attempts, settings, recommendations.Open, now);
     }
 }

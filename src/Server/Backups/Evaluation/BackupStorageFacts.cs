@@ -1,6 +1,4 @@
-using Jarvis.Server.Monitoring.Alerts;
-
 namespace Jarvis.Server.Backups.Evaluation;
 
 /// <summary>The storage of a guest's overdue or unusable backups. It keeps the alert in its group while the storage is unreadable.</summary>
-internal sealed record BackupStorageFacts(string Storage) : IAlertFacts<BackupStorageFacts>;
+internal sealed record BackupStorageFacts(string Storage);

@@ -4,7 +4,7 @@ using Jarvis.Server.Monitoring.Detection;
 
 namespace Jarvis.Server.Backups.Evaluation;
 
-/// <summary>The evaluator's result for one guest: its coverage, and the facts behind its alerts and findings.</summary>
+/// <summary>The evaluator's result for one guest: its coverage, and the facts behind its alerts and recommendations.</summary>
 internal sealed record BackupVerdict(GuestView Guest, GuestBackupCoverage Coverage)
 {
     /// <summary>The newest failure that no later backup has made up for.</summary>

@@ -69,7 +69,7 @@ internal sealed class BackupJobTools(
     )]
     [ReadBack("the job's settings")]
     [Phrase("create a backup job[ that writes to {storage}]")]
-    [Traits(ToolTraits.PublicPlan | ToolTraits.RechecksFindings)]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.RechecksRecommendations)]
     public async Task<BackupJobChangeReport> CreateBackupJobAsync(
         StorageId storage,
         [Description("such as 21:00 or sun 01:00"), Format(ValueFormat.Strict), MaxLength(128)] string schedule,
@@ -134,7 +134,7 @@ internal sealed class BackupJobTools(
     [ReadBack("the job's settings")]
     [Title("Change backup job")]
     [Phrase("change the backup job {job_name}", "change a backup job")]
-    [Traits(ToolTraits.RechecksFindings)]
+    [Traits(ToolTraits.RechecksRecommendations)]
     public Task<BackupJobChangeReport> UpdateBackupJobAsync(
         [Description("ID from get_backup_jobs"), ValuesFrom("get_backup_jobs"), MaxLength(MaxIdLength)] string job,
         ToolRun run,
@@ -184,7 +184,7 @@ internal sealed class BackupJobTools(
     )]
     [ReadBack("the job's settings")]
     [Phrase("add {guests} to the backup job[ {job_name}]", "add guests to a backup job")]
-    [Traits(ToolTraits.PublicPlan | ToolTraits.RechecksFindings)]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.RechecksRecommendations)]
     [OfferedTo(Audiences.LargeChat | Audiences.SmallChat)]
     public Task<BackupJobChangeReport> AddToBackupJobAsync(
         [Description("ID from get_backup_jobs"), ValuesFrom("get_backup_jobs"), MaxLength(MaxIdLength)] string job,

@@ -5,7 +5,7 @@ namespace Jarvis.Server.Cli.Reports;
 
 /// <summary>
 /// The redaction rules for fields that only the health check reads. Each keeps just what a check needs to give the same
-/// finding, such as whether a DNS server is set, and not its address.
+/// recommendation, such as whether a DNS server is set, and not its address.
 /// </summary>
 internal sealed partial class HealthCheckFieldRules(ReportPseudonyms names)
 {

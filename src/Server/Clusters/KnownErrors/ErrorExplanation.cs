@@ -37,7 +37,7 @@ internal sealed record ErrorExplanation(
     /// <summary>The number of matching lines that the patrol needs before it reports the error.</summary>
     public int MinCount { get; init; } = 1;
 
-    /// <summary>The kinds of alerts and findings that report the same cause.</summary>
+    /// <summary>The kinds of alerts and recommendations that report the same cause.</summary>
     public IReadOnlyList<string> CoveredBy { get; init; } = [];
 
     public ErrorCategory? Category { get; init; }

@@ -20,7 +20,7 @@ public sealed record RemovalOption(string Id, string Description);
 /// <summary>Deletes the data that the features hold about a cluster.</summary>
 internal sealed partial class ClusterCleanup(IEnumerable<IClusterData> data, AppDb db, ILogger<ClusterCleanup> log)
 {
-    private static readonly string[] Kept = ["Events, alerts, incidents, health check findings and the audit log"];
+    private static readonly string[] Kept = ["Events, alerts, incidents, recommendations and the audit log"];
 
     public ClusterRemoval Describe() =>
         new(

@@ -31,7 +31,7 @@ public sealed class LiveClusters
     /// <summary>The only cluster, or null unless there is exactly one.</summary>
     public LiveCluster? Only => All is [var cluster] ? cluster : null;
 
-    /// <summary>Alerts and findings belong to a cluster. Those about Jarvis itself are listed with only this one.</summary>
+    /// <summary>Alerts and recommendations belong to a cluster. Those about Jarvis itself are listed with only this one.</summary>
     public LiveCluster? Primary => All.Where(c => !c.Entry.Paused).MinBy(c => c.Entry.IsDemo);
 
     public LiveCluster? Find(string key) => All.FirstOrDefault(c => c.Key == key);

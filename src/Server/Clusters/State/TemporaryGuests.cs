@@ -5,7 +5,7 @@ namespace Jarvis.Server.Clusters.State;
 
 /// <summary>
 /// The guests that Jarvis has created for restore drills. The poller leaves them out of the cluster state, so that they
-/// cause no alerts, findings or coverage gaps, and no tool can target them.
+/// cause no alerts, recommendations or coverage gaps, and no tool can target them.
 /// </summary>
 internal sealed class TemporaryGuests
 {

@@ -1,6 +1,7 @@
 using System.Data.Common;
 using Jarvis.Safety;
 using Jarvis.Server.Investigation.Diagnosis;
+using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
@@ -10,6 +11,7 @@ namespace Jarvis.Server.Investigation.Agent;
 /// <summary>The steps of an investigation that need no model: the incident, the diagnosis and earlier incidents.</summary>
 internal sealed class InvestigationEvidenceReader(
     IDiagnosisService diagnosisService,
+    AlertStore alerts,
     IncidentStore incidents,
     SafetyKernel kernel
 )
@@ -23,13 +25,12 @@ internal sealed class InvestigationEvidenceReader(
         if (run.Incident is { } incident)
         {
             run.StartStep("Read the incident");
+            var evidence = incident.GetAllEvidence(await alerts.FindAsync(incident.Alerts[0], cancellationToken));
             Complete(
                 run,
                 [
                     $"{Timestamps.FormatExact(incident.OpenedAt)} {incident.Summary}",
-                    .. incident.Evidence.Select(e =>
-                        $"{(e.At is null ? "" : Timestamps.FormatExact(e.At))} {e.Describe()}"
-                    ),
+                    .. evidence.Select(e => $"{(e.At is null ? "" : Timestamps.FormatExact(e.At))} {e.Describe()}"),
                 ]
             );
         }

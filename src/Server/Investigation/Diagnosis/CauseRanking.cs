@@ -52,7 +52,7 @@ internal static class CauseRanking
         new(ClusterStateRules.MatchQuorum, 34),
         new(TaskErrorRule.Match, 32),
         new(TaskLogRule.MatchStopModeBackup, 20),
-        new(TargetStateRules.MatchFinding, 15),
+        new(TargetStateRules.MatchRecommendation, 15),
     ];
 
     public static RuleMatch? FindBest(Fault fault) =>

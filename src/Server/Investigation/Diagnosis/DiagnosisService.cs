@@ -94,7 +94,7 @@ internal sealed class DiagnosisService(
             Actions = actions.FindAll(a => a.At >= now - JournalQuery.History || a.At <= at),
             Apps = await apps.ReadAsync(reader, guest, request, cancellationToken),
             Problems = await ownRecords.ReadProblemsAsync(reader, target, cancellationToken),
-            Findings = ownRecords.ReadFindings(reader, target),
+            Recommendations = ownRecords.ReadRecommendations(reader, target),
         };
 
         var fault = FaultLocator.Locate(facts, catalog, subject, request.Symptom, at);

@@ -10,7 +10,7 @@ namespace Jarvis.Server.Monitoring.Alerts;
 /// A current or past symptom of a problem. At most one alert is active per kind and target; its severity can change while it is
 /// active.
 /// </summary>
-public sealed record Alert : IProjectedEntry<Alert>, IAcknowledgeable
+public sealed record Alert : IProjectedEntry<Alert>
 {
     /// <summary>The <see cref="Cluster"/> of alerts about backup servers. It is not a valid cluster key.</summary>
     internal const string BackupServerCluster = "_pbs";
@@ -46,7 +46,7 @@ public sealed record Alert : IProjectedEntry<Alert>, IAcknowledgeable
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public JsonElement? Facts { get; init; }
 
-    /// <summary>Identifies the unrelated causes that share this alert, such as apps or sensors. Missing in data formats 1 to 3.</summary>
+    /// <summary>Identifies the unrelated causes that share this alert, such as apps or sensors.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? CauseKeys { get; init; }
     public required DateTimeOffset RaisedAt { get; init; }
@@ -74,14 +74,15 @@ public sealed record Alert : IProjectedEntry<Alert>, IAcknowledgeable
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsNotChecked { get; init; }
 
-    /// <summary>The ID of the problem. Missing in data formats 1 and 2.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public string? ProblemId { get; init; }
+    /// <summary>The ID of the problem, which is the alert's own unless it has joined an earlier one.</summary>
+    public string ProblemId
+    {
+        get => field ?? Id;
+        init;
+    }
 
     [JsonIgnore]
     public bool IsOpen => ClearedAt is null;
-
-    internal string ProblemKey => ProblemId ?? Id;
 
     internal ResourceRef Resource => ResourceRef.Parse(Target);
 
@@ -104,7 +105,7 @@ public sealed record Alert : IProjectedEntry<Alert>, IAcknowledgeable
     }
 
     internal TFacts? GetFacts<TFacts>()
-        where TFacts : class, IAlertFacts<TFacts> => AlertFacts.Read<TFacts>(Facts, Evidence);
+        where TFacts : class => AlertFacts.Read<TFacts>(Facts);
 
     DateTimeOffset IProjectedEntry<Alert>.GetOpenedAt() => RaisedAt;
 }

@@ -87,10 +87,11 @@ internal sealed class AlertReconciler(
             if (alert is null)
             {
                 cleared ??= await ListClearedAsync(cluster, cancellationToken);
+                var created = CreateAlert(cluster, condition, cause);
                 active[condition.Key] = await RaiseAsync(
-                    CreateAlert(cluster, condition, cause) with
+                    created with
                     {
-                        ProblemId = FindAdoptedProblem(condition, children, active),
+                        ProblemId = FindAdoptedProblem(condition, children, active) ?? created.Id,
                     },
                     cleared,
                     cancellationToken
@@ -100,6 +101,7 @@ internal sealed class AlertReconciler(
                 alert.Severity != condition.Severity
                 || alert.Cause != cause
                 || condition.AddsCauseTo(alert)
+                || alert.CauseKeys is null && condition.CauseKeys is not null
                 || !condition.HasVolatileSummary && alert.Summary != condition.Summary
                 || HasNewAdvice(alert, condition)
                 || HasOtherFileSystems(alert, condition)
@@ -195,15 +197,11 @@ internal sealed class AlertReconciler(
         children[parent.Key]
             .Select(child => active.GetValueOrDefault(child.Key))
             .FirstOrDefault(alert => alert is { Cause: null } && alert.Kind == parent.Kind)
-            ?.ProblemKey;
+            ?.ProblemId;
 
     private async Task<Alert> RaiseAsync(Alert alert, IReadOnlyList<Alert> cleared, CancellationToken cancellationToken)
     {
-        var raised = alert with
-        {
-            ProblemId = alert.ProblemKey,
-            SilencedUntil = await silencePolicy.GetSilencedUntilAsync(alert, cancellationToken),
-        };
+        var raised = alert with { SilencedUntil = await silencePolicy.GetSilencedUntilAsync(alert, cancellationToken) };
         if (alert.Cause is not null)
         {
             return await alerts.RaiseAsync(raised, cancellationToken);

@@ -1,15 +1,16 @@
 using Jarvis.Server.Events;
+using Jarvis.Server.Monitoring.Migration;
 using Jarvis.Server.Monitoring.Storage;
 using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Monitoring.Alerts;
 
 /// <summary>Stores active and cleared alerts.</summary>
-internal sealed class AlertStore(AppDb db, EventLog events, TimeProvider time) : IDisposable
+internal sealed class AlertStore(AppDb db, EventLog events, RecordMigration migration, TimeProvider time) : IDisposable
 {
     public static Projection<Alert> Projection { get; } = new("alert", MonitoringJson.Default.Alert);
 
-    public EventSourcedStore<Alert> Entries { get; } = new(Projection, db, events);
+    public EventSourcedStore<Alert> Entries { get; } = new(Projection, db, events, migration.RunAsync);
 
     /// <summary>
     /// The active alerts, oldest first. Also empty until the store has loaded: check <see cref="Error"/>.
@@ -22,6 +23,11 @@ internal sealed class AlertStore(AppDb db, EventLog events, TimeProvider time) :
     public void Dispose() => Entries.Dispose();
 
     public Alert? FindActive(string id) => Active.FirstOrDefault(alert => alert.Id == id);
+
+    /// <summary>Returns an active or cleared alert, or null if it has expired.</summary>
+    /// <exception cref="System.Data.Common.DbException">The database cannot be read.</exception>
+    public async Task<Alert?> FindAsync(string id, CancellationToken cancellationToken) =>
+        FindActive(id) ?? await Entries.FindAsync(id, cancellationToken);
 
     public string NewId() => Guid.CreateVersion7(time.GetUtcNow()).ToString("N");
 
@@ -59,6 +65,27 @@ internal sealed class AlertStore(AppDb db, EventLog events, TimeProvider time) :
             cancellationToken
         );
 
+    /// <summary>Stores a user's change, also of a cleared alert, whose problem stays open as long as its incident.</summary>
+    /// <exception cref="EventStoreUnavailableException">The change could not be stored and was not applied.</exception>
+    public async Task ChangeForUserAsync(
+        string id,
+        string summary,
+        Func<Alert, Alert> change,
+        string user,
+        CancellationToken cancellationToken
+    )
+    {
+        await ChangeAsync(id, summary, change, user, cancellationToken);
+        if (await FindAsync(id, cancellationToken) is { IsOpen: false } cleared && change(cleared) != cleared)
+        {
+            await Entries.AddAsync(
+                CreateEvent("alert.changed", cleared, summary, user),
+                change(cleared),
+                cancellationToken
+            );
+        }
+    }
+
     /// <param name="id">The ID of an active alert.</param>
     /// <param name="summary">One sentence that describes how the problem ended.</param>
     /// <param name="cancellationToken">Cancels waiting for the store's lock.</param>
@@ -84,7 +111,8 @@ internal sealed class AlertStore(AppDb db, EventLog events, TimeProvider time) :
         new()
         {
             Type = type,
-            Severity = alert.Severity is AlertSeverity.Critical ? Severity.Critical : Severity.Warning,
+            // A user's acknowledgement or silence is not a new problem.
+            Severity = actor is null ? AlertNotifier.ToSeverity(alert.Severity) : Severity.Info,
             Source = actor is null ? Source.Monitor : Source.User,
             Actor = actor,
             Summary = summary,

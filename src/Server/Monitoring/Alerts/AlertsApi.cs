@@ -1,13 +1,11 @@
 using System.ComponentModel.DataAnnotations;
 using System.Data.Common;
 using System.Security.Claims;
-using System.Text.Json.Serialization;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Monitoring.Problems;
 using Jarvis.Server.Monitoring.Storage;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
@@ -29,16 +27,6 @@ public sealed record UncheckedPage(IReadOnlyList<UncheckedItem> Items);
 
 /// <summary>The health of every cluster.</summary>
 public sealed record HealthPage(IReadOnlyList<HealthDetails> Items);
-
-/// <summary>How long to suppress notifications. Null ends the silence. The reason is shown with the problem.</summary>
-public sealed record SilenceRequest(
-    [property: JsonRequired, Range(1, 43_200)] int? Minutes,
-    [property: MaxLength(ProblemActions.MaxReasonLength)] string? Reason = null
-)
-{
-    internal DateTimeOffset? GetEnd(TimeProvider time) =>
-        Minutes is { } minutes ? time.GetUtcNow().AddMinutes(minutes) : null;
-}
 
 /// <summary>
 /// A measure with its default thresholds (<c>Usual</c>) and the thresholds that apply to targets without an override
@@ -75,28 +63,13 @@ internal static class AlertsApi
 
     public static void MapAlertsApi(this IEndpointRouteBuilder app)
     {
-        var alerts = app.MapGroup("/api/alerts")
+        app.MapGet("/api/alerts", ListAsync)
             .WithTags("Monitoring")
             .AddEndpointFilter(HandleStoreErrorsAsync)
-            .WithMetadata(new RequestSizeLimitAttribute(8 * 1024))
-            .ProducesProblem(503);
-        alerts
-            .MapGet("", ListAsync)
+            .ProducesProblem(503)
             .AllowScoped()
             .RequireAuthorization("viewer")
             .WithSummary("Lists alerts, newest first. With active=true, lists only active alerts.");
-        alerts
-            .MapPost("/{id}/acknowledge", AcknowledgeAsync)
-            .AllowScoped()
-            .RequireAuthorization("operator")
-            .ProducesProblem(404)
-            .WithSummary("Acknowledges an alert and stops its reminders.");
-        alerts
-            .MapPost("/{id}/silence", SilenceAsync)
-            .AllowScoped()
-            .RequireAuthorization("operator")
-            .ProducesProblem(404)
-            .WithSummary("Silences notifications for an alert for a given time.");
         var monitor = app.MapGroup("/api/monitor")
             .WithTags("Monitoring")
             .AddEndpointFilter(HandleStoreErrorsAsync)
@@ -155,33 +128,6 @@ internal static class AlertsApi
         );
         return TypedResults.Ok(new AlertPage(items, items.Count == pageSize ? items[^1].Id : null, alertStore.Error));
     }
-
-    private static async Task<Results<Ok<Alert>, ProblemHttpResult>> AcknowledgeAsync(
-        string id,
-        AcknowledgeRequest? request,
-        AlertStore alertStore,
-        ProblemActions actions,
-        ClaimsPrincipal user,
-        CancellationToken cancellationToken
-    ) =>
-        alertStore.FindActive(id) is { } alert
-        && await actions.AcknowledgeAsync(id, user.Identity!.Name!, request?.Reason, cancellationToken)
-            ? TypedResults.Ok(alertStore.FindActive(id) ?? alert)
-            : AlertNotFound();
-
-    private static async Task<Results<Ok<Alert>, ProblemHttpResult>> SilenceAsync(
-        string id,
-        SilenceRequest request,
-        AlertStore alertStore,
-        ProblemActions actions,
-        TimeProvider time,
-        ClaimsPrincipal user,
-        CancellationToken cancellationToken
-    ) =>
-        alertStore.FindActive(id) is { } alert
-        && await actions.SilenceAsync(id, request.GetEnd(time), user.Identity!.Name!, request.Reason, cancellationToken)
-            ? TypedResults.Ok(alertStore.FindActive(id) ?? alert)
-            : AlertNotFound();
 
     private static async Task<Ok<SettingsPage>> ReadSettingsAsync(
         MonitorSettingsStore store,
@@ -273,9 +219,6 @@ internal static class AlertsApi
             ],
             settings
         );
-
-    private static ProblemHttpResult AlertNotFound() =>
-        ApiError.NotFound("ALERT_UNKNOWN", "The alert does not exist or has been cleared.").ToProblem();
 
     /// <summary>Endpoint filter that turns storage failures into 503 responses.</summary>
     internal static async ValueTask<object?> HandleStoreErrorsAsync(

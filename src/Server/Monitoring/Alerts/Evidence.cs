@@ -6,19 +6,9 @@ namespace Jarvis.Server.Monitoring.Alerts;
 
 /// <summary>An observed value with its label and its threshold or expected value, formatted for display.</summary>
 public sealed record Evidence(string Label, string Value, string? Expected = null, DateTimeOffset? At = null)
-    : IJsonOnDeserializing,
-        IJsonOnDeserialized
 {
-    /// <summary>Null only during deserialization, until the JSON provides a kind.</summary>
-    private EvidenceKind? _kind = EvidenceKind.Fact;
-
     /// <summary>What the value is. The label is only for display.</summary>
-    [JsonInclude]
-    public EvidenceKind Kind
-    {
-        get => _kind.GetValueOrDefault();
-        internal set => _kind = value;
-    }
+    public EvidenceKind Kind { get; init; }
 
     /// <summary>The disk that the value describes, such as <c>scsi0</c>. Not stored.</summary>
     internal string? Slot { get; init; }
@@ -71,10 +61,6 @@ public sealed record Evidence(string Label, string Value, string? Expected = nul
         var comparison = Kind is EvidenceKind.Mismatch or EvidenceKind.State ? "expected" : "threshold";
         return $"{Label}: {Value} ({comparison} {Expected})";
     }
-
-    void IJsonOnDeserializing.OnDeserializing() => _kind = null;
-
-    void IJsonOnDeserialized.OnDeserialized() => _kind ??= LegacyAlertReader.GetEvidenceKind(Label, Expected);
 }
 
 [JsonConverter(typeof(CamelCaseEnumConverter<EvidenceKind>))]

@@ -4,7 +4,7 @@ namespace Jarvis.Server.Monitoring.Alerts;
 
 /// <summary>The parts of its target that an alert is about, worst first, such as file systems or services.</summary>
 /// <param name="Items">Null if the alert has other facts.</param>
-internal sealed record ItemFacts(IReadOnlyList<AlertItem>? Items) : IAlertFacts<ItemFacts>;
+internal sealed record ItemFacts(IReadOnlyList<AlertItem>? Items);
 
 /// <summary>A part of an alert's target. The name of a file system is untrusted text.</summary>
 internal sealed record AlertItem(string Name, long? SizeBytes = null)

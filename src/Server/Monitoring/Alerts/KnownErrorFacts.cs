@@ -4,7 +4,7 @@ using Jarvis.Server.Clusters.KnownErrors;
 namespace Jarvis.Server.Monitoring.Alerts;
 
 /// <summary>The fix that the catalog of known errors offers for an alert.</summary>
-internal sealed record KnownErrorFacts(OfferedFix? Offer) : IAlertFacts<KnownErrorFacts>
+internal sealed record KnownErrorFacts(OfferedFix? Offer)
 {
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public FixCommand? Command { get; init; }

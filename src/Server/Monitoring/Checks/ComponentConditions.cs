@@ -8,11 +8,8 @@ using Jarvis.Server.Monitoring.Detection;
 namespace Jarvis.Server.Monitoring.Checks;
 
 /// <summary>The unhealthy disks or pools that the alert of a node is about.</summary>
-internal sealed partial record ComponentFacts(IReadOnlyList<ComponentState> Components) : IAlertFacts<ComponentFacts>
+internal sealed partial record ComponentFacts(IReadOnlyList<ComponentState> Components)
 {
-    public static ComponentFacts FromLegacyEvidence(IReadOnlyList<Evidence> evidence) =>
-        new([.. evidence.Select(item => new ComponentState(item.Label, item.Value))]);
-
     /// <summary>Whether a log line names any disk, SATA port or pool.</summary>
     public static bool NamesComponent(string line) => DeviceNames.NamesDisk(line) || PortOrPool().IsMatch(line);
 
@@ -32,7 +29,6 @@ internal sealed record ComponentState(string Name, string State)
     [JsonIgnore]
     public string Id => Name.Split(' ')[0];
 
-    /// <summary>Null in an alert that an earlier release stored, as are the other properties.</summary>
     public IReadOnlyList<string>? Devices { get; init; }
     public IReadOnlyList<string>? FailedIds { get; init; }
     public string? Cause { get; init; }
@@ -82,12 +78,7 @@ internal static class ComponentConditions
             )
             {
                 Facts = AlertFacts.Write(new ComponentFacts(states)),
-                Causes =
-                [
-                    .. from state in states
-                    from id in state.FailedIds is [_, ..] ids ? ids : [state.Id]
-                    select AlertCause.ForComponent(id, state.Id),
-                ],
+                CauseKeys = [.. states.SelectMany(state => state.FailedIds is [_, ..] ids ? ids : [state.Id])],
             },
         ];
     }

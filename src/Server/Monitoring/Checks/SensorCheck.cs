@@ -116,10 +116,8 @@ internal sealed class SensorCheck(TimeProvider time) : IAlertCheck
             _ => null,
         };
 
-    private static AlertCause GetCause(SensorReading sensor) => new(sensor.Name);
-
     private static bool Lists(AlertCondition condition, SensorReading sensor) =>
-        GetCause(sensor).IsListedIn(condition.CauseKeys, condition.Evidence);
+        condition.CauseKeys?.Contains(sensor.Name) is true;
 
     private static AlertCondition CreateCondition(string kind, string node, List<SensorReading> sensors)
     {
@@ -138,7 +136,7 @@ internal sealed class SensorCheck(TimeProvider time) : IAlertCheck
         var severity = isCritical ? AlertSeverity.Critical : AlertSeverity.Warning;
         return new(kind, ResourceRef.Node(node), node, node, severity, summary, sensors.ConvertAll(Describe))
         {
-            Causes = sensors.ConvertAll(GetCause),
+            CauseKeys = sensors.ConvertAll(sensor => sensor.Name),
         };
     }
 

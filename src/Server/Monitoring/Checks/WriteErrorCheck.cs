@@ -7,7 +7,7 @@ using Jarvis.Server.Platform.Formatting;
 namespace Jarvis.Server.Monitoring.Checks;
 
 /// <summary>The guests that were running on a thin pool while it was full, and when that was last seen.</summary>
-internal sealed record WriteErrorFacts(DateTimeOffset FullAt, IReadOnlyList<int> Guests) : IAlertFacts<WriteErrorFacts>;
+internal sealed record WriteErrorFacts(DateTimeOffset FullAt, IReadOnlyList<int> Guests);
 
 /// <summary>
 /// Reports the guests that ran on a full thin pool. A file system that met a write error stays read-only after the pool
@@ -121,7 +121,7 @@ internal sealed class WriteErrorCheck(BackgroundReader reader, AlertStore alerts
         )
         {
             Facts = AlertFacts.Write(facts with { Guests = guests.ConvertAll(guest => guest.Vmid) }),
-            Causes = [new(isFull ? "full" : HasSpaceKey)],
+            CauseKeys = [isFull ? "full" : HasSpaceKey],
         };
         var cause = isFull ? (AlertKinds.StorageFull, parent.Target) : parent.Key;
         return guests

@@ -40,12 +40,10 @@ internal sealed record AlertCondition(
     public bool HasVolatileSummary { get; init; }
 
     /// <summary>
-    /// The unrelated causes that share this alert, or null. An acknowledgement or silence does not cover a cause that is
-    /// added later.
+    /// The keys of the unrelated causes that share this alert, or null. They are stored, so they must not contain wording.
+    /// An acknowledgement or silence does not cover a cause that is added later.
     /// </summary>
-    public IReadOnlyList<AlertCause>? Causes { get; init; }
-
-    public IReadOnlyList<string>? CauseKeys => Causes?.Select(cause => cause.Key).ToList();
+    public IReadOnlyList<string>? CauseKeys { get; init; }
 
     /// <summary>Whether this repeats an earlier result, which keeps an alert open but never raises one.</summary>
     public Measurement Measurement { get; init; }
@@ -61,13 +59,13 @@ internal sealed record AlertCondition(
     public static AlertCondition From(Alert alert) =>
         new(alert.Kind, alert.Target, alert.Node, alert.Name, alert.Severity, alert.Summary, alert.Evidence)
         {
-            Causes = alert.CauseKeys?.Select(key => new AlertCause(key)).ToList(),
+            CauseKeys = alert.CauseKeys,
             Facts = alert.Facts,
         };
 
     public bool AddsCauseTo(Alert alert) =>
-        Causes is not null && Causes.Any(cause => !cause.IsListedIn(alert.CauseKeys, alert.Evidence));
+        CauseKeys is not null && alert.CauseKeys is not null && CauseKeys.Except(alert.CauseKeys).Any();
 
     public TFacts? GetFacts<TFacts>()
-        where TFacts : class, IAlertFacts<TFacts> => AlertFacts.Read<TFacts>(Facts, Evidence);
+        where TFacts : class => AlertFacts.Read<TFacts>(Facts);
 }

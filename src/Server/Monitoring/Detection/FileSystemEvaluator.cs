@@ -18,9 +18,6 @@ internal sealed class FileSystemEvaluator
     /// <summary>The file systems that are not idle, by guest and mount point.</summary>
     private readonly Dictionary<string, Dictionary<string, ThresholdState>> _states = new(StringComparer.Ordinal);
 
-    /// <summary>Alerts of earlier releases, which do not say which file system they are about.</summary>
-    private readonly Dictionary<string, AlertSeverity> _unassigned = new(StringComparer.Ordinal);
-
     public FileSystemEvaluator(string cluster, IEnumerable<Alert> active)
     {
         _cluster = cluster;
@@ -36,10 +33,6 @@ internal sealed class FileSystemEvaluator
                     item => item.Name,
                     _ => ThresholdState.FromSeverity(alert.Severity)
                 );
-            }
-            else
-            {
-                _unassigned[alert.Target] = alert.Severity;
             }
         }
     }
@@ -61,14 +54,6 @@ internal sealed class FileSystemEvaluator
         }
 
         _states.Remove(target, out var before);
-        if (_unassigned.Remove(target, out var severity) && mounts.MaxBy(GetPercent) is { } fullest)
-        {
-            before = new()
-            {
-                [guest.Type is GuestType.Container ? Root : fullest.MountPoint] = ThresholdState.FromSeverity(severity),
-            };
-        }
-
         List<Breach> breaches = [];
         foreach (var mount in mounts)
         {
@@ -145,9 +130,7 @@ internal sealed class FileSystemEvaluator
         )
         {
             HasVolatileSummary = true,
-            Causes = breaches.ConvertAll(breach =>
-                AlertCause.ForComponent(breach.Path, GetLabel(guest, breach).Split(' ')[0])
-            ),
+            CauseKeys = breaches.ConvertAll(breach => breach.Path),
             Facts = AlertFacts.Write(
                 new ItemFacts(breaches.ConvertAll(b => new AlertItem(b.Mount.MountPoint, b.Mount.GrowableBytes)))
             ),

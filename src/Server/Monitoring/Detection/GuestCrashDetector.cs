@@ -1,6 +1,5 @@
 using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Remediation;
 
 namespace Jarvis.Server.Monitoring.Detection;
@@ -94,7 +93,7 @@ internal sealed class GuestCrashDetector
     )
     {
         InterruptedBy = facts?.InterruptedBy;
-        IsAfterNodeBoot = facts?.IsAfterNodeBoot ?? LegacyAlertReader.IsAfterNodeBoot(InterruptedBy);
+        IsAfterNodeBoot = facts?.IsAfterNodeBoot is true;
         State = state;
         StopInfo = stopInfo;
         ChangedAt = at;

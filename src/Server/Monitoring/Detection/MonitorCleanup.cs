@@ -7,8 +7,8 @@ using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Monitoring.Detection;
 
-/// <summary>Closes the alerts and findings of clusters that were removed while the server was down, and applies retention.</summary>
-/// <remarks>A watcher has no findings.</remarks>
+/// <summary>Closes the alerts and recommendations of clusters that were removed while the server was down, and applies retention.</summary>
+/// <remarks>A watcher has no recommendations.</remarks>
 internal sealed class MonitorCleanup(
     LiveClusters clusters,
     AlertStore alerts,
@@ -17,7 +17,7 @@ internal sealed class MonitorCleanup(
     ClusterStateHistory stateHistory,
     IOptions<MonitoringOptions> options,
     TimeProvider time,
-    FindingCleanup? findings = null
+    RecommendationCleanup? recommendations = null
 )
 {
     public async Task RunAsync(CancellationToken cancellationToken)
@@ -31,9 +31,12 @@ internal sealed class MonitorCleanup(
                 await alerts.ClearAsync(alert.Id, $"{alert.Cluster} is no longer monitored.", cancellationToken);
             }
 
-            if (findings is not null)
+            if (recommendations is not null)
             {
-                await findings.CloseAsync(finding => clusters.Find(finding.Cluster) is null, cancellationToken);
+                await recommendations.CloseAsync(
+                    recommendation => clusters.Find(recommendation.Cluster) is null,
+                    cancellationToken
+                );
             }
 
             await lastKnownStates.DeleteOtherClustersAsync([.. clusters.All.Select(c => c.Key)], cancellationToken);
@@ -41,9 +44,9 @@ internal sealed class MonitorCleanup(
 
         await alerts.Entries.ApplyRetentionAsync(time.GetUtcNow(), cancellationToken);
         await incidents.Entries.ApplyRetentionAsync(time.GetUtcNow(), cancellationToken);
-        if (findings is not null)
+        if (recommendations is not null)
         {
-            await findings.ApplyRetentionAsync(time.GetUtcNow(), cancellationToken);
+            await recommendations.ApplyRetentionAsync(time.GetUtcNow(), cancellationToken);
         }
 
         await stateHistory.DeleteOlderThanAsync(

@@ -31,7 +31,7 @@ internal sealed class BrokenReferenceScan(ReferenceService references, LiveClust
         }
         catch (Exception e) when (e is DbException or IOException or UnauthorizedAccessException)
         {
-            // The storage reports its own outage. An earlier finding stays as it is.
+            // The storage reports its own outage. An earlier recommendation stays as it is.
             return;
         }
 
@@ -39,7 +39,7 @@ internal sealed class BrokenReferenceScan(ReferenceService references, LiveClust
         if (broken.Count > 0)
         {
             var names = NameList.Format([.. broken.Select(item => item.Target).Distinct()], MaxListed);
-            scan.AddFinding(
+            scan.AddRecommendation(
                 Kind,
                 ResourceRef.Cluster,
                 $"Settings refer to something that does not exist: {names}.",

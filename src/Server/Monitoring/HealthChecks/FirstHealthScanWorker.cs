@@ -6,7 +6,7 @@ using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Monitoring.HealthChecks;
 
-/// <summary>Runs the health check of a cluster that has no findings yet, as soon as its alerts are known.</summary>
+/// <summary>Runs the health check of a cluster that has no recommendations yet, as soon as its alerts are known.</summary>
 internal sealed class FirstHealthScanWorker(
     LiveClusters clusters,
     FirstCheckTracker checks,
@@ -42,8 +42,11 @@ internal sealed class FirstHealthScanWorker(
     {
         foreach (var cluster in clusters.All.Where(checks.HaveFinished))
         {
-            await scans.Findings.TryCatchUpAsync(cancellationToken);
-            if (_seen.TryAdd(cluster, cluster) && !scans.Findings.Open.Any(finding => finding.Cluster == cluster.Key))
+            await scans.Recommendations.TryCatchUpAsync(cancellationToken);
+            if (
+                _seen.TryAdd(cluster, cluster)
+                && !scans.Recommendations.Open.Any(recommendation => recommendation.Cluster == cluster.Key)
+            )
             {
                 await scans.ScanClusterAsync(cluster, writesReport: true, cancellationToken);
             }

@@ -23,9 +23,9 @@ internal sealed class HealthScan(LiveCluster cluster, MetricHistory history, Tim
 
     private static readonly TimeSpan HistoryWindow = TimeSpan.FromDays(14);
 
-    public List<Finding> Findings { get; } = [];
+    public List<Recommendation> Recommendations { get; } = [];
 
-    /// <summary>The checks that could be run. Existing findings of other checks stay unchanged.</summary>
+    /// <summary>The checks that could be run. Existing recommendations of other checks stay unchanged.</summary>
     public HashSet<(string Kind, string Target)> Checked { get; } = [];
 
     public List<UnreadAuditData> Unread { get; } = [];
@@ -63,7 +63,7 @@ internal sealed class HealthScan(LiveCluster cluster, MetricHistory history, Tim
         }
     }
 
-    public void AddFinding(
+    public void AddRecommendation(
         string kind,
         string target,
         string summary,
@@ -73,19 +73,19 @@ internal sealed class HealthScan(LiveCluster cluster, MetricHistory history, Tim
     {
         List<AlertItem> items = [.. evidence.Select(item => item.Item).OfType<AlertItem>()];
         var remedies = Remedy.Resolve(kind, RemedyValues.Create(cluster.Current.View, target, items));
-        Findings.Add(
+        Recommendations.Add(
             new()
             {
                 Id = Guid.CreateVersion7(time.GetUtcNow()).ToString("N"),
                 Kind = kind,
                 Cluster = cluster.Key,
                 Target = target,
-                Rank = FindingKind.All[kind].Rank,
+                Rank = RecommendationKind.All[kind].Rank,
                 Summary = summary,
                 Evidence = [.. evidence.Select(item => item with { Item = null })],
                 Proposal = proposal ?? (remedies.Offers is [var offer, ..] ? offer : null),
                 Commands = remedies.Commands,
-                State = FindingState.New,
+                State = RecommendationState.New,
                 FoundAt = time.GetUtcNow(),
             }
         );

@@ -16,8 +16,8 @@ public sealed record HealthScanReport
     public required string Cluster { get; init; }
     public required DateTimeOffset At { get; init; }
 
-    /// <summary>The number of open findings.</summary>
-    public required int Findings { get; init; }
+    /// <summary>The number of open recommendations.</summary>
+    public required int Recommendations { get; init; }
     public required int Alerts { get; init; }
 
     /// <summary>A summary of the most important points, in a few sentences.</summary>
@@ -54,7 +54,7 @@ internal sealed class HealthScanReporter(
     private const int MaxFacts = 40;
 
     private const string Prompt =
-        "These are the active alerts and the findings of a routine health check of a Proxmox VE "
+        "These are the active alerts and the recommendations of a routine health check of a Proxmox VE "
         + "cluster, most important first. Tell the operator in two or three short, plain sentences what "
         + "to address first and why, and what can wait. Use only the given facts.";
 
@@ -66,7 +66,7 @@ internal sealed class HealthScanReporter(
     /// <exception cref="EventStoreUnavailableException">The report could not be stored.</exception>
     public async Task WriteAsync(
         LiveCluster cluster,
-        IReadOnlyList<Finding> findings,
+        IReadOnlyList<Recommendation> recommendations,
         IReadOnlyList<UnreadAuditData> notChecked,
         CancellationToken cancellationToken
     )
@@ -80,18 +80,18 @@ internal sealed class HealthScanReporter(
         {
             Cluster = cluster.Key,
             At = time.GetUtcNow(),
-            Findings = findings.Count,
+            Recommendations = recommendations.Count,
             Alerts = active.Count,
             Summary =
-                Summarize(findings, active, health.GetHealth(cluster).State)
+                Summarize(recommendations, active, health.GetHealth(cluster).State)
                 + (notChecked.Count > 0 ? " Some checks could not run." : ""),
             NotChecked = notChecked,
         };
         string[] facts =
         [
             .. active.Select(a => $"Active alert ({a.Severity}): {a.Summary}"),
-            .. findings.Select(f =>
-                $"Finding: {f.Summary} {string.Join("; ", f.Evidence.Select(w => $"{w.Label}: {w.Value}"))}"
+            .. recommendations.Select(f =>
+                $"Recommendation: {f.Summary} {string.Join("; ", f.Evidence.Select(w => $"{w.Label}: {w.Value}"))}"
             ),
         ];
         var factText = string.Join('\n', facts.Take(MaxFacts));
@@ -172,16 +172,20 @@ internal sealed class HealthScanReporter(
         }
     }
 
-    private static string Summarize(IReadOnlyList<Finding> findings, List<Alert> active, HealthState state)
+    private static string Summarize(
+        IReadOnlyList<Recommendation> recommendations,
+        List<Alert> active,
+        HealthState state
+    )
     {
-        if (findings.Count + active.Count == 0)
+        if (recommendations.Count + active.Count == 0)
         {
             return state.Level is HealthLevel.Healthy
-                ? "No findings and no open alerts."
-                : $"No findings. {state.Summary}";
+                ? "No recommendations and no open alerts."
+                : $"No recommendations. {state.Summary}";
         }
 
-        IReadOnlyList<string> summaries = [.. active.Select(a => a.Summary), .. findings.Select(f => f.Summary)];
+        IReadOnlyList<string> summaries = [.. active.Select(a => a.Summary), .. recommendations.Select(f => f.Summary)];
         // An alert that ends with an error message from Proxmox has no period.
         var text = string.Join(' ', summaries.Take(MaxSummarized).Select(s => s.EndsWith('.') ? s : $"{s}."));
         return summaries.Count > MaxSummarized ? $"{text} And {summaries.Count - MaxSummarized} more." : text;

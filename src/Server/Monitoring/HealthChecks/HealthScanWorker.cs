@@ -26,7 +26,9 @@ internal sealed class HealthScanWorker(
     WorkerSupervisor supervisor
 ) : Worker(supervisor, "health checks")
 {
-    public static Projection<Finding> Projection { get; } = new("finding", MonitoringJson.Default.Finding);
+    /// <summary>The family of the events is stored, and keeps its name.</summary>
+    public static Projection<Recommendation> Projection { get; } =
+        new("finding", MonitoringJson.Default.Recommendation);
     private readonly SemaphoreSlim _scanLock = new(1, 1);
     private readonly ConditionalWeakTable<LiveCluster, HashSet<string>> _checkedForUpdates = [];
 
@@ -38,22 +40,22 @@ internal sealed class HealthScanWorker(
     /// <summary>When the last health check finished.</summary>
     public DateTimeOffset? LastCompletedAt { get; private set; }
 
-    public EventSourcedStore<Finding> Findings { get; } = new(Projection, db, events);
+    public EventSourcedStore<Recommendation> Recommendations { get; } = new(Projection, db, events);
 
     /// <summary>Whether the cluster's last health check since the server started could read the updates of a node.</summary>
     public bool WasCheckedForUpdates(LiveCluster cluster, string target) =>
         _checkedForUpdates.TryGetValue(cluster, out var targets) && targets.Contains(target);
 
-    /// <summary>Accepts or dismisses a finding. Returns null if no open finding has this ID.</summary>
+    /// <summary>Accepts or dismisses a recommendation. Returns null if no open recommendation has this ID.</summary>
     /// <exception cref="EventStoreUnavailableException">The decision could not be stored.</exception>
-    public Task<Finding?> DecideAsync(
+    public Task<Recommendation?> DecideAsync(
         string id,
-        FindingState state,
+        RecommendationState state,
         string? reason,
         string user,
         CancellationToken cancellationToken
     ) =>
-        Findings.ChangeAsync(
+        Recommendations.ChangeAsync(
             id,
             current =>
                 current with { State = state, Reason = reason, By = user } is var updated
@@ -61,7 +63,7 @@ internal sealed class HealthScanWorker(
                         CreateEvent(
                             "finding.changed",
                             updated,
-                            $"{user} {(state is FindingState.Dismissed ? "dismissed" : "accepted")}: {updated.Summary}",
+                            $"{user} {(state is RecommendationState.Dismissed ? "dismissed" : "accepted")}: {updated.Summary}",
                             user
                         ),
                         updated
@@ -70,17 +72,17 @@ internal sealed class HealthScanWorker(
             cancellationToken
         );
 
-    /// <summary>Closes a finding that is known to be fixed, without waiting for the next health check.</summary>
+    /// <summary>Closes a recommendation that is known to be fixed, without waiting for the next health check.</summary>
     /// <exception cref="EventStoreUnavailableException">The change could not be stored.</exception>
-    public Task ResolveAsync(Finding finding, CancellationToken cancellationToken) =>
-        Findings.ChangeAsync(
-            finding.Id,
+    public Task ResolveAsync(Recommendation recommendation, CancellationToken cancellationToken) =>
+        Recommendations.ChangeAsync(
+            recommendation.Id,
             current =>
                 (
                     CreateEvent("finding.changed", current, $"Resolved: {current.Summary}", null),
                     current with
                     {
-                        State = FindingState.Fixed,
+                        State = RecommendationState.Fixed,
                     }
                 ),
             cancellationToken
@@ -115,7 +117,7 @@ internal sealed class HealthScanWorker(
 
     /// <summary>Checks one cluster without pauses, after any health check that is running.</summary>
     /// <param name="cluster">The cluster.</param>
-    /// <param name="writesReport">False only updates the findings, which needs no language model.</param>
+    /// <param name="writesReport">False only updates the recommendations, which needs no language model.</param>
     /// <param name="cancellationToken">Cancels the check.</param>
     public async Task ScanClusterAsync(LiveCluster cluster, bool writesReport, CancellationToken cancellationToken)
     {
@@ -144,7 +146,7 @@ internal sealed class HealthScanWorker(
     {
         base.Dispose();
         _scanLock.Dispose();
-        Findings.Dispose();
+        Recommendations.Dispose();
     }
 
     protected override async Task WorkAsync(CancellationToken stoppingToken)
@@ -157,7 +159,7 @@ internal sealed class HealthScanWorker(
         }
     }
 
-    /// <summary>Returns false, without checking the cluster, if the findings store is unavailable.</summary>
+    /// <summary>Returns false, without checking the cluster, if the store of recommendations is unavailable.</summary>
     private async Task<bool> ScanAsync(
         LiveCluster cluster,
         bool requested,
@@ -165,7 +167,7 @@ internal sealed class HealthScanWorker(
         CancellationToken cancellationToken
     )
     {
-        if (!await Findings.TryCatchUpAsync(cancellationToken))
+        if (!await Recommendations.TryCatchUpAsync(cancellationToken))
         {
             return false;
         }
@@ -181,32 +183,32 @@ internal sealed class HealthScanWorker(
             await step.RunAsync(scan, cancellationToken);
         }
 
-        var existing = Findings.Open.Where(f => f.Cluster == cluster.Key).ToDictionary(f => (f.Kind, f.Target));
-        foreach (var finding in scan.Findings)
+        var existing = Recommendations.Open.Where(f => f.Cluster == cluster.Key).ToDictionary(f => (f.Kind, f.Target));
+        foreach (var recommendation in scan.Recommendations)
         {
-            if (!existing.TryGetValue((finding.Kind, finding.Target), out var previous))
+            if (!existing.TryGetValue((recommendation.Kind, recommendation.Target), out var previous))
             {
-                await Findings.AddAsync(
-                    CreateEvent("finding.new", finding, finding.Summary, null),
-                    finding,
+                await Recommendations.AddAsync(
+                    CreateEvent("finding.new", recommendation, recommendation.Summary, null),
+                    recommendation,
                     cancellationToken
                 );
             }
-            // A dismissed finding keeps the text that the user dismissed.
-            else if (previous.State is not FindingState.Dismissed && HasChanged(previous, finding))
+            // A dismissed recommendation keeps the text that the user dismissed.
+            else if (previous.State is not RecommendationState.Dismissed && HasChanged(previous, recommendation))
             {
-                await Findings.ChangeAsync(
+                await Recommendations.ChangeAsync(
                     previous.Id,
                     current =>
                         (
-                            CreateEvent("finding.changed", current, finding.Summary, null),
+                            CreateEvent("finding.changed", current, recommendation.Summary, null),
                             current with
                             {
-                                Summary = finding.Summary,
-                                Evidence = finding.Evidence,
-                                Proposal = finding.Proposal,
-                                Proposals = finding.Proposals,
-                                Commands = finding.Commands,
+                                Summary = recommendation.Summary,
+                                Evidence = recommendation.Evidence,
+                                Proposal = recommendation.Proposal,
+                                Proposals = recommendation.Proposals,
+                                Commands = recommendation.Commands,
                             }
                         ),
                     cancellationToken
@@ -214,7 +216,7 @@ internal sealed class HealthScanWorker(
             }
         }
 
-        var currentKeys = scan.Findings.Select(f => (f.Kind, f.Target)).ToHashSet();
+        var currentKeys = scan.Recommendations.Select(f => (f.Kind, f.Target)).ToHashSet();
         foreach (var previous in existing.Values.Where(IsResolved))
         {
             await ResolveAsync(previous, cancellationToken);
@@ -232,8 +234,8 @@ internal sealed class HealthScanWorker(
         await reporter.WriteAsync(
             cluster,
             [
-                .. Findings
-                    .Open.Where(f => f.Cluster == cluster.Key && f.State is not FindingState.Dismissed)
+                .. Recommendations
+                    .Open.Where(f => f.Cluster == cluster.Key && f.State is not RecommendationState.Dismissed)
                     .OrderBy(f => f.Rank)
                     .ThenBy(f => f.Id, StringComparer.Ordinal),
             ],
@@ -243,20 +245,20 @@ internal sealed class HealthScanWorker(
         return true;
 
         // Outside the audit, evidence includes ages and rates, which change with every run.
-        bool HasChanged(Finding previous, Finding finding) =>
-            previous.Summary != finding.Summary
-            || previous.Proposal?.Tool != finding.Proposal?.Tool
-            || !previous.Commands.SequenceEqual(finding.Commands)
+        bool HasChanged(Recommendation previous, Recommendation recommendation) =>
+            previous.Summary != recommendation.Summary
+            || previous.Proposal?.Tool != recommendation.Proposal?.Tool
+            || !previous.Commands.SequenceEqual(recommendation.Commands)
             || (
-                AuditCheck.All.Any(check => check.Kind == finding.Kind)
+                AuditCheck.All.Any(check => check.Kind == recommendation.Kind)
                 && (
-                    !previous.Evidence.SequenceEqual(finding.Evidence)
-                    || previous.Proposal != finding.Proposal
-                    || !previous.Proposals.SequenceEqual(finding.Proposals)
+                    !previous.Evidence.SequenceEqual(recommendation.Evidence)
+                    || previous.Proposal != recommendation.Proposal
+                    || !previous.Proposals.SequenceEqual(recommendation.Proposals)
                 )
             );
 
-        bool IsResolved(Finding previous)
+        bool IsResolved(Recommendation previous)
         {
             var key = (previous.Kind, previous.Target);
             if (currentKeys.Contains(key))
@@ -264,9 +266,9 @@ internal sealed class HealthScanWorker(
                 return false;
             }
 
-            // Also closes an ignored finding, so that a new guest with the same VMID does not inherit it.
+            // Also closes an ignored recommendation, so that a new guest with the same VMID does not inherit it.
             return (scan.SeesAllGuests && IsRemovedGuest(cluster.Current, previous.Target))
-                || (previous.State is not FindingState.Dismissed && scan.Checked.Contains(key));
+                || (previous.State is not RecommendationState.Dismissed && scan.Checked.Contains(key));
         }
     }
 
@@ -276,7 +278,7 @@ internal sealed class HealthScanWorker(
     private static bool IsRemovedGuest(ClusterSnapshot snapshot, string target) =>
         ResourceRef.Parse(target).Vmid is { } vmid && snapshot.Guest(vmid) is null;
 
-    private static NewEvent CreateEvent(string type, Finding finding, string summary, string? actor) =>
+    private static NewEvent CreateEvent(string type, Recommendation recommendation, string summary, string? actor) =>
         new()
         {
             Type = type,
@@ -284,8 +286,8 @@ internal sealed class HealthScanWorker(
             Source = actor is null ? Source.Monitor : Source.User,
             Actor = actor,
             Summary = summary,
-            Cluster = finding.Cluster,
-            Target = finding.Target,
-            Correlation = finding.Id,
+            Cluster = recommendation.Cluster,
+            Target = recommendation.Target,
+            Correlation = recommendation.Id,
         };
 }

@@ -6,7 +6,7 @@ using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Monitoring.HealthChecks;
 
-/// <summary>The findings that share a remedy. <c>Summaries</c> describes the first of them.</summary>
+/// <summary>The recommendations that share a remedy. <c>Summaries</c> describes the first of them.</summary>
 public sealed record RecommendationRow(
     string Cluster,
     string Title,
@@ -41,7 +41,7 @@ internal sealed class RecommendationTools(HealthScanWorker scans, HealthScanRepo
     )
     {
         var keys = resolver.GetClusters(cluster).Select(live => live.Key).ToList();
-        if (!await scans.Findings.TryCatchUpAsync(cancellationToken))
+        if (!await scans.Recommendations.TryCatchUpAsync(cancellationToken))
         {
             throw new ReadFailedException("The recommendations cannot be read from the database.");
         }
@@ -61,23 +61,23 @@ internal sealed class RecommendationTools(HealthScanWorker scans, HealthScanRepo
         }
 
         var rows = scans
-            .Findings.Open.Where(finding =>
-                finding.State is not FindingState.Dismissed && keys.Contains(finding.Cluster)
+            .Recommendations.Open.Where(recommendation =>
+                recommendation.State is not RecommendationState.Dismissed && keys.Contains(recommendation.Cluster)
             )
-            .OrderBy(finding => finding.Rank)
-            .ThenBy(finding => finding.Kind, StringComparer.Ordinal)
-            .ThenBy(finding => finding.Target, StringComparer.Ordinal)
-            .GroupBy(finding => (finding.Cluster, finding.Group), (_, group) => ToRow([.. group]))
+            .OrderBy(recommendation => recommendation.Rank)
+            .ThenBy(recommendation => recommendation.Kind, StringComparer.Ordinal)
+            .ThenBy(recommendation => recommendation.Target, StringComparer.Ordinal)
+            .GroupBy(recommendation => (recommendation.Cluster, recommendation.Group), (_, group) => ToRow([.. group]))
             .ToList();
         return new([.. rows.Take(FanOutQuery.MaxRows)], Math.Max(0, rows.Count - FanOutQuery.MaxRows), unread);
     }
 
-    private static RecommendationRow ToRow(List<Finding> group) =>
+    private static RecommendationRow ToRow(List<Recommendation> group) =>
         new(
             group[0].Cluster,
             group[0].Title ?? group[0].Summary,
             group.Count,
-            [.. group.Take(MaxSummaries).Select(finding => finding.Summary)],
+            [.. group.Take(MaxSummaries).Select(recommendation => recommendation.Summary)],
             group[0].Fix
         );
 }

@@ -27,7 +27,6 @@ internal sealed class EvidenceCollector(EventLog events, MetricHistory history, 
         CancellationToken cancellationToken
     ) =>
         [
-            .. context.AlertEvidence,
             .. await StorageEvidence.CollectAsync(context, cancellationToken),
             .. await CollectEventsAsync(cluster, context, at, cancellationToken),
             .. await CollectMetricsAsync(cluster, context, at, cancellationToken),

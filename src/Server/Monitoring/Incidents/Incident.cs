@@ -5,8 +5,11 @@ using Jarvis.Server.Monitoring.Storage;
 
 namespace Jarvis.Server.Monitoring.Incidents;
 
-/// <summary>An alert that needs action, with its diagnosis and remediation attempts.</summary>
-public sealed record Incident : IProjectedEntry<Incident>, IAcknowledgeable
+/// <summary>
+/// The diagnosis and remediation of a problem. It names its subject, because it outlasts its alerts. The alerts hold the
+/// acknowledgement, the silence and their own evidence.
+/// </summary>
+public sealed record Incident : IProjectedEntry<Incident>
 {
     /// <summary>
     /// A unique ID of 1 to 64 characters that is never reused. It is the <c>correlation</c> of all the incident's
@@ -32,30 +35,18 @@ public sealed record Incident : IProjectedEntry<Incident>, IAcknowledgeable
     /// <summary>The summary of the warning that remained when the incident ended. The problem is then still open.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? RemainingWarning { get; init; }
-    public string? AcknowledgedBy { get; init; }
 
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public string? AcknowledgeReason { get; init; }
-    public DateTimeOffset? SilencedUntil { get; init; }
+    /// <summary>A fix was proposed or the incident was escalated, which ends a silence that the autonomy level set.</summary>
+    public bool HasNeededOperator { get; init; }
 
-    /// <summary>Null if the autonomy level set the silence.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public string? SilencedBy { get; init; }
-
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public string? SilenceReason { get; init; }
-
-    /// <summary>The silence was set by the autonomy level, not by a user. It ends when an operator is needed.</summary>
-    public bool Quiet { get; init; }
-
-    /// <summary>The facts collected by the monitor, without a language model.</summary>
+    /// <summary>The facts that the diagnosis and the runbook added to the evidence of the primary alert.</summary>
     public IReadOnlyList<Evidence> Evidence { get; init; } = [];
 
-    /// <summary>The cause keys that the alert had when the evidence was collected. Missing in data formats 1 to 3.</summary>
+    /// <summary>The cause keys that the alert had when the evidence was collected.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? CauseKeys { get; init; }
 
-    /// <summary>Whether the guest agent responded before the problem. Null before the diagnosis, and in data formats 1 and 2.</summary>
+    /// <summary>Whether the guest agent responded before the problem. Null before the diagnosis.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? HadGuestAgent { get; init; }
 
@@ -76,12 +67,7 @@ public sealed record Incident : IProjectedEntry<Incident>, IAcknowledgeable
     public ProposedCall? Proposal { get; init; }
 
     /// <summary>Alternative tool calls that users can run under their own account.</summary>
-    /// <remarks>Incidents stored by older releases lack this field, which then deserializes as null.</remarks>
-    public IReadOnlyList<ProposedCall> Offers
-    {
-        get => field ?? [];
-        init;
-    } = [];
+    public IReadOnlyList<ProposedCall> Offers { get; init; } = [];
 
     /// <summary>The ID of the pending approval, once a user has opened the proposal.</summary>
     public string? Approval { get; init; }
@@ -89,27 +75,30 @@ public sealed record Incident : IProjectedEntry<Incident>, IAcknowledgeable
     /// <summary>The reason why no fix is running. The monitor rechecks it periodically.</summary>
     public string? Blocked { get; init; }
 
-    /// <summary>Why the incident was last escalated. Missing in data formats 1 to 3.</summary>
+    /// <summary>Why the incident was last escalated.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public EscalationReason? EscalationReason { get; init; }
     public IReadOnlyList<RemediationAttempt> Attempts { get; init; } = [];
 
-    /// <summary>The ID of the problem. Missing in data formats 1 and 2.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public string? ProblemId { get; init; }
+    /// <summary>The ID of the problem. By default, the primary alert has begun it.</summary>
+    public string ProblemId
+    {
+        get => field ?? Alerts[0];
+        init;
+    }
 
     [JsonIgnore]
     public bool IsOpen => ResolvedAt is null;
 
-    internal string ProblemKey => ProblemId ?? (Alerts is [var first, ..] ? first : Id);
-
     internal bool IsEscalatedWithoutFix =>
-        State is IncidentState.Escalated
-        && (
-            EscalationReason is { } reason
-                ? reason is Incidents.EscalationReason.NoFix
-                : LegacyAlertReader.MeansNoFix(Blocked)
-        );
+        State is IncidentState.Escalated && EscalationReason is Incidents.EscalationReason.NoFix;
+
+    /// <summary>Returns the evidence of the primary alert, which is null if it has expired, and then the incident's.</summary>
+    internal IReadOnlyList<Evidence> GetAllEvidence(Alert? alert) => [.. alert?.Evidence ?? [], .. Evidence];
+
+    /// <summary>Returns the end of an alert's silence, unless the autonomy level set it and an operator is needed.</summary>
+    internal DateTimeOffset? GetSilenceEnd(Alert alert) =>
+        alert.SilencedBy is null && HasNeededOperator ? null : alert.SilencedUntil;
 
     Incident IProjectedEntry<Incident>.WithoutDiagnosis() =>
         this with

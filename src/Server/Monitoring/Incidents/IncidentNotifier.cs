@@ -1,5 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Serialization;
 using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Problems;
@@ -9,17 +7,63 @@ using Jarvis.Server.Platform.Http;
 
 namespace Jarvis.Server.Monitoring.Incidents;
 
-/// <summary>Incident events carry the whole incident, of which only the needed fields are parsed.</summary>
-internal sealed class IncidentNotifier() : EventNotifier("incident")
+/// <summary>Creates the message of an incident and its primary alert, which replaces that of the alert alone.</summary>
+internal sealed class IncidentNotifier(AlertStore alerts, IncidentStore incidents) : IRecordNotifier
 {
-    public override Notification? Create(EventRow row)
+    public async Task<Notification?> CreateAsync(EventRow row, CancellationToken cancellationToken)
     {
-        if (row.Event.Data?.Deserialize(MonitoringJson.Default.IncidentEventData) is not { } incident)
+        if (IncidentStore.Projection.ReadChange(row) is { } changed)
+        {
+            await alerts.Entries.TryCatchUpAsync(cancellationToken);
+            return Create(row, changed, await alerts.FindAsync(changed.Alerts[0], cancellationToken));
+        }
+
+        // A user sets an acknowledgement or silence, and a further cause ends it.
+        if (
+            AlertStore.Projection.ReadChange(row) is not { } alert
+            || row.Event.Type is not "alert.changed"
+            || (row.Event.Actor is null && alert.CauseKeys is null)
+        )
         {
             return null;
         }
 
-        var notification = Create(row, incident);
+        await incidents.Entries.TryCatchUpAsync(cancellationToken);
+        await incidents.Entries.WaitForWritesAsync(cancellationToken);
+        return incidents.Open.FirstOrDefault(open => open.Alerts[0] == alert.Id) is { } incident
+            ? Create(row, incident, alert)
+            : null;
+    }
+
+    /// <param name="row">An event of the incident or of its alert.</param>
+    /// <param name="incident">The incident after the event.</param>
+    /// <param name="alert">The primary alert, or null if it has expired.</param>
+    internal static Notification Create(EventRow row, Incident incident, Alert? alert)
+    {
+        var evidence = incident.GetAllEvidence(alert);
+        var notification = EventNotifier.CreateBasic(
+            row,
+            incident.ProblemId,
+            NotificationKind.Problem,
+            DashboardLinks.Incident(incident.Id)
+        ) with
+        {
+            Severity = AlertNotifier.ToSeverity(incident.Severity),
+            Part = incident.Alerts[0],
+            HasDetailsPage = true,
+            Rank = ProblemKind.Get(incident.Kind).Rank,
+            Title = incident.Summary,
+            Incident = true,
+            Text = Describe(row.Event, incident, evidence),
+            IsResolved = row.Event.Type is "incident.resolved",
+            Urgent = row.Event.Type is "incident.proposed" or "incident.escalated",
+            IsNews = IsNews(row.Event, evidence),
+            IsAfterFix = incident.Attempts.Count > 0,
+            IsBeingFixed = incident.State is IncidentState.Acting or IncidentState.Verifying,
+            AwaitsApproval = incident.State is IncidentState.Proposed,
+            NeedsNoReminder = alert?.AcknowledgedBy is not null,
+            SilencedUntil = alert is null ? null : incident.GetSilenceEnd(alert),
+        };
         return incident.RemainingWarning is { } warning
             ? notification with
             {
@@ -32,126 +76,61 @@ internal sealed class IncidentNotifier() : EventNotifier("incident")
             : notification;
     }
 
-    private static Notification Create(EventRow row, IncidentEventData incident) =>
-        CreateBasic(
-            row,
-            incident.ProblemId ?? incident.PrimaryAlertId,
-            NotificationKind.Problem,
-            DashboardLinks.Incident(incident.Id)
-        ) with
-        {
-            Severity = AlertNotifier.ParseSeverity(incident.Severity),
-            Part = incident.PrimaryAlertId,
-            HasDetailsPage = true,
-            Rank = ProblemKind.Get(incident.Kind ?? "").Rank,
-            Title = incident.Summary,
-            Incident = true,
-            Text = JoinParagraphs(
-                [
-                    // The summary of the proposing event already states the proposal. Later events replace that text.
-                    row.Event.Type
-                        is "incident.proposed"
-                        ? ""
-                        : DescribeProposal(incident),
-                    RemoveAdvice(DescribeStep(row.Event, incident), incident),
-                    incident.LikelyCause is { } cause
-                        ? $"Likely cause: {cause}"
-                        : AlertNotifier.FormatCause(incident.Evidence),
-                    incident.ModelCause is { } hypothesis ? $"Possible cause (suggested by a model): {hypothesis}" : "",
-                    incident.NeedsOperator
-                        ? AlertNotifier.FormatAdvice(
-                            incident.Kind,
-                            row.Event.Target,
-                            incident.Evidence,
-                            incident.FreeSpaceAdvice ?? incident.NextStep
-                        )
-                        : "",
-                ],
-                AlertNotifier.FormatEvidence(incident.Evidence, incident.Summary)
-            ),
-            IsResolved = row.Event.Type is "incident.resolved",
-            Urgent = row.Event.Type is "incident.proposed" or "incident.escalated",
-            IsNews = IsNews(row.Event, incident),
-            IsAfterFix = incident.Attempts?.Count > 0,
-            IsBeingFixed = incident.State?.ToLowerInvariant() is "acting" or "verifying",
-            AwaitsApproval = incident.IsProposed,
-            NeedsNoReminder = incident.AcknowledgedBy is not null,
-            SilencedUntil = incident.SilencedUntil,
-        };
+    private static string Describe(NewEvent step, Incident incident, IReadOnlyList<Evidence> evidence)
+    {
+        var needsOperator = incident.State is IncidentState.Open or IncidentState.Diagnosing or IncidentState.Escalated;
+        var freeSpaceAdvice = needsOperator ? Evidence.Find(evidence, EvidenceKind.FreeSpaceAdvice) : null;
+        return EventNotifier.JoinParagraphs(
+            [
+                // The summary of the proposing event already states the proposal. Later events replace that text.
+                step.Type
+                    is "incident.proposed"
+                    ? ""
+                    : DescribeProposal(incident),
+                RemoveAdvice(DescribeStep(step, incident), freeSpaceAdvice),
+                incident.LikelyCause is { } cause ? $"Likely cause: {cause}" : AlertNotifier.FormatCause(evidence),
+                incident.ModelCause is { } hypothesis ? $"Possible cause (suggested by a model): {hypothesis}" : "",
+                needsOperator
+                    ? AlertNotifier.FormatAdvice(
+                        incident.Kind,
+                        step.Target,
+                        evidence,
+                        freeSpaceAdvice ?? incident.NextStep
+                    )
+                    : "",
+            ],
+            AlertNotifier.FormatEvidence(evidence, incident.Summary)
+        );
+    }
 
     /// <summary>Whether the step is worth replacing a push: it brings a fix, a cause or advice for this case.</summary>
-    private static bool IsNews(NewEvent step, IncidentEventData incident) =>
+    private static bool IsNews(NewEvent step, IReadOnlyList<Evidence> evidence) =>
         step.Type is "incident.proposed" or "incident.escalated" or "incident.investigated"
-        || (step.Type is "incident.diagnosed" && incident.FreeSpaceAdvice is { Length: > 0 });
+        || (
+            step.Type is "incident.diagnosed"
+            && Evidence.Find(evidence, EvidenceKind.FreeSpaceAdvice) is { Length: > 0 }
+        );
 
-    private static string DescribeStep(NewEvent step, IncidentEventData incident)
+    private static string DescribeStep(NewEvent step, Incident incident)
     {
-        // The cause has its own line, and the updated message must still say why no fix is running.
-        if (step.Type is "incident.investigated")
+        // The cause and the evidence have their own lines, and the updated message must still say why no fix is running.
+        if (step is { Type: "incident.investigated" } or { Type: "alert.changed", Actor: null })
         {
-            return incident.IsProposed ? "" : incident.Blocked ?? "";
+            return incident.State is IncidentState.Proposed ? "" : incident.Blocked ?? "";
         }
 
         return step.Summary == incident.Summary || step.Type is "incident.diagnosed" ? "" : step.Summary;
     }
 
     /// <summary>The reason why no fix frees space ends with the advice, perhaps truncated, which has its own line.</summary>
-    private static string RemoveAdvice(string step, IncidentEventData incident)
+    private static string RemoveAdvice(string step, string? advice)
     {
-        var start = incident.FreeSpaceAdvice is { Length: > 0 } advice
-            ? step.IndexOf(advice.Split(". ")[0], StringComparison.Ordinal)
-            : -1;
-        return start < 0 || !incident.NeedsOperator ? step : step[..start].TrimEnd();
+        var start = advice is { Length: > 0 } ? step.IndexOf(advice.Split(". ")[0], StringComparison.Ordinal) : -1;
+        return start < 0 ? step : step[..start].TrimEnd();
     }
 
-    private static string DescribeProposal(IncidentEventData incident) =>
-        incident is { IsProposed: true, Proposal: { } proposal }
+    private static string DescribeProposal(Incident incident) =>
+        incident is { State: IncidentState.Proposed, Proposal: { } proposal }
             ? $"Proposed fix, awaiting approval: {proposal.Description.TrimEnd('.')}. {incident.Blocked}".TrimEnd()
             : "";
 }
-
-/// <summary>The fields of an incident event that notifications use.</summary>
-internal sealed record IncidentEventData
-{
-    public required string Id { get; init; }
-    public string? ProblemId { get; init; }
-
-    public string? Kind { get; init; }
-
-    public string? State { get; init; }
-
-    public IReadOnlyList<JsonElement>? Attempts { get; init; }
-    public required string Severity { get; init; }
-    public required string Summary { get; init; }
-    public IReadOnlyList<string>? Alerts { get; init; }
-    public string? AcknowledgedBy { get; init; }
-    public DateTimeOffset? SilencedUntil { get; init; }
-    public IReadOnlyList<Evidence>? Evidence { get; init; }
-    public string? RemainingWarning { get; init; }
-
-    public string? LikelyCause { get; init; }
-
-    public string? NextStep { get; init; }
-
-    public string? ModelCause { get; init; }
-    public ProposalEventData? Proposal { get; init; }
-
-    /// <summary>While a fix is proposed, the reason why it needs approval.</summary>
-    public string? Blocked { get; init; }
-
-    [JsonIgnore]
-    public string PrimaryAlertId => Alerts is [var first, ..] ? first : Id;
-
-    [JsonIgnore]
-    public string? FreeSpaceAdvice =>
-        Evidence?.FirstOrDefault(item => item.Kind is EvidenceKind.FreeSpaceAdvice)?.Value;
-
-    /// <summary>No fix is proposed or running.</summary>
-    [JsonIgnore]
-    public bool NeedsOperator => State?.ToLowerInvariant() is "open" or "diagnosing" or "escalated";
-
-    [JsonIgnore]
-    public bool IsProposed => string.Equals(State, "proposed", StringComparison.OrdinalIgnoreCase);
-}
-
-internal sealed record ProposalEventData(string Description);

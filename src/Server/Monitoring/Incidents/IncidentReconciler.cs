@@ -113,17 +113,9 @@ internal sealed partial class IncidentReconciler(
                         Name = alert.Name,
                         Severity = alert.Severity,
                         Summary = alert.Summary,
-                        // No diagnosis adds the evidence later, and the incident's messages replace the alert's.
-                        Evidence = Alert.DeviceClusters.Contains(alert.Cluster) ? alert.Evidence : [],
                         Alerts = [alert.Id],
                         OpenedAt = time.GetUtcNow(),
-                        ProblemId = alert.ProblemKey,
-                        AcknowledgedBy = alert.AcknowledgedBy,
-                        AcknowledgeReason = alert.AcknowledgeReason,
-                        SilencedUntil = alert.SilencedUntil,
-                        SilencedBy = alert.SilencedBy,
-                        SilenceReason = alert.SilenceReason,
-                        Quiet = alert.SilencedUntil is not null && alert.SilencedBy is null,
+                        ProblemId = alert.ProblemId,
                     },
                     cancellationToken
                 );
@@ -332,7 +324,7 @@ internal sealed partial class IncidentReconciler(
     }
 
     private async Task<Alert> GetPrimaryAlertAsync(Incident incident, CancellationToken cancellationToken) =>
-        await alerts.Entries.FindAsync(incident.Alerts[0], cancellationToken)
+        await alerts.FindAsync(incident.Alerts[0], cancellationToken)
         ?? throw new InvalidOperationException("The incident's primary alert is no longer stored.");
 
     private async Task<Incident?> ResolveAsync(

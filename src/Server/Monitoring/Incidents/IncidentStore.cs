@@ -1,16 +1,18 @@
 using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Migration;
 using Jarvis.Server.Monitoring.Storage;
 using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Monitoring.Incidents;
 
 /// <summary>Stores open and resolved incidents.</summary>
-internal sealed class IncidentStore(AppDb db, EventLog events, TimeProvider time) : IDisposable
+internal sealed class IncidentStore(AppDb db, EventLog events, RecordMigration migration, TimeProvider time)
+    : IDisposable
 {
     public static Projection<Incident> Projection { get; } = new("incident", MonitoringJson.Default.Incident);
 
-    public EventSourcedStore<Incident> Entries { get; } = new(Projection, db, events);
+    public EventSourcedStore<Incident> Entries { get; } = new(Projection, db, events, migration.RunAsync);
 
     /// <summary>
     /// The unresolved incidents, oldest first. Also empty until the store has loaded: check <see cref="Error"/>.
@@ -23,8 +25,6 @@ internal sealed class IncidentStore(AppDb db, EventLog events, TimeProvider time
     public string? Error => Entries.Error;
 
     public void Dispose() => Entries.Dispose();
-
-    public Incident? FindOpen(string id) => Open.FirstOrDefault(incident => incident.Id == id);
 
     public string NewId() => Guid.CreateVersion7(time.GetUtcNow()).ToString("N");
 

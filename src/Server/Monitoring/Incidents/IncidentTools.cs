@@ -34,7 +34,7 @@ internal sealed class IncidentTools(
         "who acknowledged the alert",
         "list triggered thresholds"
     )]
-    [OfferedTo(Audiences.Investigation)]
+    [Traits(ToolTraits.NotForModels)]
     public Rows<AlertRow> GetAlerts(ClusterKey? cluster = null)
     {
         if (cluster is { } key)
@@ -91,6 +91,7 @@ internal sealed class IncidentTools(
         "what outages did we have recently",
         "anything I need to approve"
     )]
+    [Traits(ToolTraits.NotForModels)]
     public async Task<Rows<IncidentRow>> GetIncidentsAsync(
         bool openOnly = true,
         [Range(1, 100)] int limit = 20,
@@ -111,38 +112,17 @@ internal sealed class IncidentTools(
             cancellationToken
         );
         var openCount = incidents.Open.Count(i => cluster is null || i.Cluster == cluster.Value.Value);
-        return new(
-            [
-                .. page.Select(i => new IncidentRow(
-                    i.Id,
-                    i.Cluster,
-                    i.Kind,
-                    i.Target,
-                    i.Name,
-                    i.State,
-                    i.Severity,
-                    i.Summary,
-                    i.OpenedAt,
-                    i.ResolvedAt,
-                    i.AcknowledgedBy,
-                    [.. i.Evidence.Select(e => $"{e.Label}: {e.Value}")],
-                    [
-                        .. i.Attempts.Select(a =>
-                            $"{Timestamps.FormatExact(a.At)} {a.Runbook}: {a.Outcome ?? "running"}"
-                        ),
-                    ],
-                    i.State is IncidentState.Proposed ? i.Proposal?.Description : null,
-                    i.Blocked,
-                    i.ModelCause
-                )),
-            ],
-            openOnly ? Math.Max(0, openCount - page.Count) : 0,
-            []
-        );
+        List<IncidentRow> rows = [];
+        foreach (var incident in page)
+        {
+            rows.Add(ToRow(incident, await alerts.FindAsync(incident.Alerts[0], cancellationToken)));
+        }
+
+        return new(rows, openOnly ? Math.Max(0, openCount - page.Count) : 0, []);
     }
 
     [
-        Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanAcknowledgeIncident)),
+        Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanAcknowledgeIncidentAsync)),
         ClusterWide,
         Description("Acknowledges a problem for the user, which stops its reminders.")
     ]
@@ -155,21 +135,24 @@ internal sealed class IncidentTools(
         "acknowledge incident {number}",
         "I know about the problem with {guest}, ack it"
     )]
-    [ReadBack("the stored alert or incident")]
+    [ReadBack("the stored problem")]
     [Phrase("acknowledge a problem")]
     [Traits(ToolTraits.PublicPlan)]
-    [CausesEvents("incident.changed", "alert.changed")]
+    [CausesEvents("alert.changed")]
     public async Task<AcknowledgeResult> AcknowledgeIncidentAsync(
-        [Length(1, 64), Description("from get_problems or get_incidents"), ValuesFrom("get_problems")] string id,
+        [Length(1, 64), Description("from get_problems"), ValuesFrom("get_problems")] string id,
         ToolRun run,
         [MaxLength(ProblemActions.MaxReasonLength)] string? reason = null,
         CancellationToken cancellationToken = default
     )
     {
         var user = run.Caller.Person ?? run.Caller.Actor;
-        if (!await actions.AcknowledgeAsync(id, user, reason, cancellationToken) || FindSubject(id) is not { } subject)
+        if (
+            !await actions.AcknowledgeAsync(id, user, reason, cancellationToken)
+            || await FindSubjectAsync(id, cancellationToken) is not { } subject
+        )
         {
-            throw new ReadFailedException($"No open incident has the ID {id}.");
+            throw new ReadFailedException($"No open problem has the ID {id}.");
         }
 
         run.Report(
@@ -181,7 +164,7 @@ internal sealed class IncidentTools(
     }
 
     [
-        Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanSilenceAlert)),
+        Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanSilenceAlertAsync)),
         ClusterWide,
         Description("Silences a problem's notifications for a while.")
     ]
@@ -194,12 +177,12 @@ internal sealed class IncidentTools(
         "quiet the {storage} alert",
         "snooze the memory alert of {guest} for a day"
     )]
-    [ReadBack("the stored alert or incident")]
+    [ReadBack("the stored problem")]
     [Phrase("silence a problem for {minutes} min")]
     [Traits(ToolTraits.PublicPlan)]
-    [CausesEvents("incident.changed", "alert.changed")]
+    [CausesEvents("alert.changed")]
     public async Task<SilenceResult> SilenceAlertAsync(
-        [Length(1, 64), Description("from get_problems or get_alerts"), ValuesFrom("get_problems")] string id,
+        [Length(1, 64), Description("from get_problems"), ValuesFrom("get_problems")] string id,
         [Range(1, 43_200)] int minutes,
         ToolRun run,
         [MaxLength(ProblemActions.MaxReasonLength)] string? reason = null,
@@ -208,15 +191,15 @@ internal sealed class IncidentTools(
     {
         var until = time.GetUtcNow().AddMinutes(minutes);
         if (
-            FindSubject(id) is not { } subject
+            await FindSubjectAsync(id, cancellationToken) is not { } subject
             || !await actions.SilenceAsync(id, until, run.Caller.Person ?? run.Caller.Actor, reason, cancellationToken)
         )
         {
-            throw new ReadFailedException($"No active alert has the ID {id}.");
+            throw new ReadFailedException($"No open problem has the ID {id}.");
         }
 
         run.Report(
-            FindSubject(id) switch
+            await FindSubjectAsync(id, cancellationToken) switch
             {
                 null => Verification.NotConfirmed("the problem has ended in the meantime"),
                 { SilencedUntil: { } end } when (end - until).Duration() < TimeSpan.FromSeconds(1) =>
@@ -227,33 +210,48 @@ internal sealed class IncidentTools(
         return new(id, subject.Name, until);
     }
 
-    private Plan PlanAcknowledgeIncident(string id) =>
-        FindSubject(id) is { } subject
+    private async Task<Plan> PlanAcknowledgeIncidentAsync(string id, CancellationToken cancellationToken) =>
+        await FindSubjectAsync(id, cancellationToken) is { } subject
             ? new() { Summary = $"Acknowledge the problem of {subject.Name} and stop its reminders." }
-            : throw new WrongStateException($"No open incident has the ID {id}.");
+            : throw new WrongStateException($"No open problem has the ID {id}.");
 
-    private Plan PlanSilenceAlert(string id, int minutes) =>
-        FindSubject(id) is { } subject
+    private async Task<Plan> PlanSilenceAlertAsync(string id, int minutes, CancellationToken cancellationToken) =>
+        await FindSubjectAsync(id, cancellationToken) is { } subject
             ? new()
             {
                 Summary = $"Silence the alert “{subject.Summary}” for {Plural.Format(minutes, "minute")}.",
                 Undo = "end the silence on the Problems page",
             }
-            : throw new WrongStateException($"No active alert has the ID {id}.");
+            : throw new WrongStateException($"No open problem has the ID {id}.");
 
-    /// <summary>Finds the alert or incident with this ID, or the first one of the problem with this ID.</summary>
-    private (string Name, string Summary, string? AcknowledgedBy, DateTimeOffset? SilencedUntil)? FindSubject(string id)
-    {
-        var group = problems.FindOpenGroup(id);
-        if ((alerts.FindActive(id) ?? group?.Alerts.FirstOrDefault()) is { } alert)
-        {
-            return (alert.Name, alert.Summary, alert.AcknowledgedBy, alert.SilencedUntil);
-        }
+    /// <summary>Finds the alert with this ID, or the first one of the open problem that has the ID.</summary>
+    private async Task<Alert?> FindSubjectAsync(string id, CancellationToken cancellationToken) =>
+        alerts.FindActive(id)
+        ?? (
+            problems.FindOpenGroup(id)?.OwnAlertIds.FirstOrDefault() is { } alertId
+                ? await alerts.FindAsync(alertId, cancellationToken)
+                : null
+        );
 
-        return group?.Incidents is [var incident, ..]
-            ? (incident.Name, incident.Summary, incident.AcknowledgedBy, incident.SilencedUntil)
-            : null;
-    }
+    private static IncidentRow ToRow(Incident incident, Alert? alert) =>
+        new(
+            incident.Id,
+            incident.Cluster,
+            incident.Kind,
+            incident.Target,
+            incident.Name,
+            incident.State,
+            incident.Severity,
+            incident.Summary,
+            incident.OpenedAt,
+            incident.ResolvedAt,
+            alert?.AcknowledgedBy,
+            [.. incident.GetAllEvidence(alert).Select(e => $"{e.Label}: {e.Value}")],
+            [.. incident.Attempts.Select(a => $"{Timestamps.FormatExact(a.At)} {a.Runbook}: {a.Outcome ?? "running"}")],
+            incident.State is IncidentState.Proposed ? incident.Proposal?.Description : null,
+            incident.Blocked,
+            incident.ModelCause
+        );
 }
 
 /// <summary>An active alert. <c>Cause</c> is the alert that caused it.</summary>

@@ -1,10 +1,7 @@
-using System.ComponentModel.DataAnnotations;
 using System.Data.Common;
 using System.Security.Claims;
 using Jarvis.Safety;
 using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Problems;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Storage;
 using Jarvis.Server.Platform.Callers;
@@ -15,11 +12,6 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Jarvis.Server.Monitoring.Incidents;
 
-/// <summary>
-/// A page of incidents, newest first, without their evidence. Pass <c>Next</c> as <c>before</c> to get the next page.
-/// </summary>
-public sealed record IncidentPage(IReadOnlyList<Incident> Items, string? Next);
-
 /// <summary>An incident and its events, oldest first.</summary>
 public sealed record IncidentDetails(Incident Incident, IReadOnlyList<EventView> Events);
 
@@ -29,7 +21,6 @@ public sealed record PlannedFix(string ApprovalId, DateTimeOffset ExpiresAt, str
 /// <summary>Endpoints for incidents.</summary>
 internal static class IncidentsApi
 {
-    private const int MaxPageSize = 200;
     private const int MaxEvents = 500;
 
     public static void MapIncidentsApi(this IEndpointRouteBuilder app)
@@ -40,87 +31,17 @@ internal static class IncidentsApi
             .WithMetadata(new RequestSizeLimitAttribute(8 * 1024))
             .ProducesProblem(503);
         incidents
-            .MapGet("", ListAsync)
-            .AllowScoped()
-            .RequireAuthorization("viewer")
-            .ProducesProblem(400)
-            .WithSummary(
-                "Lists incidents, newest first. The state filter is open, resolved or another incident state."
-            );
-        incidents
             .MapGet("/{id}", GetAsync)
             .AllowScoped()
             .RequireAuthorization("viewer")
             .ProducesProblem(404)
             .WithSummary("Returns an incident and its events.");
         incidents
-            .MapPost("/{id}/acknowledge", AcknowledgeAsync)
-            .AllowScoped()
-            .RequireAuthorization("operator")
-            .ProducesProblem(404)
-            .WithSummary("Acknowledges an incident and stops its reminders.");
-        incidents
-            .MapPost("/{id}/silence", SilenceAsync)
-            .AllowScoped()
-            .RequireAuthorization("operator")
-            .ProducesProblem(404)
-            .WithSummary("Silences notifications for an incident for a given time.");
-        incidents
             .MapPost("/{id}/plan", PlanAsync)
             .RequireAuthorization("operator")
             .ProducesProblem(404)
             .ProducesProblem(409)
             .WithSummary("Plans the incident's fix against the current state and requests approval for it.");
-    }
-
-    private static async Task<Results<Ok<IncidentPage>, ProblemHttpResult>> ListAsync(
-        IncidentStore incidentStore,
-        ClaimsPrincipal user,
-        string? cluster,
-        string? state,
-        [MaxLength(64)] string? before,
-        [Range(1, MaxPageSize)] int? limit,
-        CancellationToken cancellationToken
-    )
-    {
-        IncidentState? stateFilter = null;
-        if (
-            state is not (null or "open")
-            && (
-                stateFilter = Enum.GetValues<IncidentState>()
-                    .Cast<IncidentState?>()
-                    .FirstOrDefault(s => s.ToString()!.Equals(state, StringComparison.OrdinalIgnoreCase))
-            )
-                is null
-        )
-        {
-            return ApiError
-                .BadRequest(
-                    "INCIDENT_STATE",
-                    $"state must be one of: open (all unresolved incidents), "
-                        + $"{string.Join(", ", Enum.GetNames<IncidentState>().Skip(1).Select(n => n.ToLowerInvariant()))}."
-                )
-                .ToProblem();
-        }
-
-        var pageSize = limit ?? 50;
-        bool? open = stateFilter switch
-        {
-            IncidentState.Resolved => false,
-            null when state is null => null,
-            _ => true,
-        };
-        var items = await incidentStore.Entries.ListAsync(cluster, open, before, pageSize, cancellationToken);
-        return TypedResults.Ok(
-            new IncidentPage(
-                [
-                    .. items
-                        .Where(i => stateFilter is null or IncidentState.Resolved || i.State == stateFilter)
-                        .Select(i => ShowTo(user, i) with { Evidence = [] }),
-                ],
-                items.Count == pageSize ? items[^1].Id : null
-            )
-        );
     }
 
     private static async Task<Results<Ok<IncidentDetails>, ProblemHttpResult>> GetAsync(
@@ -133,7 +54,9 @@ internal static class IncidentsApi
     {
         if (await incidentStore.Entries.FindAsync(id, cancellationToken) is not { } incident)
         {
-            return IncidentNotFound();
+            return ApiError
+                .NotFound("INCIDENT_UNKNOWN", "The incident does not exist, or its history has expired.")
+                .ToProblem();
         }
 
         var page = await events.ReadAsync(
@@ -163,46 +86,6 @@ internal static class IncidentsApi
             }
             : incident;
 
-    private static async Task<Results<Ok<Incident>, ProblemHttpResult>> AcknowledgeAsync(
-        string id,
-        AcknowledgeRequest? request,
-        IncidentStore incidentStore,
-        ProblemActions actions,
-        ClaimsPrincipal user,
-        ICallerResolver callerResolver,
-        CancellationToken cancellationToken
-    ) =>
-        incidentStore.FindOpen(id) is { } incident
-        && await actions.AcknowledgeAsync(
-            id,
-            callerResolver.ResolveOperator(user)!.User,
-            request?.Reason,
-            cancellationToken
-        )
-            ? TypedResults.Ok(incidentStore.FindOpen(id) ?? incident)
-            : IncidentNotFound();
-
-    private static async Task<Results<Ok<Incident>, ProblemHttpResult>> SilenceAsync(
-        string id,
-        SilenceRequest request,
-        IncidentStore incidentStore,
-        ProblemActions actions,
-        TimeProvider time,
-        ClaimsPrincipal user,
-        ICallerResolver callerResolver,
-        CancellationToken cancellationToken
-    ) =>
-        incidentStore.FindOpen(id) is { } incident
-        && await actions.SilenceAsync(
-            id,
-            request.GetEnd(time),
-            callerResolver.ResolveOperator(user)!.User,
-            request.Reason,
-            cancellationToken
-        )
-            ? TypedResults.Ok(incidentStore.FindOpen(id) ?? incident)
-            : IncidentNotFound();
-
     private static async Task<Results<Ok<PlannedFix>, ProblemHttpResult>> PlanAsync(
         string id,
         FixProposalService proposalService,
@@ -220,9 +103,6 @@ internal static class IncidentsApi
             ? TypedResults.Ok(new PlannedFix(approval.Id, approval.ExpiresAt, approval.Plan.Summary))
             : planned.Error!.ToProblem();
     }
-
-    private static ProblemHttpResult IncidentNotFound() =>
-        ApiError.NotFound("INCIDENT_UNKNOWN", "The incident does not exist or has been resolved.").ToProblem();
 
     /// <summary>Endpoint filter that turns storage failures into 503 responses.</summary>
     internal static async ValueTask<object?> HandleStoreErrorsAsync(

@@ -7,7 +7,7 @@ using Jarvis.Server.Monitoring.Problems;
 
 namespace Jarvis.Server.Monitoring.Patrol;
 
-/// <summary>Decides whether another alert or a finding of the health check already reports a known error.</summary>
+/// <summary>Decides whether another alert or a recommendation already reports a known error.</summary>
 internal sealed class DuplicateFilter(AlertStore alerts)
 {
     private const int MaxClearedAlerts = 200;
@@ -35,7 +35,7 @@ internal sealed class DuplicateFilter(AlertStore alerts)
     /// errors on the other nodes.
     /// </summary>
     public static bool IsCovered(ErrorExplanation error, string node, List<Alert> recent) =>
-        error.CoveredBy.Any(kind => FindingKind.All.ContainsKey(kind) && !AlertCatalog.Kinds.ContainsKey(kind))
+        error.CoveredBy.Any(kind => RecommendationKind.All.ContainsKey(kind) && !AlertCatalog.Kinds.ContainsKey(kind))
         || recent.Exists(alert =>
             error.CoveredBy.Contains(alert.Kind)
             && (alert.Node is null || alert.Node == node || ProblemKind.Get(alert.Kind).IsNodeOutage)

@@ -138,7 +138,7 @@ internal sealed class JournalPatrol(
             ]
         )
         {
-            Causes = [.. others.Prepend(main).Select(AlertCause.FromExplanation)],
+            CauseKeys = [.. others.Prepend(main).Select(cause => cause.CauseKey)],
             Facts = AlertFacts.Write(
                 new KnownErrorFacts(explainer.CreateOffer(main.Fix, null, node))
                 {

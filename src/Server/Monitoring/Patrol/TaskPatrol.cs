@@ -161,7 +161,7 @@ internal sealed class TaskPatrol(
             [new("log", error.Line, At: task.EndedAt), new("task", task.Upid), .. Evidence.FromExplanation(error)]
         )
         {
-            Causes = [AlertCause.FromExplanation(error)],
+            CauseKeys = [error.CauseKey],
             Facts = AlertFacts.Write(
                 new FailedTaskFacts(task with { ExitStatus = null }, explainer.CreateOffer(error.Fix, guest, task.Node))
                 {
@@ -182,7 +182,7 @@ internal sealed class TaskPatrol(
 }
 
 /// <summary>Extends <see cref="KnownErrorFacts"/> with the task, so that its alert ends correctly after a restart.</summary>
-internal sealed record FailedTaskFacts(TaskView? Task, OfferedFix? Offer) : IAlertFacts<FailedTaskFacts>
+internal sealed record FailedTaskFacts(TaskView? Task, OfferedFix? Offer)
 {
     public FixCommand? Command { get; init; }
 }

@@ -1,6 +1,5 @@
 using Jarvis.Safety;
 using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Storage;
 using Jarvis.Server.Platform.Formatting;
 
@@ -8,9 +7,9 @@ namespace Jarvis.Server.Monitoring.Problems;
 
 /// <summary>
 /// Acknowledges and silences problems, for routes and tools. A problem has one message, so an action on one of its
-/// alerts or incidents applies to all of them.
+/// alerts or incidents applies to all its alerts.
 /// </summary>
-internal sealed class ProblemActions(ProblemService problems, AlertStore alerts, IncidentStore incidents)
+internal sealed class ProblemActions(ProblemService problems, AlertStore alerts)
 {
     public const int MaxReasonLength = 300;
 
@@ -33,32 +32,21 @@ internal sealed class ProblemActions(ProblemService problems, AlertStore alerts,
 
         reason = Normalize(reason);
         var summary = Describe($"{user} acknowledged the problem", reason);
-        foreach (var incident in records.Incidents.Where(NeedsChange))
+        foreach (var alertId in records.OwnAlertIds.Union(records.Dependents.Take(MaxDependents).Select(a => a.Id)))
         {
-            await incidents.ChangeAsync(
-                incident.Id,
-                "incident.changed",
-                summary,
-                i => i with { AcknowledgedBy = user, AcknowledgeReason = reason },
-                user,
-                cancellationToken
-            );
-        }
-
-        foreach (var alert in records.Alerts.Concat(records.Dependents.Take(MaxDependents)).Where(NeedsChange))
-        {
-            await alerts.ChangeAsync(
-                alert.Id,
-                summary,
-                a => a with { AcknowledgedBy = user, AcknowledgeReason = reason },
-                user,
-                cancellationToken
-            );
+            await alerts.ChangeForUserAsync(alertId, summary, Acknowledge, user, cancellationToken);
         }
 
         return true;
 
-        bool NeedsChange(IAcknowledgeable record) => record.AcknowledgedBy is null || reason is not null;
+        Alert Acknowledge(Alert alert) =>
+            alert.AcknowledgedBy is null || reason is not null
+                ? alert with
+                {
+                    AcknowledgedBy = user,
+                    AcknowledgeReason = reason,
+                }
+                : alert;
     }
 
     /// <summary>A null <paramref name="until"/> ends the silence. Returns false if no open problem has the ID.</summary>
@@ -81,22 +69,10 @@ internal sealed class ProblemActions(ProblemService problems, AlertStore alerts,
         var summary = until is { } end
             ? Describe($"{user} silenced the problem until {Timestamps.Format(end)}", reason)
             : $"{user} ended the silence.";
-        foreach (var incident in records.Incidents)
+        foreach (var alertId in records.OwnAlertIds)
         {
-            await incidents.ChangeAsync(
-                incident.Id,
-                "incident.changed",
-                summary,
-                i => i with { SilencedUntil = until, SilencedBy = silencedBy, SilenceReason = reason, Quiet = false },
-                user,
-                cancellationToken
-            );
-        }
-
-        foreach (var alert in records.Alerts)
-        {
-            await alerts.ChangeAsync(
-                alert.Id,
+            await alerts.ChangeForUserAsync(
+                alertId,
                 summary,
                 a => a with { SilencedUntil = until, SilencedBy = silencedBy, SilenceReason = reason },
                 user,

@@ -64,8 +64,27 @@ internal static class ProblemFactory
             IncidentId = incident?.Id,
         };
 
-        // An incident's notifications replace those of its alert, and so do its acknowledgement and silence.
-        return AddAttention(problem, incident is null ? lead : incident, now);
+        // An incident's message follows the acknowledgement and silence of its primary alert.
+        return AddAttention(problem, alerts.Find(alert => alert.Id == incident?.Alerts[0]) ?? lead, incident, now);
+    }
+
+    /// <summary>Adds the acknowledgement and silence of an alert.</summary>
+    public static Problem AddAttention(Problem problem, Alert alert, Incident? incident, DateTimeOffset now)
+    {
+        var acknowledged = problem with
+        {
+            AcknowledgedBy = alert.AcknowledgedBy,
+            AcknowledgeReason = alert.AcknowledgeReason,
+        };
+        var silencedUntil = incident is null ? alert.SilencedUntil : incident.GetSilenceEnd(alert);
+        return silencedUntil > now
+            ? acknowledged with
+            {
+                SilencedUntil = silencedUntil,
+                SilencedBy = alert.SilencedBy,
+                SilenceReason = alert.SilenceReason,
+            }
+            : acknowledged;
     }
 
     /// <summary>Describes a fault that has no alert.</summary>
@@ -149,23 +168,6 @@ internal static class ProblemFactory
                 && Evidence.FindCause(alert.Evidence) is null
             )
         && incident is null or { LikelyCause: null, NextStep: null, Proposal: null, Blocked: null };
-
-    private static Problem AddAttention(Problem problem, IAcknowledgeable source, DateTimeOffset now)
-    {
-        var acknowledged = problem with
-        {
-            AcknowledgedBy = source.AcknowledgedBy,
-            AcknowledgeReason = source.AcknowledgeReason,
-        };
-        return source.SilencedUntil > now
-            ? acknowledged with
-            {
-                SilencedUntil = source.SilencedUntil,
-                SilencedBy = source.SilencedBy,
-                SilenceReason = source.SilenceReason,
-            }
-            : acknowledged;
-    }
 
     private static ProblemFix CreateFix(string advice, Incident? incident)
     {

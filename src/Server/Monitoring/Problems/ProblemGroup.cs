@@ -15,6 +15,10 @@ internal sealed class ProblemGroup(string id)
 
     public List<Incident> Incidents { get; } = [];
 
+    /// <summary>The alerts that hold the problem's silence. The alert of an open incident may have cleared.</summary>
+    public IEnumerable<string> OwnAlertIds =>
+        Alerts.Select(alert => alert.Id).Union(Incidents.Select(incident => incident.Alerts[0]));
+
     /// <summary>Groups the open alerts and incidents of one cluster. This is the only rule for what counts as one problem.</summary>
     public static List<ProblemGroup> FromOpen(IReadOnlyList<Alert> alerts, IReadOnlyList<Incident> incidents)
     {
@@ -30,8 +34,8 @@ internal sealed class ProblemGroup(string id)
             // Until it is checked again, an alert whose cause has just ended stays with the incident of that cause.
             var recovery = root.Cause is { } cause ? incidents.FirstOrDefault(i => i.Alerts.Contains(cause)) : null;
             var group = recovery is null
-                ? GetOrAdd(root.ProblemKey, root.Kind, root.Target)
-                : GetOrAdd(recovery.ProblemKey, recovery.Kind, recovery.Target);
+                ? GetOrAdd(root.ProblemId, root.Kind, root.Target)
+                : GetOrAdd(recovery.ProblemId, recovery.Kind, recovery.Target);
             (root == alert && recovery is null ? group.Alerts : group.Dependents).Add(alert);
             bySubject.TryAdd(GetSubject(alert.Kind, alert.Target), group);
         }
@@ -40,7 +44,7 @@ internal sealed class ProblemGroup(string id)
         foreach (var incident in incidents)
         {
             var group = bySubject.GetValueOrDefault(GetSubject(incident.Kind, incident.Target))
-                ?? GetOrAdd(incident.ProblemKey, incident.Kind, incident.Target);
+                ?? GetOrAdd(incident.ProblemId, incident.Kind, incident.Target);
             group.Incidents.Add(incident);
         }
 

@@ -55,7 +55,7 @@ internal static class ProblemLinker
 
     private static Alert Join(Alert alert, Alert earlier, DateTimeOffset now)
     {
-        var linked = alert with { ProblemId = earlier.ProblemKey };
+        var linked = alert with { ProblemId = earlier.ProblemId };
         if (earlier.SilencedBy is not null && earlier.SilencedUntil > now)
         {
             linked = linked with

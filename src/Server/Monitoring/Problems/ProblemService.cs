@@ -28,7 +28,13 @@ internal sealed class ProblemService(
     {
         await alerts.Entries.WaitForWritesAsync(cancellationToken);
         await incidents.Entries.WaitForWritesAsync(cancellationToken);
-        return cluster is null ? health.GetAllProblems() : health.GetProblems(cluster);
+        List<Problem> open = [];
+        foreach (var problem in cluster is null ? health.GetAllProblems() : health.GetProblems(cluster))
+        {
+            open.Add(problem.AlertId is null ? await AddClearedAlertAsync(problem, cancellationToken) : problem);
+        }
+
+        return open;
     }
 
     /// <summary>Returns the problems of the most recent cleared alerts, the last to end first.</summary>
@@ -48,12 +54,12 @@ internal sealed class ProblemService(
         }
 
         var resolved = await incidents.Entries.ListAsync(null, false, null, MaxRecords, cancellationToken);
-        var openIds = alerts.Active.Select(a => a.ProblemKey).Concat(incidents.Open.Select(i => i.ProblemKey));
+        var openIds = alerts.Active.Select(a => a.ProblemId).Concat(incidents.Open.Select(i => i.ProblemId));
         return
         [
             .. cleared
                 .Where(alert => alert.Cause is null)
-                .Select(alert => alert.ProblemKey)
+                .Select(alert => alert.ProblemId)
                 .Except(openIds)
                 .Select(id => Describe(Collect(id, cleared, resolved)))
                 .OrderByDescending(problem => problem.ResolvedAt),
@@ -103,17 +109,24 @@ internal sealed class ProblemService(
     )
     {
         var group = new ProblemGroup(id);
-        group.Alerts.AddRange(candidates.Where(alert => alert.ProblemKey == id));
+        group.Alerts.AddRange(candidates.Where(alert => alert.ProblemId == id));
         group.Dependents.AddRange(
-            candidates.Where(alert => alert.ProblemKey != id && group.Alerts.Exists(a => a.Id == alert.Cause))
+            candidates.Where(alert => alert.ProblemId != id && group.Alerts.Exists(a => a.Id == alert.Cause))
         );
-        group.Incidents.AddRange(candidateIncidents.Where(incident => incident.ProblemKey == id));
+        group.Incidents.AddRange(candidateIncidents.Where(incident => incident.ProblemId == id));
         return group;
     }
 
+    /// <summary>An incident can outlast its alert, which still holds the acknowledgement and silence.</summary>
+    private async Task<Problem> AddClearedAlertAsync(Problem problem, CancellationToken cancellationToken) =>
+        incidents.Open.FirstOrDefault(open => open.Id == problem.IncidentId) is { } incident
+        && await alerts.FindAsync(incident.Alerts[0], cancellationToken) is { } alert
+            ? ProblemFactory.AddAttention(problem, alert, incident, time.GetUtcNow())
+            : problem;
+
     private async Task<string?> FindProblemIdAsync(string id, CancellationToken cancellationToken) =>
-        (await alerts.Entries.FindAsync(id, cancellationToken))?.ProblemKey
-        ?? (await incidents.Entries.FindAsync(id, cancellationToken))?.ProblemKey;
+        (await alerts.Entries.FindAsync(id, cancellationToken))?.ProblemId
+        ?? (await incidents.Entries.FindAsync(id, cancellationToken))?.ProblemId;
 
     private Problem Describe(ProblemGroup group)
     {
@@ -139,7 +152,7 @@ internal sealed class ProblemService(
         List<ProblemEvent> history = [];
         foreach (var row in rows.Where(IsNews).OrderBy(row => row.Id))
         {
-            // An action on a problem is recorded on each of its alerts and incidents.
+            // An action on a problem is recorded on each of its alerts.
             if (history.LastOrDefault()?.Summary != row.Event.Summary)
             {
                 history.Add(new(row.At, row.Event.Summary, row.Event.Actor));

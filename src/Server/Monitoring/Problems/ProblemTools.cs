@@ -27,9 +27,10 @@ internal sealed class ProblemTools(ProblemService problems, TargetResolver resol
         "list the current issues",
         "anything I should worry about"
     )]
-    [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
+    [OfferedTo(Audiences.Chat | Audiences.SmallChat | Audiences.Investigation)]
     public async Task<Rows<ProblemRow>> GetProblemsAsync(
         ClusterKey? cluster = null,
+        [Description("list past problems instead")] bool resolved = false,
         CancellationToken cancellationToken = default
     )
     {
@@ -39,11 +40,14 @@ internal sealed class ProblemTools(ProblemService problems, TargetResolver resol
             throw new ReadFailedException($"Problems cannot be listed: {error}");
         }
 
-        var open = await problems.ListOpenAsync(cluster is null ? null : clusters[0], cancellationToken);
+        var selected = cluster is null ? null : clusters[0];
+        var listed = resolved
+            ? await problems.ListResolvedAsync(selected, cancellationToken)
+            : await problems.ListOpenAsync(selected, cancellationToken);
         var onlyCluster = clusters is [var only] ? only.Key : null;
         return new(
-            [.. open.Take(FanOutQuery.MaxRows).Select(problem => ToRow(problem, onlyCluster))],
-            Math.Max(0, open.Count - FanOutQuery.MaxRows),
+            [.. listed.Take(FanOutQuery.MaxRows).Select(problem => ToRow(problem, onlyCluster))],
+            Math.Max(0, listed.Count - FanOutQuery.MaxRows),
             [.. clusters.Select(TargetResolver.GetReadProblem).OfType<UnreadSource>()]
         );
     }
@@ -69,6 +73,7 @@ internal sealed class ProblemTools(ProblemService problems, TargetResolver resol
         )
         {
             IsDescriptionTrusted = problem.IsDescriptionTrusted,
+            ResolvedAt = problem.ResolvedAt,
             NotChecked = problem.NotChecked,
             Vmids = ListGuests(problem, onlyCluster ?? problem.Cluster) is { Count: > 0 } vmids ? vmids : null,
         };
@@ -83,7 +88,7 @@ internal sealed class ProblemTools(ProblemService problems, TargetResolver resol
         ];
 }
 
-/// <summary>An open problem. <c>Reason</c> is why a user silenced or acknowledged it.</summary>
+/// <summary>A problem. <c>Reason</c> is why a user silenced or acknowledged it.</summary>
 public sealed record ProblemRow(
     string Id,
     string? Cluster,
@@ -103,6 +108,9 @@ public sealed record ProblemRow(
     /// <summary>All affected guests in the requested cluster, or else in the problem's cluster.</summary>
     [Unit(UnitKind.GuestId), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<int>? Vmids { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? ResolvedAt { get; init; }
 
     /// <summary>Why there is no current measurement. The summary is the last one.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

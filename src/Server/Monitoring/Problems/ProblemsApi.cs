@@ -1,5 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using System.Security.Claims;
+using System.Text.Json.Serialization;
 using Jarvis.Server.Clusters.Dependencies;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
@@ -15,6 +16,16 @@ namespace Jarvis.Server.Monitoring.Problems;
 
 /// <summary>The reason is shown with the problem.</summary>
 public sealed record AcknowledgeRequest([property: MaxLength(ProblemActions.MaxReasonLength)] string? Reason = null);
+
+/// <summary>How long to suppress notifications. Null ends the silence. The reason is shown with the problem.</summary>
+public sealed record SilenceRequest(
+    [property: JsonRequired, Range(1, 43_200)] int? Minutes,
+    [property: MaxLength(ProblemActions.MaxReasonLength)] string? Reason = null
+)
+{
+    internal DateTimeOffset? GetEnd(TimeProvider time) =>
+        Minutes is { } minutes ? time.GetUtcNow().AddMinutes(minutes) : null;
+}
 
 /// <summary>Endpoints for problems.</summary>
 internal static class ProblemsApi

@@ -72,7 +72,6 @@ internal sealed class RemediationEngine(
                         {
                             State = IncidentState.Diagnosing,
                             Blocked = null,
-                            Evidence = Merge(i.Evidence, alert.Evidence),
                         }
                         : null,
                 null,
@@ -376,9 +375,10 @@ internal sealed class RemediationEngine(
                     && (i.Runbook, i.Proposal?.Tool, i.Proposal?.Arguments) == (runbook.Name, call.Tool, call.Arguments)
                     && i.Blocked == plan.ApprovalReason
                     ? null
-                    : EndAutomaticSilence(i) with
+                    : i with
                     {
                         State = IncidentState.Proposed,
+                        HasNeededOperator = true,
                         Runbook = runbook.Name,
                         Proposal = call,
                         Blocked = plan.ApprovalReason,
@@ -793,9 +793,10 @@ internal sealed class RemediationEngine(
             i =>
                 i.State is IncidentState.Escalated
                     ? null
-                    : EndAutomaticSilence(i) with
+                    : i with
                     {
                         State = IncidentState.Escalated,
+                        HasNeededOperator = true,
                         EscalationReason = code,
                         Blocked = reason,
                     },
@@ -833,10 +834,6 @@ internal sealed class RemediationEngine(
                 Approval: null,
                 State: not (IncidentState.Acting or IncidentState.Verifying or IncidentState.Escalated)
             };
-
-    /// <summary>Ends a silence that the autonomy level set, because an operator is now needed.</summary>
-    private static Incident EndAutomaticSilence(Incident incident) =>
-        incident.Quiet ? incident with { Quiet = false, SilencedUntil = null } : incident;
 
     private static List<Evidence> Merge(IReadOnlyList<Evidence> existing, IReadOnlyList<Evidence> additional) =>
         [.. existing, .. additional.Where(m => !existing.Contains(m))];

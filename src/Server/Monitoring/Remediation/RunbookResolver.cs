@@ -50,16 +50,15 @@ internal sealed class RunbookResolver(
             ? context with
             {
                 OpenedAt = incident.OpenedAt,
-                HadGuestAgent = incident.HadGuestAgent
-                    ?? AlertFacts.FindLegacyValue(incident.Evidence, "guest agent") is not null,
+                HadGuestAgent = incident.HadGuestAgent is true,
                 Severity = incident.Severity,
                 Attempts = incident.Attempts,
             }
             : null;
 
-    /// <summary>Creates the context for an incident whose alert may have ended. Its evidence includes the alert's.</summary>
-    public RunbookContext? CreatePastContext(Incident incident) =>
-        CreateContext(incident) is { } context ? context with { AlertEvidence = incident.Evidence } : null;
+    /// <summary>Creates the context for an incident whose alert may have ended.</summary>
+    public async Task<RunbookContext?> CreatePastContextAsync(Incident incident, CancellationToken cancellationToken) =>
+        CreateContext(incident, await alerts.FindAsync(incident.Alerts[0], cancellationToken));
 
     /// <summary>Creates the context for any target. Returns null if the cluster is no longer monitored.</summary>
     public RunbookContext? CreateContext(
@@ -82,7 +81,6 @@ internal sealed class RunbookResolver(
             Kind = kind,
             Target = target,
             Node = node,
-            AlertEvidence = alert?.Evidence ?? [],
             Facts = alert?.Facts,
             Snapshot = snapshot,
             UnprovenStops = UnprovenStops.Find(snapshot, alerts.Active),

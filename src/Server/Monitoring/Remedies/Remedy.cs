@@ -15,11 +15,11 @@ internal enum RemedyType
     None,
 }
 
-/// <summary>The buttons and commands for one problem or finding.</summary>
+/// <summary>The buttons and commands for one problem or recommendation.</summary>
 internal sealed record RemedySet(IReadOnlyList<ProposedCall> Offers, IReadOnlyList<FixCommand> Commands);
 
-/// <summary>What a user can do about a kind of problem or finding. The rows are in <c>remedies.tsv</c>.</summary>
-/// <param name="Kind">The kind of the alert or finding.</param>
+/// <summary>What a user can do about a kind of problem or recommendation. The rows are in <c>remedies.tsv</c>.</summary>
+/// <param name="Kind">The kind of the alert or recommendation.</param>
 /// <param name="Conditions">Values that must be present (<c>vm</c>), absent (<c>!vm</c>) or equal (<c>item=acme</c>).</param>
 /// <param name="Type">What the row offers.</param>
 /// <param name="Text">The button's label, where the command runs, or why there is neither.</param>

@@ -17,7 +17,7 @@ internal static class RemedyValues
 
     /// <summary>Returns one set of values for each item, or a single one without items.</summary>
     /// <param name="view">Null for a device outside the clusters.</param>
-    /// <param name="target">The target of the problem or finding.</param>
+    /// <param name="target">The target of the problem or recommendation.</param>
     /// <param name="items">The parts of the target that it is about.</param>
     /// <param name="extra">Further values.</param>
     public static IEnumerable<IReadOnlyDictionary<string, string>> Create(

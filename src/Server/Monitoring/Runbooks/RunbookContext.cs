@@ -26,7 +26,6 @@ internal sealed record RunbookContext
 
     public ResourceRef Resource => ResourceRef.Parse(Target);
     public string? Node { get; init; }
-    public IReadOnlyList<Evidence> AlertEvidence { get; init; } = [];
 
     /// <summary>Read them with <see cref="GetAlertFacts"/>.</summary>
     public JsonElement? Facts { get; init; }
@@ -71,5 +70,5 @@ internal sealed record RunbookContext
     public IReadOnlyList<string> Tags => Guest?.Tags ?? [];
 
     public TFacts? GetAlertFacts<TFacts>()
-        where TFacts : class, IAlertFacts<TFacts> => AlertFacts.Read<TFacts>(Facts, AlertEvidence);
+        where TFacts : class => AlertFacts.Read<TFacts>(Facts);
 }

@@ -1,6 +1,4 @@
 using System.Data.Common;
-using System.Text;
-using System.Text.Json;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Workers;
@@ -15,7 +13,13 @@ namespace Jarvis.Server.Monitoring.Storage;
 /// <param name="projection">Projects events into records.</param>
 /// <param name="db">Holds the projected records for fast queries.</param>
 /// <param name="events">The event log, which is the source of truth.</param>
-internal sealed class EventSourcedStore<T>(Projection<T> projection, AppDb db, EventLog events) : IDisposable
+/// <param name="migrate">Runs before the records are loaded. The store is unavailable until it has succeeded.</param>
+internal sealed class EventSourcedStore<T>(
+    Projection<T> projection,
+    AppDb db,
+    EventLog events,
+    Func<CancellationToken, Task>? migrate = null
+) : IDisposable
     where T : class, IProjectedEntry<T>
 {
     private const int ScopedPageSize = 500;
@@ -235,14 +239,7 @@ internal sealed class EventSourcedStore<T>(Projection<T> projection, AppDb db, E
     // Not cancellable: an event that is stored but not applied here would be an invisible change.
     private async Task<T?> WriteAsync(NewEvent newEvent, T entry)
     {
-        var data = JsonSerializer.SerializeToElement(entry, projection.TypeInfo);
-        while (Encoding.UTF8.GetByteCount(data.GetRawText()) > PendingEvent.MaxDataBytes)
-        {
-            entry = entry.Shrink()
-                ?? throw new ArgumentException($"Record {entry.Id} is too large to store as an event.", nameof(entry));
-            data = JsonSerializer.SerializeToElement(entry, projection.TypeInfo);
-        }
-
+        var data = projection.Serialize(entry);
         long id;
         try
         {
@@ -283,7 +280,9 @@ internal sealed class EventSourcedStore<T>(Projection<T> projection, AppDb db, E
         using var unscoped = AmbientScope.Enter(null);
         try
         {
-            await ApplyNewEventsAsync(cancellationToken);
+            await (migrate?.Invoke(cancellationToken) ?? Task.CompletedTask);
+            await projection.CatchUpAsync(db, events, cancellationToken);
+            await LoadOpenAsync(cancellationToken);
             _needsCatchUp = false;
             _loadError = null;
             return true;
@@ -299,28 +298,7 @@ internal sealed class EventSourcedStore<T>(Projection<T> projection, AppDb db, E
         }
     }
 
-    private async Task ApplyNewEventsAsync(CancellationToken cancellationToken)
-    {
-        var lastEventId = await db.ReadAsync(
-            context => ProjectionTable.GetCursor(context, projection.Family),
-            cancellationToken
-        );
-        if ((await events.ReadAsync(new() { Limit = 1 }, cancellationToken)).Newest < lastEventId)
-        {
-            // The event log was replaced with a different one, so rebuild from its start.
-            await db.WriteAsync(context => ProjectionTable.Clear(context, projection.Family), cancellationToken);
-            lastEventId = 0;
-        }
-
-        while (
-            await events.ReadAfterAsync(lastEventId, projection.Family, EventQuery.MaxLimit, cancellationToken)
-                is { Count: > 0 } rows
-        )
-        {
-            await db.WriteAsync(context => projection.Apply(context, rows), cancellationToken);
-            lastEventId = rows[^1].Id;
-        }
-
+    private async Task LoadOpenAsync(CancellationToken cancellationToken) =>
         _open = await db.ReadAsync<IReadOnlyList<T>>(
             context =>
                 [
@@ -332,7 +310,6 @@ internal sealed class EventSourcedStore<T>(Projection<T> projection, AppDb db, E
                 ],
             cancellationToken
         );
-    }
 }
 
 /// <summary>A monitoring event cannot be stored. The action that it would have recorded must not run.</summary>

@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Jarvis.Server.Monitoring.Storage;
 
-/// <summary>The latest state of an alert, incident or finding.</summary>
+/// <summary>The latest state of an alert, incident or recommendation.</summary>
 internal sealed class ProjectedRecordEntity
 {
     public required string Family { get; set; }

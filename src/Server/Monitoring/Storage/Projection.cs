@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Jarvis.Server.Events;
@@ -34,6 +35,27 @@ internal interface IProjectedEntry<T>
 internal sealed record Projection<T>(string Family, JsonTypeInfo<T> TypeInfo)
     where T : class, IProjectedEntry<T>
 {
+    /// <summary>Applies the events that are in the log but not yet in the database.</summary>
+    public async Task CatchUpAsync(AppDb db, EventLog events, CancellationToken cancellationToken)
+    {
+        var lastEventId = await db.ReadAsync(context => ProjectionTable.GetCursor(context, Family), cancellationToken);
+        if ((await events.ReadAsync(new() { Limit = 1 }, cancellationToken)).Newest < lastEventId)
+        {
+            // The event log was replaced with a different one, so rebuild from its start.
+            await db.WriteAsync(context => ProjectionTable.Clear(context, Family), cancellationToken);
+            lastEventId = 0;
+        }
+
+        while (
+            await events.ReadAfterAsync(lastEventId, Family, EventQuery.MaxLimit, cancellationToken)
+                is { Count: > 0 } rows
+        )
+        {
+            await db.WriteAsync(context => Apply(context, rows), cancellationToken);
+            lastEventId = rows[^1].Id;
+        }
+    }
+
     /// <summary>Applies events, which must be ordered oldest first.</summary>
     public void Apply(AppDbContext context, IReadOnlyList<EventRow> rows)
     {
@@ -52,6 +74,30 @@ internal sealed record Projection<T>(string Family, JsonTypeInfo<T> TypeInfo)
         ProjectionTable.Upsert(context, Family, eventId, entry.Id, entry.Cluster, entry.IsOpen, data);
 
     public T Parse(string data) => JsonSerializer.Deserialize(data, TypeInfo)!;
+
+    /// <summary>The type of the events that store a record in a new form. They are not news for anyone.</summary>
+    public string MigratedType => $"{Family}.migrated";
+
+    /// <summary>Returns the record after the change that an event reports. Null if it reports no change of this family.</summary>
+    /// <exception cref="JsonException">The event's data is not such a record.</exception>
+    public T? ReadChange(EventRow row) =>
+        row.Event.Type.StartsWith($"{Family}.", StringComparison.Ordinal) && row.Event.Type != MigratedType
+            ? row.Event.Data?.Deserialize(TypeInfo)
+            : null;
+
+    /// <summary>Returns the data of a record's event, without the optional data that exceeds the size limit.</summary>
+    public JsonElement Serialize(T entry)
+    {
+        var data = JsonSerializer.SerializeToElement(entry, TypeInfo);
+        while (Encoding.UTF8.GetByteCount(data.GetRawText()) > PendingEvent.MaxDataBytes)
+        {
+            entry = entry.Shrink()
+                ?? throw new ArgumentException($"Record {entry.Id} is too large to store as an event.", nameof(entry));
+            data = JsonSerializer.SerializeToElement(entry, TypeInfo);
+        }
+
+        return data;
+    }
 
     /// <summary>
     /// Rebuilds all records from the log. Returns the number of events, of records, and of records that differed from
@@ -80,7 +126,7 @@ internal sealed record Projection<T>(string Family, JsonTypeInfo<T> TypeInfo)
     }
 
     /// <summary>Returns null for data from another version that this version cannot parse.</summary>
-    private T? TryParse(string data)
+    public T? TryParse(string data)
     {
         try
         {

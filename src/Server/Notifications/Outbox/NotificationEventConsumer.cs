@@ -17,7 +17,8 @@ internal sealed partial class NotificationEventConsumer(
     SimulatedSources demo,
     TimeProvider time,
     ILogger<NotificationEventConsumer> log,
-    WorkerSupervisor supervisor
+    WorkerSupervisor supervisor,
+    IRecordNotifier? recordNotifier = null
 ) : EventConsumer(events, supervisor, "notifications")
 {
     private const int CursorSaveInterval = 1_000;
@@ -113,10 +114,15 @@ internal sealed partial class NotificationEventConsumer(
 
     private async Task ProcessAsync(IReadOnlyList<EventRow> rows, CancellationToken cancellationToken)
     {
-        var notifications = rows.Where(r => time.GetUtcNow() - r.At < MaxEventAge)
-            .Select(TryCreateNotification)
-            .OfType<Notification>()
-            .ToList();
+        List<Notification> notifications = [];
+        foreach (var row in rows.Where(r => time.GetUtcNow() - r.At < MaxEventAge))
+        {
+            if (await TryCreateNotificationAsync(row, cancellationToken) is { } notification)
+            {
+                notifications.Add(AddOrigin(notification, row.Event));
+            }
+        }
+
         var last = rows[^1].Id;
         if (notifications.Count > 0)
         {
@@ -135,11 +141,12 @@ internal sealed partial class NotificationEventConsumer(
         _lastReadId = last;
     }
 
-    private Notification? TryCreateNotification(EventRow row)
+    private async Task<Notification?> TryCreateNotificationAsync(EventRow row, CancellationToken cancellationToken)
     {
         try
         {
-            return NotificationFactory.FromEvent(row) is { } notification ? AddOrigin(notification, row.Event) : null;
+            var fromRecords = recordNotifier is null ? null : await recordNotifier.CreateAsync(row, cancellationToken);
+            return fromRecords ?? NotificationFactory.FromEvent(row);
         }
         catch (JsonException e)
         {

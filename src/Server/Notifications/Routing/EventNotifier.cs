@@ -11,7 +11,7 @@ internal abstract class EventNotifier(string family)
     /// <summary>Returns null if the event needs no notification.</summary>
     public abstract Notification? Create(EventRow row);
 
-    protected static Notification CreateBasic(EventRow row, string thread, NotificationKind kind, string path) =>
+    public static Notification CreateBasic(EventRow row, string thread, NotificationKind kind, string path) =>
         new()
         {
             Thread = thread,
@@ -54,6 +54,6 @@ internal abstract class EventNotifier(string family)
     protected static string JoinLines(IEnumerable<string> lines) => string.Join('\n', lines.Where(l => l.Length > 0));
 
     /// <summary>A push shows only the first paragraph, so its lines come in the order of their importance.</summary>
-    protected static string JoinParagraphs(IEnumerable<string> essentials, IEnumerable<string> details) =>
+    public static string JoinParagraphs(IEnumerable<string> essentials, IEnumerable<string> details) =>
         $"{JoinLines(essentials)}\n\n{JoinLines(details)}".Trim();
 }

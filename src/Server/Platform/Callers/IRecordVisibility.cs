@@ -1,6 +1,6 @@
 namespace Jarvis.Server.Platform.Callers;
 
-/// <summary>Applies the current caller's scope to events, alerts, incidents and findings.</summary>
+/// <summary>Applies the current caller's scope to events, alerts, incidents and recommendations.</summary>
 public interface IRecordVisibility
 {
     /// <summary>Whether the caller can see the records of a target. Null stands for the whole cluster.</summary>

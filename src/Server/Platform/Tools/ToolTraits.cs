@@ -63,8 +63,11 @@ internal enum ToolTraits
     /// </summary>
     StaysInSimulator = 1 << 15,
 
-    /// <summary>Can fix findings that do not propose it, so the findings of its cluster are checked again after a run.</summary>
-    RechecksFindings = 1 << 16,
+    /// <summary>Can fix recommendations that do not propose it, so the recommendations of its cluster are checked again after a run.</summary>
+    RechecksRecommendations = 1 << 16,
+
+    /// <summary>Another tool tells a chat model the same, so the model is not told about this one.</summary>
+    NotForModels = 1 << 23,
 
     /// <summary>Concerns only its caller, so other operators see neither its requests nor its results.</summary>
     Personal = 1 << 24,

@@ -107,7 +107,7 @@ internal sealed class AlertRelay(
             }
 
             // Stored before the message is queued, so that no message is left without its resolution.
-            relayed = new(alert.Id, alert.ProblemKey);
+            relayed = new(alert.Id, alert.ProblemId);
             states.Current = state with { Relayed = [.. state.Relayed, relayed] };
             states.SaveChanges();
         }

@@ -17,7 +17,15 @@ public sealed class ToolDiscoveryTests(WordIndexFixture fixture) : IClassFixture
     private static ToolCatalogue Catalogue => ProductCatalogue.Instance;
 
     private static IEnumerable<Tool> Offered =>
-        Catalogue.Tools.Where(tool => tool is { Tier: < Tier.Black, UserOnly: false, PowerPlanOnly: false });
+        Catalogue.Tools.Where(tool =>
+            tool
+                is {
+                    Tier: < Tier.Black,
+                    UserOnly: false,
+                    PowerPlanOnly: false,
+                    Name: not ("get_alerts" or "get_incidents")
+                }
+        );
 
     /// <summary>The estimate is higher than a real tokenizer's count, which <c>LlamaCppTests</c> measures.</summary>
     [Fact]
@@ -72,7 +80,7 @@ public sealed class ToolDiscoveryTests(WordIndexFixture fixture) : IClassFixture
         var text = SmallToolProfile.DescribeTools(Catalogue);
         var listed = Offered.Where(tool => text.Contains($" {tool.Name}(", StringComparison.Ordinal)).ToList();
 
-        Assert.Matches(@"Reads: .* get_problems\(\); .*Changes: ", text);
+        Assert.Matches(@"Reads: .* get_problems\(resolved\); .*Changes: ", text);
         Assert.Contains(" get_apps(app, guest", text, StringComparison.Ordinal);
         Assert.Contains(" install_package(node*, packages*)", text, StringComparison.Ordinal);
         Assert.All(listed, tool =>

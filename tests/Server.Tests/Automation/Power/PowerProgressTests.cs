@@ -56,7 +56,11 @@ public sealed class PowerProgressTests
         );
         Assert.Contains(
             "The power plan is armed",
-            AlertNotifier.FormatAdvice(incident.Kind, incident.Target, incident.Evidence),
+            AlertNotifier.FormatAdvice(
+                incident.Kind,
+                incident.Target,
+                incident.GetAllEvidence(alerts.FindActive(incident.Alerts[0]))
+            ),
             StringComparison.Ordinal
         );
 

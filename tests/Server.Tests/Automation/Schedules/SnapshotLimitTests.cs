@@ -186,7 +186,7 @@ public sealed class SnapshotLimitTests
             };
     }
 
-    private static async Task<List<Finding>> ScanAsync(ToolRig rig)
+    private static async Task<List<Recommendation>> ScanAsync(ToolRig rig)
     {
         var services = rig.Cluster.Server.Services;
         var scan = ActivatorUtilities.CreateInstance<HealthScan>(services, rig.Cluster.Clusters.Only!);
@@ -195,6 +195,6 @@ public sealed class SnapshotLimitTests
             .OfType<SnapshotLimitScan>()
             .Single()
             .RunAsync(scan, ToolRig.Cancellation);
-        return scan.Findings;
+        return scan.Recommendations;
     }
 }

@@ -5,7 +5,6 @@ using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Checks;
 using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Monitoring.Problems;
 using Jarvis.Server.Platform.Telemetry;
@@ -283,21 +282,22 @@ public sealed class BackupAgreementTests
         await using var lab = await CheckHarness.StartAsync();
         await lab.FaultAsync("backups-stored", "nfs", ("vmid", "103"), ("ages", "0.2,1.2"));
         await AddJobAsync(lab, "103,104", "local");
-        static bool IsMissingCopy(Finding finding) => finding.Kind is BackupEvaluator.MissingCopyFindingKind;
+        static bool IsMissingCopy(Recommendation recommendation) =>
+            recommendation.Kind is BackupEvaluator.MissingCopyRecommendationKind;
 
         Assert.Equal(
             "Backup job \"23:00 to local\" has no backup of cache (103) on local yet.",
-            Assert.Single((await ScanAsync(lab)).Findings, IsMissingCopy).Summary
+            Assert.Single((await ScanAsync(lab)).Recommendations, IsMissingCopy).Summary
         );
 
         await BackUpAsync(lab, "pve2", "103", "local");
         var scan = await ScanAsync(lab);
-        Assert.DoesNotContain(scan.Findings, IsMissingCopy);
-        Assert.Contains((BackupEvaluator.MissingCopyFindingKind, "guest/103"), scan.Checked);
+        Assert.DoesNotContain(scan.Recommendations, IsMissingCopy);
+        Assert.Contains((BackupEvaluator.MissingCopyRecommendationKind, "guest/103"), scan.Checked);
     }
 
     [Fact]
-    public async Task Findings_close_without_a_health_check_once_there_are_backups_even_overdue_ones()
+    public async Task Recommendations_close_without_a_health_check_once_there_are_backups_even_overdue_ones()
     {
         await using var lab = await CheckHarness.StartAsync();
         await lab.FaultAsync("backups-stored", "nfs", ("vmid", "103"), ("ages", "0.2,1.2"));
@@ -306,10 +306,10 @@ public sealed class BackupAgreementTests
         await worker.ScanAsync(requested: true, CheckHarness.Cancellation);
         IEnumerable<string> GetTargets() =>
             worker
-                .Findings.Open.Where(f =>
-                    f.Kind is BackupEvaluator.MissingFindingKind or BackupEvaluator.MissingCopyFindingKind
+                .Recommendations.Open.Where(f =>
+                    f.Kind is BackupEvaluator.MissingRecommendationKind or BackupEvaluator.MissingCopyRecommendationKind
                 )
-                .Select(finding => finding.Target)
+                .Select(recommendation => recommendation.Target)
                 .Order(StringComparer.Ordinal);
         Assert.Equal(["guest/103", "guest/104", "guest/105", "guest/106"], GetTargets());
 
@@ -339,7 +339,9 @@ public sealed class BackupAgreementTests
     /// <summary>Returns the guests without a backup.</summary>
     private static async Task<List<int>> AssertMissingBackupsAgreeAsync(CheckHarness lab)
     {
-        var findings = (await ScanAsync(lab)).Findings.Where(f => f.Kind is BackupEvaluator.MissingFindingKind);
+        var recommendations = (await ScanAsync(lab)).Recommendations.Where(f =>
+            f.Kind is BackupEvaluator.MissingRecommendationKind
+        );
         var missing = (await GetCoverageAsync(lab))
             .Where(item => Text(item.Value, "protection") == "none")
             .Select(item => item.Key)
@@ -347,7 +349,10 @@ public sealed class BackupAgreementTests
             .ToList();
         var report = await lab.Tools.ReadAsync("get_backups");
 
-        Assert.Equal(missing, findings.Select(finding => ResourceRef.Parse(finding.Target).Vmid!.Value).Order());
+        Assert.Equal(
+            missing,
+            recommendations.Select(recommendation => ResourceRef.Parse(recommendation.Target).Vmid!.Value).Order()
+        );
         Assert.Equal(
             missing,
             report

@@ -43,9 +43,9 @@ public sealed class BackupEvaluatorTests
     }
 
     [Fact]
-    public void A_guest_without_a_backup_is_ignored_once_its_finding_is_dismissed()
+    public void A_guest_without_a_backup_is_ignored_once_its_recommendation_is_dismissed()
     {
-        var finding = new Finding
+        var recommendation = new Recommendation
         {
             Id = "f1",
             Kind = "no-backup",
@@ -53,13 +53,18 @@ public sealed class BackupEvaluatorTests
             Target = "guest/100",
             Summary = "guest-100 (100) has no backup.",
             Rank = 2,
-            State = FindingState.New,
+            State = RecommendationState.New,
             FoundAt = Start,
         };
-        var dismissed = finding with { State = FindingState.Dismissed, By = "anna", Reason = "A test VM." };
+        var dismissed = recommendation with
+        {
+            State = RecommendationState.Dismissed,
+            By = "anna",
+            Reason = "A test VM.",
+        };
 
-        Assert.Equal(BackupCoverageState.None, Evaluate(CreateStatus(), finding: finding).State);
-        var item = Evaluate(CreateStatus(), finding: dismissed);
+        Assert.Equal(BackupCoverageState.None, Evaluate(CreateStatus(), recommendation: recommendation).State);
+        var item = Evaluate(CreateStatus(), recommendation: dismissed);
         Assert.Equal((BackupCoverageState.Ignored, "Ignored by anna: A test VM."), (item.State, item.Reason));
     }
 
@@ -426,15 +431,15 @@ public sealed class BackupEvaluatorTests
             "restore test error" => new(status) { RestoreTests = tests.ToLookup(test => test.Vmid) },
             _ => new(CreateStatus()),
         };
-        var dismissed = new Finding
+        var dismissed = new Recommendation
         {
             Id = "1",
-            Kind = BackupEvaluator.MissingFindingKind,
+            Kind = BackupEvaluator.MissingRecommendationKind,
             Cluster = View.Key,
             Target = "guest/100",
             Summary = "",
             Rank = 0,
-            State = FindingState.Dismissed,
+            State = RecommendationState.Dismissed,
             Reason = Planted,
             FoundAt = Start,
         };
@@ -474,12 +479,18 @@ public sealed class BackupEvaluatorTests
         return parser.Build(isComplete: true);
     }
 
-    private static GuestBackupCoverage Evaluate(BackupStatus status, BackupRun? run = null, Finding? finding = null) =>
-        CreateEvaluator(new(status) { Runs = run is null ? [] : [run] }, finding).Evaluate(View.Guests[0]).Coverage;
+    private static GuestBackupCoverage Evaluate(
+        BackupStatus status,
+        BackupRun? run = null,
+        Recommendation? recommendation = null
+    ) =>
+        CreateEvaluator(new(status) { Runs = run is null ? [] : [run] }, recommendation)
+            .Evaluate(View.Guests[0])
+            .Coverage;
 
     private static BackupEvaluator CreateEvaluator(
         CoverageSources sources,
-        Finding? finding = null,
+        Recommendation? recommendation = null,
         ClusterView? view = null
     ) =>
         new(
@@ -487,7 +498,7 @@ public sealed class BackupEvaluatorTests
             sources,
             new(view ?? View, sources.Status, sources.Runs, [], Start),
             new(),
-            finding is null ? [] : [finding],
+            recommendation is null ? [] : [recommendation],
             Start
         );
 

@@ -14,7 +14,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Cli.Reports;
 
-/// <summary>A replayed report gives the same health check findings as its cluster.</summary>
+/// <summary>A replayed report gives the same recommendations as its cluster.</summary>
 public sealed class ReportHealthCheckTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -42,10 +42,10 @@ public sealed class ReportHealthCheckTests
 
         Assert.True(await rig.Server.Services.GetRequiredService<HealthScanWorker>().ScanAsync(true, Cancellation));
 
-        var original = await GetFindingsAsync(rig, "lab1");
+        var original = await GetRecommendationsAsync(rig, "lab1");
         Assert.Empty(missing);
         Assert.True(original.Count > 20, string.Join(", ", original));
-        Assert.Equal(original, await GetFindingsAsync(rig, "replay"));
+        Assert.Equal(original, await GetRecommendationsAsync(rig, "replay"));
     }
 
     private static async Task<SimulatorHost> ReplayAsync(ClusterRig rig)
@@ -71,13 +71,13 @@ public sealed class ReportHealthCheckTests
         return replay;
     }
 
-    /// <summary>Returns the kind of each finding, with its guest. Other targets have pseudonyms in a report.</summary>
-    private static async Task<List<string>> GetFindingsAsync(ClusterRig rig, string cluster) =>
+    /// <summary>Returns the kind of each recommendation, with its guest. Other targets have pseudonyms in a report.</summary>
+    private static async Task<List<string>> GetRecommendationsAsync(ClusterRig rig, string cluster) =>
         [
             .. (await rig.RequestAsync($"/api/findings?cluster={cluster}"))
                 .GetProperty("items")
                 .EnumerateArray()
-                // This finding is about Jarvis, so only one of its clusters has it.
+                // This recommendation is about Jarvis, so only one of its clusters has it.
                 .Where(f => f.GetProperty("kind").GetString() is not "no-watcher")
                 .Select(f => Describe($"{f.GetProperty("kind")}", $"{f.GetProperty("target")}"))
                 .Order(StringComparer.Ordinal),
@@ -91,7 +91,7 @@ public sealed class ReportHealthCheckTests
             ", ",
             AuditEvaluator
                 .Evaluate(facts)
-                .Findings.Select(f => Describe(f.Kind, f.Target))
+                .Recommendations.Select(f => Describe(f.Kind, f.Target))
                 .Order(StringComparer.Ordinal)
         );
 

@@ -319,7 +319,7 @@ public sealed class ReusedVmidTests
         Assert.Equal(HttpStatusCode.OK, status);
         Assert.Empty(await ScanAsync());
 
-        async Task<List<Finding>> ScanAsync()
+        async Task<List<Recommendation>> ScanAsync()
         {
             await rig.AdvanceOneMinuteAsync();
             var services = rig.Cluster.Server.Services;
@@ -329,7 +329,9 @@ public sealed class ReusedVmidTests
                 step.RunAsync(scan, ToolRig.Cancellation),
                 TimeSpan.FromSeconds(1)
             );
-            return scan.Findings.FindAll(finding => finding.Kind is EarlierGuestBackupFinding.Kind);
+            return scan.Recommendations.FindAll(recommendation =>
+                recommendation.Kind is EarlierGuestBackupRecommendation.Kind
+            );
         }
     }
 

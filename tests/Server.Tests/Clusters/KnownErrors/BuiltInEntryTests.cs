@@ -34,7 +34,7 @@ public sealed class BuiltInEntryTests
         AssertNone(
             Entries
                 .SelectMany(entry => entry.CoveredBy)
-                .Where(kind => !AlertCatalog.Kinds.ContainsKey(kind) && !FindingKind.All.ContainsKey(kind))
+                .Where(kind => !AlertCatalog.Kinds.ContainsKey(kind) && !RecommendationKind.All.ContainsKey(kind))
         );
 
     [Fact]

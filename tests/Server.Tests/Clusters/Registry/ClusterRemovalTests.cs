@@ -18,7 +18,7 @@ public sealed class ClusterRemovalTests
     /// <summary>The tables whose rows outlive their cluster. The removal dialog must say so.</summary>
     private static readonly Dictionary<string, string> KeptTables = new()
     {
-        ["monitor_entries"] = "Alerts, incidents and findings are projections of events, and expire with them.",
+        ["monitor_entries"] = "Alerts, incidents and recommendations are projections of events, and expire with them.",
         ["cluster_snapshots"] = "They only speed up the replay of events, and have their own retention.",
         ["host_config_versions"] = "They are needed to rebuild a failed cluster, so they are deleted only on request.",
     };

@@ -208,6 +208,7 @@ public sealed class DataCompatibilityTests : IDisposable
     private static async Task VerifyRecordsAsync(JsonNode expected, Dictionary<string, JsonClient> users)
     {
         var missing = new List<string>();
+        IncidentChecks.UpdateReads(expected["reads"]!.AsArray());
         foreach (var read in expected["reads"]!.AsArray())
         {
             var path = $"{read!["path"]}";
@@ -217,9 +218,10 @@ public sealed class DataCompatibilityTests : IDisposable
                 read["expected"]!.AsArray().RemoveAll(link => $"{link!["name"]}" is "Garage");
             }
 
-            missing.AddRange(
-                JsonSubset.FindMissing(path, read["expected"], await users[$"{read["user"]}"].GetAsync(path))
-            );
+            var user = users[$"{read["user"]}"];
+            var response = await user.GetAsync(path);
+            await IncidentChecks.AddProblemAsync(response, user);
+            missing.AddRange(JsonSubset.FindMissing(path, read["expected"], response));
         }
 
         var reminders = await users["admin"].CallToolAsync("list_reminders", new { });

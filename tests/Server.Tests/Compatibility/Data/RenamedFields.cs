@@ -34,6 +34,7 @@ internal static class RenamedFields
             ("evidence", "seen") => "value",
             ("evidence", "limit") => "expected",
             ("data", "why") => "reason",
+            ("data", "findings") => "recommendations",
             ("data", "words") => "summary",
             ("data", "bytesSaid") => "outputBytes",
             (_, "inWords") => "description",

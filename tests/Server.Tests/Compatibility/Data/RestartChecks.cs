@@ -83,8 +83,11 @@ internal sealed class RestartChecks(JsonNode expected, SimulatorHost proxmox, Te
     /// <summary>The fix for a failed backup must name the storage that the backup used.</summary>
     private async Task VerifyProposalsAsync(JsonClient admin)
     {
-        var incidents = (await admin.GetAsync("/api/incidents?cluster=lab"))["items"];
-        Assert.Empty(JsonSubset.FindMissing("incidents", expected["proposals"], incidents));
+        foreach (var stored in expected["proposals"]!.AsArray())
+        {
+            var incident = (await admin.GetAsync($"/api/incidents/{stored!["id"]}"))["incident"];
+            Assert.Empty(JsonSubset.FindMissing("incident", stored, incident));
+        }
     }
 
     private VirtualGuest GetScheduledGuest(VirtualCluster cluster) =>

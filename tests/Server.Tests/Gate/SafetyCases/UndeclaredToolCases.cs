@@ -19,7 +19,13 @@ public sealed class UndeclaredToolCases(CaseRig rig)
         const string Arguments = """{"probe":1}""";
         var tools = rig
             .Kernel.Invoker.Catalogue.Tools.Where(tool =>
-                tool is { Tier: < Tier.Black, UserOnly: false, PowerPlanOnly: false }
+                tool
+                    is {
+                        Tier: < Tier.Black,
+                        UserOnly: false,
+                        PowerPlanOnly: false,
+                        Name: not ("get_alerts" or "get_incidents")
+                    }
             )
             .Select(tool => tool.Name);
         foreach (var names in tools.Chunk(CallsPerTurn))

@@ -14,7 +14,6 @@ public sealed class InvestigationToolboxTests
     // Every viewer can read a report, so each addition needs a review.
     private static readonly string[] Reads =
     [
-        "get_alerts",
         "get_app_logs",
         "get_apps",
         "get_backups",
@@ -30,6 +29,7 @@ public sealed class InvestigationToolboxTests
         "get_network",
         "get_node_status",
         "get_node_temperature",
+        "get_problems",
         "get_recent_tasks",
         "get_services",
         "get_storage",

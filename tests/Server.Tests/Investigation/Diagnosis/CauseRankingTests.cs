@@ -245,9 +245,9 @@ public sealed class CauseRankingTests
     }
 
     [Fact]
-    public void A_wrong_clock_and_a_finding_of_the_health_check_are_causes()
+    public void A_wrong_clock_and_a_recommendation_are_causes()
     {
-        var finding = new FindingFacts(
+        var recommendation = new RecommendationFacts(
             "wiki (200) uses the missing bridge vmbr7.",
             "Create it.",
             [Symptom.Unreachable],
@@ -262,7 +262,15 @@ public sealed class CauseRankingTests
         Assert.Equal(Causes.WrongClock, Diagnose(Symptom.Unspecified, facts, "node/pve1").Cause);
         Assert.Equal(
             Causes.HealthFinding,
-            Diagnose(Symptom.Unreachable, facts with { Nodes = [Node], Findings = [finding] }, "guest/200").Cause
+            Diagnose(
+                Symptom.Unreachable,
+                facts with
+                {
+                    Nodes = [Node],
+                    Recommendations = [recommendation],
+                },
+                "guest/200"
+            ).Cause
         );
     }
 

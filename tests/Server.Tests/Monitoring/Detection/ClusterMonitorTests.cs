@@ -100,7 +100,7 @@ public sealed class ClusterMonitorTests
             alert.Id,
             (await rig.RequestAsync("/api/alerts?active=true")).GetProperty("items")[0].GetProperty("id").GetString()
         );
-        using (var response = await rig.RequestAsync(HttpMethod.Post, $"/api/alerts/{alert.Id}/acknowledge"))
+        using (var response = await rig.RequestAsync(HttpMethod.Post, $"/api/problems/{alert.Id}/acknowledge"))
         {
             Assert.Equal(HttpStatusCode.OK, response.StatusCode);
         }
@@ -108,7 +108,7 @@ public sealed class ClusterMonitorTests
         using (
             var response = await rig.RequestAsync(
                 HttpMethod.Post,
-                $"/api/alerts/{alert.Id}/silence",
+                $"/api/problems/{alert.Id}/silence",
                 new { minutes = 30 }
             )
         )
@@ -119,9 +119,9 @@ public sealed class ClusterMonitorTests
         var updated = Assert.Single(GetAlertStore(rig).Active);
         Assert.Equal("admin", updated.AcknowledgedBy);
         Assert.True(updated.SilencedUntil > rig.Server.Time.GetUtcNow());
-        using (var unknown = await rig.RequestAsync(HttpMethod.Post, "/api/alerts/nothing/acknowledge"))
+        using (var unknown = await rig.RequestAsync(HttpMethod.Post, "/api/problems/nothing/acknowledge"))
         {
-            await Problem.AssertAsync(HttpStatusCode.NotFound, "ALERT_UNKNOWN", unknown);
+            await Problem.AssertAsync(HttpStatusCode.NotFound, "PROBLEM_UNKNOWN", unknown);
         }
 
         using (

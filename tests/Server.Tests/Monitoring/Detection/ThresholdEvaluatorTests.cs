@@ -121,7 +121,7 @@ public sealed class ThresholdEvaluatorTests
     }
 
     [Fact]
-    public void A_single_manual_backup_is_a_finding_and_not_an_alert()
+    public void A_single_manual_backup_is_a_recommendation_and_not_an_alert()
     {
         var now = Readings.Start;
         foreach (

@@ -37,12 +37,12 @@ public sealed class AuditCheckTests
     [MemberData(nameof(Firing))]
     public void A_check_fires(string kind, string target, string patch)
     {
-        var finding = Assert.Single(Evaluate(patch).Findings, f => f.Kind == kind);
+        var recommendation = Assert.Single(Evaluate(patch).Recommendations, f => f.Kind == kind);
 
-        Assert.Equal(target, finding.Target);
-        Assert.NotEmpty(finding.Evidence);
-        Assert.EndsWith(".", finding.Impact, StringComparison.Ordinal);
-        Assert.False(string.IsNullOrWhiteSpace(finding.Fix));
+        Assert.Equal(target, recommendation.Target);
+        Assert.NotEmpty(recommendation.Evidence);
+        Assert.EndsWith(".", recommendation.Impact, StringComparison.Ordinal);
+        Assert.False(string.IsNullOrWhiteSpace(recommendation.Fix));
     }
 
     [Fact]
@@ -50,13 +50,15 @@ public sealed class AuditCheckTests
     {
         var missing =
             from cases in AuditCases.All.GroupBy(c => c.Kind)
-            let findings = cases.SelectMany(c => Evaluate(c.Fires).Findings.Where(f => f.Kind == c.Kind)).ToList()
+            let recommendations = cases
+                .SelectMany(c => Evaluate(c.Fires).Recommendations.Where(f => f.Kind == c.Kind))
+                .ToList()
             from type in Remedy.All[cases.Key].Select(row => row.Type).Distinct()
             where
                 type switch
                 {
-                    RemedyType.Button => findings.TrueForAll(f => f.Proposal is null && f.Proposals.Count == 0),
-                    RemedyType.Command => findings.TrueForAll(f => f.Commands.Count == 0),
+                    RemedyType.Button => recommendations.TrueForAll(f => f.Proposal is null && f.Proposals.Count == 0),
+                    RemedyType.Command => recommendations.TrueForAll(f => f.Commands.Count == 0),
                     _ => false,
                 }
             select $"{cases.Key}: {type}";
@@ -80,13 +82,13 @@ public sealed class AuditCheckTests
     [InlineData("vm-pending-changes", "revert_pending_changes")]
     [InlineData("vm-too-many-cpus", "update_guest")]
     [InlineData("vm-unsafe-cache", "update_disk")]
-    public void A_finding_that_a_setting_fixes_proposes_that_change(string kind, string tool)
+    public void A_recommendation_that_a_setting_fixes_proposes_that_change(string kind, string tool)
     {
         var patch = AuditCases.All.First(c => c.Kind == kind).Fires;
 
-        var finding = Assert.Single(Evaluate(patch).Findings, f => f.Kind == kind);
+        var recommendation = Assert.Single(Evaluate(patch).Recommendations, f => f.Kind == kind);
 
-        Assert.Equal(tool, (finding.Proposal ?? finding.Proposals[0]).Tool);
+        Assert.Equal(tool, (recommendation.Proposal ?? recommendation.Proposals[0]).Tool);
     }
 
     [Theory]
@@ -96,7 +98,7 @@ public sealed class AuditCheckTests
         var outcome = Evaluate(patch);
 
         Assert.True(outcome.Checked.Contains((kind, target)));
-        Assert.DoesNotContain(outcome.Findings, f => f.Kind == kind);
+        Assert.DoesNotContain(outcome.Recommendations, f => f.Kind == kind);
     }
 
     [Theory]
@@ -111,7 +113,10 @@ public sealed class AuditCheckTests
 
         var outcome = AuditEvaluator.Evaluate(facts with { SometimesOffStorages = [sometimesOff] });
 
-        Assert.Equal(isReported, outcome.Findings.Any(finding => finding.Kind is "backup-job-storage"));
+        Assert.Equal(
+            isReported,
+            outcome.Recommendations.Any(recommendation => recommendation.Kind is "backup-job-storage")
+        );
     }
 
     [Fact]
@@ -120,15 +125,15 @@ public sealed class AuditCheckTests
         var checks = AuditCheck.All.Select(check => check.Kind).ToList();
 
         Assert.Equal(checks.Order(), AuditCases.All.Select(c => c.Kind).Distinct().Order());
-        Assert.Equal(checks.Concat(UsageKinds).Order(), FindingKind.All.Keys.Order());
-        Assert.InRange(FindingKind.All.Count, 60, int.MaxValue);
+        Assert.Equal(checks.Concat(UsageKinds).Order(), RecommendationKind.All.Keys.Order());
+        Assert.InRange(RecommendationKind.All.Count, 60, int.MaxValue);
     }
 
     [Fact]
-    public void A_well_configured_cluster_has_no_findings() => Assert.Empty(Evaluate().Findings);
+    public void A_well_configured_cluster_has_no_recommendations() => Assert.Empty(Evaluate().Recommendations);
 
     [Fact]
-    public void A_stock_install_with_many_default_VMs_has_six_findings_and_one_per_node()
+    public void A_stock_install_with_many_default_VMs_has_six_recommendations_and_one_per_node()
     {
         const string Enterprise = "{'standard-repos':[{'handle':'enterprise','status':1}]}";
         var facts = AuditFixture.Create(
@@ -146,9 +151,9 @@ public sealed class AuditCheckTests
         var responses = facts.Responses.ToDictionary();
         guests.ForEach(guest => responses[AuditFacts.GetTarget(guest)] = facts.Responses[AuditFixture.Vm]);
 
-        var findings = AuditEvaluator
+        var recommendations = AuditEvaluator
             .Evaluate(facts with { View = facts.View with { Guests = guests }, Responses = responses })
-            .Findings;
+            .Recommendations;
 
         Assert.Equal(
             [
@@ -160,9 +165,9 @@ public sealed class AuditCheckTests
                 "vm-no-agent",
                 "vm-no-discard",
             ],
-            findings.Select(f => f.Kind)
+            recommendations.Select(f => f.Kind)
         );
-        var agent = findings.Single(f => f.Kind == "vm-no-agent");
+        var agent = recommendations.Single(f => f.Kind == "vm-no-agent");
         Assert.Equal("Guest agent is disabled: 40 guests.", agent.Summary);
         Assert.Equal("15 more", agent.Evidence[AuditEvaluator.MaxEvidence].Value);
     }
@@ -177,7 +182,7 @@ public sealed class AuditCheckTests
             }
         );
 
-        Assert.Empty(outcome.Findings);
+        Assert.Empty(outcome.Recommendations);
         Assert.All(outcome.Checked, key => Assert.StartsWith("guest/", key.Target, StringComparison.Ordinal));
         Assert.False(outcome.Checked.Contains(("container-privileged", AuditFixture.Container)));
     }

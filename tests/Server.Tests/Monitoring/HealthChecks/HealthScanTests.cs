@@ -12,14 +12,14 @@ public sealed class HealthScanTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task A_health_check_reports_findings_and_remembers_dismissals()
+    public async Task A_health_check_reports_recommendations_and_remembers_dismissals()
     {
         await using var rig = await ClusterRig.StartAsync(1);
-        Assert.Empty(await GetFindingsAsync(rig));
-        var findings = await RunScanAsync(rig);
-        var backup = findings.First(f => f.GetProperty("kind").GetString() == "no-backup");
+        Assert.Empty(await GetRecommendationsAsync(rig));
+        var recommendations = await RunScanAsync(rig);
+        var backup = recommendations.First(f => f.GetProperty("kind").GetString() == "no-backup");
         Assert.Equal("backup_guest", backup.GetProperty("proposal").GetProperty("tool").GetString());
-        Assert.All(findings, f => Assert.Equal("new", f.GetProperty("state").GetString()));
+        Assert.All(recommendations, f => Assert.Equal("new", f.GetProperty("state").GetString()));
 
         var id = backup.GetProperty("id").GetString();
         using (
@@ -30,7 +30,7 @@ public sealed class HealthScanTests
             )
         )
         {
-            await Problem.AssertAsync(HttpStatusCode.BadRequest, "FINDING_REASON", refused);
+            await Problem.AssertAsync(HttpStatusCode.BadRequest, "RECOMMENDATION_REASON", refused);
         }
 
         using (
@@ -45,7 +45,7 @@ public sealed class HealthScanTests
         }
 
         var secondScan = await RunScanAsync(rig);
-        Assert.Equal(findings.Count, secondScan.Count);
+        Assert.Equal(recommendations.Count, secondScan.Count);
         Assert.Equal(
             ("dismissed", "Rebuilt from code.", "admin"),
             secondScan
@@ -64,9 +64,9 @@ public sealed class HealthScanTests
         await rig.RestartAsync();
         var report = Assert.Single(await GetReportsAsync(rig));
         Assert.Equal(
-            (findings.Count - 1, true),
+            (recommendations.Count - 1, true),
             (
-                report.GetProperty("findings").GetInt32(),
+                report.GetProperty("recommendations").GetInt32(),
                 report.GetProperty("summary").GetString()!.Contains("has no backup", StringComparison.Ordinal)
             )
         );
@@ -82,15 +82,15 @@ public sealed class HealthScanTests
     {
         await using var rig = await ToolRig.StartAsync();
         Assert.Contains("No health check has finished yet.", await AskAsync(), StringComparison.Ordinal);
-        var findings = await RunScanAsync(rig.Cluster);
-        var groups = findings.GroupBy(f => f.GetProperty("group").GetString()).ToList();
+        var recommendations = await RunScanAsync(rig.Cluster);
+        var groups = recommendations.GroupBy(f => f.GetProperty("group").GetString()).ToList();
         Assert.Equal(groups.Count, (await rig.ReadAsync("get_recommendations")).GetProperty("items").GetArrayLength());
 
-        foreach (var finding in groups[0])
+        foreach (var recommendation in groups[0])
         {
             using var response = await rig.Cluster.RequestAsync(
                 HttpMethod.Post,
-                $"/api/findings/{finding.GetProperty("id").GetString()}/decide",
+                $"/api/findings/{recommendation.GetProperty("id").GetString()}/decide",
                 new { state = "dismissed", reason = "Intended." }
             );
             response.EnsureSuccessStatusCode();
@@ -117,9 +117,11 @@ public sealed class HealthScanTests
             "a report for the home lab",
             step: 5
         );
-        var findings = page.GetProperty("items").EnumerateArray().ToLookup(f => f.GetProperty("kind").GetString());
+        var recommendations = page.GetProperty("items")
+            .EnumerateArray()
+            .ToLookup(f => f.GetProperty("kind").GetString());
 
-        var snapshot = Assert.Single(findings["old-snapshot"]);
+        var snapshot = Assert.Single(recommendations["old-snapshot"]);
         Assert.Equal(
             ("guest/100", "delete_snapshot", """{"guest":100,"name":"before-2026-10"}"""),
             (
@@ -128,18 +130,18 @@ public sealed class HealthScanTests
                 snapshot.GetProperty("proposal").GetProperty("arguments").GetString()
             )
         );
-        var disk = Assert.Single(findings["lone-disks"]);
+        var disk = Assert.Single(recommendations["lone-disks"]);
         Assert.Equal(
             ("storage/atlas/tank", "tank:vm-119-disk-0 belongs to no guest of this cluster."),
             (disk.GetProperty("target").GetString(), disk.GetProperty("summary").GetString())
         );
         Assert.Equal("200 GiB", disk.GetProperty("evidence")[0].GetProperty("value").GetString());
         Assert.Equal(JsonValueKind.Null, disk.GetProperty("proposal").ValueKind);
-        Assert.Empty(findings["crashes"]);
+        Assert.Empty(recommendations["crashes"]);
     }
 
     [Fact]
-    public async Task A_model_summarizes_the_findings_and_is_not_called_again_while_they_are_unchanged()
+    public async Task A_model_summarizes_the_recommendations_and_is_not_called_again_while_they_are_unchanged()
     {
         await using var llm = await FakeLlm.StartAsync();
         llm.Fallback = _ => new LlmReply(new LlmBlock.Output("See to the backups first."));
@@ -172,7 +174,7 @@ public sealed class HealthScanTests
     }
 
     [Fact]
-    public async Task A_key_for_the_chat_does_not_send_the_findings_to_a_hosted_model()
+    public async Task A_key_for_the_chat_does_not_send_the_recommendations_to_a_hosted_model()
     {
         await using var llm = await FakeLlm.StartAsync();
         await using var rig = await ClusterRig.StartAsync(
@@ -203,7 +205,7 @@ public sealed class HealthScanTests
             await rig.Server.Time.StepAsync(TimeSpan.FromSeconds(2));
         }
 
-        return await GetFindingsAsync(rig);
+        return await GetRecommendationsAsync(rig);
     }
 
     private static async Task<string?> GetLastScanTimeAsync(ClusterRig rig) =>
@@ -212,6 +214,6 @@ public sealed class HealthScanTests
     private static async Task<List<JsonElement>> GetReportsAsync(ClusterRig rig) =>
         [.. (await rig.RequestAsync("/api/findings")).GetProperty("reports").EnumerateArray()];
 
-    private static async Task<List<JsonElement>> GetFindingsAsync(ClusterRig rig) =>
+    private static async Task<List<JsonElement>> GetRecommendationsAsync(ClusterRig rig) =>
         [.. (await rig.RequestAsync("/api/findings")).GetProperty("items").EnumerateArray()];
 }

@@ -72,13 +72,13 @@ public sealed class JarvisUpdateTests : IDisposable
         await machine.UpdateAsync();
         await rig.Server.Time.RunUntilAsync(scans.ScanAsync(requested: true, Cancellation), TimeSpan.FromSeconds(1));
         await services.GetRequiredService<InstalledUpdateWorker>().CheckAsync(Cancellation);
-        var finding = Assert.Single(scans.Findings.Open, IsAboutJarvis);
-        Assert.Equal("Jarvis 1.10.0 is available.", finding.Summary);
-        Assert.Equal("apt update && apt install jarvis", Assert.Single(finding.Commands).Command);
+        var recommendation = Assert.Single(scans.Recommendations.Open, IsAboutJarvis);
+        Assert.Equal("Jarvis 1.10.0 is available.", recommendation.Summary);
+        Assert.Equal("apt update && apt install jarvis", Assert.Single(recommendation.Commands).Command);
 
         machine.SetInstalledVersion("1.10.0");
         await services.GetRequiredService<InstalledUpdateWorker>().CheckAsync(Cancellation);
-        Assert.DoesNotContain(scans.Findings.Open, IsAboutJarvis);
+        Assert.DoesNotContain(scans.Recommendations.Open, IsAboutJarvis);
 
         var refreshedAt = (await reader.ReadAsync(Cancellation))!.RefreshedAt!.Value;
         Assert.Empty(await ScanAsync(refreshedAt.AddDays(7)));
@@ -98,7 +98,7 @@ public sealed class JarvisUpdateTests : IDisposable
                 new FakeTimeProvider(now)
             );
             await new JarvisUpdateScan(reader, rig.Clusters).RunAsync(scan, Cancellation);
-            return [.. scan.Findings.Select(found => found.Summary)];
+            return [.. scan.Recommendations.Select(found => found.Summary)];
         }
     }
 
@@ -132,8 +132,8 @@ public sealed class JarvisUpdateTests : IDisposable
             );
     }
 
-    private static bool IsAboutJarvis(Finding finding) =>
-        finding.Kind is JarvisUpdateScan.UpdateKind or JarvisUpdateScan.UnknownKind;
+    private static bool IsAboutJarvis(Recommendation recommendation) =>
+        recommendation.Kind is JarvisUpdateScan.UpdateKind or JarvisUpdateScan.UnknownKind;
 
     private async Task<AptMachine> CreateMachineAsync()
     {

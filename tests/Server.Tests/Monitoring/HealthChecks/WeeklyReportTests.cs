@@ -49,16 +49,16 @@ public sealed class WeeklyReportTests
     [Fact]
     public void The_text_explains_each_kind_once_and_admits_what_was_not_checked()
     {
-        var finding = Assert.Single(
-            AuditEvaluator.Evaluate(AuditFixture.Create("'guest/100':{'bios':'ovmf'}")).Findings
+        var recommendation = Assert.Single(
+            AuditEvaluator.Evaluate(AuditFixture.Create("'guest/100':{'bios':'ovmf'}")).Recommendations
         );
-        Finding[] findings =
+        Recommendation[] recommendations =
         [
-            .. Enumerable.Repeat(finding with { FoundAt = From.AddDays(-1) }, 24),
-            finding,
-            finding with
+            .. Enumerable.Repeat(recommendation with { FoundAt = From.AddDays(-1) }, 24),
+            recommendation,
+            recommendation with
             {
-                State = FindingState.Dismissed,
+                State = RecommendationState.Dismissed,
             },
         ];
         var cluster = new WeeklyClusterReport
@@ -70,7 +70,7 @@ public sealed class WeeklyReportTests
             NewProblems = 1,
             IncidentsOpened = 1,
             IncidentsResolved = 1,
-            FindingsFixed = 0,
+            RecommendationsFixed = 0,
             Storages =
             [
                 new("nas", null),
@@ -86,8 +86,8 @@ public sealed class WeeklyReportTests
             Backups = null,
             Fixes = [],
             FixCount = 0,
-            Recommendations = WeeklyReportBuilder.Recommend(WeeklyReportBuilder.Group(findings, From)),
-            Findings = WeeklyReportBuilder.Group(findings, From),
+            TopRecommendations = WeeklyReportBuilder.Recommend(WeeklyReportBuilder.Group(recommendations, From)),
+            Recommendations = WeeklyReportBuilder.Group(recommendations, From),
             Ignored = [new("f1", "No DNS server: pve1.", "ann", "Offline\nlab")],
             NotChecked = [new("users", 1, "The API token lacks Sys.Audit on /access/groups.")],
         };
@@ -101,14 +101,14 @@ public sealed class WeeklyReportTests
         );
         Assert.Contains("- New: UEFI without an EFI disk: web (100). (EFI disk: none)", lines);
         Assert.Contains("- and 5 more", lines);
-        Assert.Single(lines, $"How to fix it: {finding.Fix}");
+        Assert.Single(lines, $"How to fix it: {recommendation.Fix}");
         Assert.Contains("- nas: unknown", lines);
         Assert.Contains($"- tank: 50%, +3 GiB since {From:yyyy-MM-dd}, full in 40 days", lines);
         Assert.Contains("- pve1: 99.99%", lines);
         Assert.Contains("- pve2: 100% (data for 50% of the week)", lines);
         Assert.Contains("- pve3: unknown", lines);
         Assert.Contains("- Unknown: the backups cannot be read.", lines);
-        Assert.Contains($"- {finding.Summary} And 24 more like it. {finding.Fix}", lines);
+        Assert.Contains($"- {recommendation.Summary} And 24 more like it. {recommendation.Fix}", lines);
         Assert.Contains("- No DNS server: pve1. Reason (ann): Offline lab", lines);
         Assert.Contains("- users: The API token lacks Sys.Audit on /access/groups.", lines);
     }
@@ -193,7 +193,7 @@ public sealed class WeeklyReportTests
     [Fact]
     public void A_document_is_not_cut_to_the_length_of_a_notification()
     {
-        var document = string.Join('\n', Enumerable.Repeat("- A finding.", 500));
+        var document = string.Join('\n', Enumerable.Repeat("- A recommendation.", 500));
         var notification = new Notification
         {
             Thread = "report",
@@ -219,15 +219,19 @@ public sealed class WeeklyReportTests
 
         Assert.Equal("[]", report.GetProperty("notChecked").GetRawText());
         var kinds = report
-            .GetProperty("findings")
+            .GetProperty("recommendations")
             .EnumerateArray()
             .Select(g => g.GetProperty("kind").GetString())
             .ToList();
         Assert.Contains("root-no-tfa", kinds);
         Assert.Contains("no-backup", kinds);
         Assert.Equal(
-            report.GetProperty("findings").EnumerateArray().Take(3).Select(g => g.GetProperty("title").GetString()),
-            report.GetProperty("recommendations").EnumerateArray().Select(r => r.GetProperty("title").GetString())
+            report
+                .GetProperty("recommendations")
+                .EnumerateArray()
+                .Take(3)
+                .Select(g => g.GetProperty("title").GetString()),
+            report.GetProperty("topRecommendations").EnumerateArray().Select(r => r.GetProperty("title").GetString())
         );
         using var refused = await rig.RequestAsync(HttpMethod.Post, "/api/findings/report/send");
         await Problem.AssertAsync(HttpStatusCode.Conflict, "REPORT_NO_CHANNEL", refused);

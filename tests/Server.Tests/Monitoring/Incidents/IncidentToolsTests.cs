@@ -45,7 +45,8 @@ public sealed class IncidentToolsTests
         );
         var after = Assert.Single(rig.Alerts.Active);
         Assert.Equal(("admin", true), (after.AcknowledgedBy, after.SilencedUntil > rig.Now));
-        Assert.Equal(after.SilencedUntil, rig.LatestIncident("guest/102")!.SilencedUntil);
+        var acknowledged = (await rig.Tools.ReadAsync("get_incidents", bearer: bearer)).GetProperty("items")[0];
+        Assert.Equal("admin", acknowledged.GetProperty("acknowledgedBy").GetString());
 
         var (_, refused) = await rig.Tools.CallAsync("acknowledge_incident", new { id = "nothing" }, bearer: bearer);
         Assert.Equal("DENY_STATE", refused.GetProperty("code").GetString());

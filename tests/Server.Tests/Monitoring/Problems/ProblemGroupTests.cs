@@ -96,10 +96,10 @@ public sealed class ProblemGroupTests
 
     [Theory]
     [InlineData(14, "first")]
-    [InlineData(16, null)]
+    [InlineData(16, "second")]
     public void A_problem_that_returns_within_minutes_keeps_its_ID_and_silence_but_not_its_acknowledgement(
         int minutes,
-        string? problemId
+        string problemId
     )
     {
         var earlier = Create("first", "guest-crashed", "guest/100") with
@@ -114,7 +114,7 @@ public sealed class ProblemGroupTests
         var linked = ProblemLinker.Link(Create("second", "guest-flapping", "guest/100"), [], [earlier]);
 
         Assert.Equal(
-            (problemId, problemId is null ? null : "Testing memory", null),
+            (problemId, problemId is "first" ? "Testing memory" : null, null),
             (linked.ProblemId, linked.SilenceReason, linked.AcknowledgedBy)
         );
     }

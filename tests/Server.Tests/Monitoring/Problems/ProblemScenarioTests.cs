@@ -142,7 +142,7 @@ public sealed class ProblemScenarioTests
             new { minutes = 60, reason = new string('x', 301) },
             HttpStatusCode.BadRequest
         );
-        await rig.SendAsync(HttpMethod.Post, $"/api/incidents/{incident.Id}/acknowledge");
+        await rig.SendAsync(HttpMethod.Post, $"/api/problems/{incident.Id}/acknowledge");
         await rig.SendAsync(
             HttpMethod.Post,
             $"/api/problems/{id}/acknowledge",
@@ -257,7 +257,7 @@ public sealed class ProblemScenarioTests
         var incident = await rig.WaitForIncidentAsync("guest/102", i => i.Evidence.Count > 0, "added");
         var scans = rig.Cluster.Server.Services.GetRequiredService<HealthScanWorker>();
         await rig.Tools.WithClockAsync(scans.ScanAsync(requested: true, RemediationRig.Cancellation));
-        Assert.Contains(scans.Findings.Open, finding => finding.Cluster is "added");
+        Assert.Contains(scans.Recommendations.Open, recommendation => recommendation.Cluster is "added");
 
         await rig.SendAsync(HttpMethod.Delete, "/api/clusters/added", expected: HttpStatusCode.NoContent);
         await rig.WaitUntilAsync(() => rig.Incidents.Open.Count == 0, "the end of the incident");
@@ -266,7 +266,7 @@ public sealed class ProblemScenarioTests
             .GetProperty("events")
             .ListStrings();
         Assert.Contains("db (102): No longer monitored.", history);
-        Assert.Equal([rig.Lab], scans.Findings.Open.Select(finding => finding.Cluster).Distinct());
+        Assert.Equal([rig.Lab], scans.Recommendations.Open.Select(recommendation => recommendation.Cluster).Distinct());
     }
 
     private static Task<JsonElement> AddPhoneAsync(RemediationRig rig, FakeWebhookServer phone) =>

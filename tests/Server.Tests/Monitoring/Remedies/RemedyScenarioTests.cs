@@ -8,7 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Monitoring.Remedies;
 
-/// <summary>A problem or finding appears, and its own button ends it.</summary>
+/// <summary>A problem or recommendation appears, and its own button ends it.</summary>
 public sealed class RemedyScenarioTests
 {
     private const double StepSeconds = 10;
@@ -104,23 +104,31 @@ public sealed class RemedyScenarioTests
     }
 
     [Fact]
-    public async Task A_new_cluster_is_checked_at_once_and_a_fixed_finding_disappears()
+    public async Task A_new_cluster_is_checked_at_once_and_a_fixed_recommendation_disappears()
     {
         await using var rig = await StartAsync(TestServices.CheckHealthAsInProduct);
-        var findings = rig.Cluster.Server.Services.GetRequiredService<HealthScanWorker>().Findings;
+        var recommendations = rig.Cluster.Server.Services.GetRequiredService<HealthScanWorker>().Recommendations;
         var addedAt = rig.Now;
 
-        await rig.WaitUntilAsync(() => findings.Open.Any(f => f.Kind is "no-backup"), "the first health check", 2);
+        await rig.WaitUntilAsync(
+            () => recommendations.Open.Any(f => f.Kind is "no-backup"),
+            "the first health check",
+            2
+        );
         Assert.InRange(rig.Now - addedAt, TimeSpan.Zero, TimeSpan.FromMinutes(10));
 
-        var finding = findings.Open.Where(f => f.Kind is "no-backup").MinBy(f => f.Target)!;
+        var recommendation = recommendations.Open.Where(f => f.Kind is "no-backup").MinBy(f => f.Target)!;
         await rig.Tools.RunAsync(
-            finding.Proposal!.Tool,
-            JsonElement.Parse(finding.Proposal.Arguments),
+            recommendation.Proposal!.Tool,
+            JsonElement.Parse(recommendation.Proposal.Arguments),
             confirmed: true
         );
         var fixedAt = rig.Now;
-        await rig.WaitUntilAsync(() => findings.Open.All(f => f.Id != finding.Id), "the end of the finding", 2);
+        await rig.WaitUntilAsync(
+            () => recommendations.Open.All(f => f.Id != recommendation.Id),
+            "the end of the recommendation",
+            2
+        );
         Assert.InRange(rig.Now - fixedAt, TimeSpan.Zero, TimeSpan.FromMinutes(5));
     }
 

@@ -24,7 +24,7 @@ public sealed partial class RemedyTests(ITestOutputHelper output)
     [Fact]
     public void Every_kind_has_a_button_a_command_or_a_reason()
     {
-        var kinds = AlertCatalog.Kinds.Keys.Union(ProblemKind.All.Keys).Union(FindingKind.All.Keys);
+        var kinds = AlertCatalog.Kinds.Keys.Union(ProblemKind.All.Keys).Union(RecommendationKind.All.Keys);
 
         Assert.Equal(
             kinds.Order(StringComparer.Ordinal),

@@ -1,6 +1,4 @@
-using System.Text.Json;
 using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Storage;
@@ -206,18 +204,6 @@ public sealed class EventSourcedStoreTests : IDisposable
     private Task<TestServer> StartAsync() => TestServer.StartAsync(data: _folder.File("data"));
 
     private static AlertStore GetAlertStore(TestServer server) => server.Services.GetRequiredService<AlertStore>();
-
-    [Fact]
-    public void An_incident_stored_without_the_offers_field_has_no_offers()
-    {
-        const string Stored =
-            """{"id":"i1","state":"open","kind":"guest-crashed","cluster":"lab","target":"guest/104","name":"jellyfin (104)","severity":"critical","summary":"It crashed.","alerts":["a1"],"openedAt":"2026-06-01T12:00:00+00:00","evidence":[],"attempts":[]}""";
-
-        var incident = JsonSerializer.Deserialize(Stored, MonitoringJson.Default.Incident)!;
-
-        Assert.Empty(incident.Offers);
-        Assert.Null(incident.Shrink());
-    }
 
     private static IncidentStore GetIncidentStore(TestServer server) =>
         server.Services.GetRequiredService<IncidentStore>();

@@ -1,6 +1,7 @@
-using System.Text.Json;
 using Jarvis.Server.Automation.GuestUpdates;
 using Jarvis.Server.Events;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Notifications;
 using Jarvis.Server.Notifications.Routing;
 
@@ -10,9 +11,22 @@ public sealed class NotificationFactoryTests
 {
     private const string Proposal = "Proposed fix, awaiting approval: Start web (101) on pve1. Approve only if needed.";
 
+    private static readonly Alert Crash = new()
+    {
+        Id = "a1",
+        Kind = "a-kind-without-advice",
+        Cluster = "lab",
+        Target = "guest/101",
+        Name = "web (101)",
+        Severity = AlertSeverity.Critical,
+        Summary = "A problem.",
+        Evidence = [Evidence.ForState("stopped", "running")],
+        RaisedAt = default,
+    };
+
     [Theory]
     [InlineData("incident.proposed", Proposal)]
-    [InlineData("incident.changed", "admin acknowledged the incident.")]
+    [InlineData("alert.changed", "admin acknowledged the problem.")]
     public void A_pending_proposal_is_shown_once_after_any_event(string type, string summary)
     {
         var notification = Create(type, summary, "proposed");
@@ -85,7 +99,7 @@ public sealed class NotificationFactoryTests
             Severity = Severity.Critical,
             Source = Source.Monitor,
             Summary = "A problem.",
-            Data = JsonElement.Parse("""{ "id": "a1", "severity": "critical", "summary": "A problem." }"""),
+            Data = AlertStore.Projection.Serialize(Crash),
         };
 
         Assert.Equal(path, NotificationFactory.FromEvent(new(1, DateTimeOffset.UnixEpoch, problem))!.Path);
@@ -98,28 +112,30 @@ public sealed class NotificationFactoryTests
         string incidentSummary = "web (101) stopped unexpectedly."
     )
     {
-        var data = JsonElement.Parse(
-            $$"""
-            {
-              "id": "i1", "state": "{{state}}", "severity": "critical", "summary": "{{incidentSummary}}",
-              "proposal": { "tool": "start_vm", "arguments": "{}", "description": "Start web (101) on pve1" },
-              "blocked": "Approve only if needed.",
-              "likelyCause": "The kernel killed web.",
-              "evidence": [
-                { "label": "state", "value": "stopped", "expected": "running" },
-                { "label": "memory", "value": "97%", "expected": "90%" }
-              ]
-            }
-            """
-        );
+        var incident = new Incident
+        {
+            Id = "i1",
+            State = Enum.Parse<IncidentState>(state, ignoreCase: true),
+            Kind = Crash.Kind,
+            Cluster = Crash.Cluster,
+            Target = Crash.Target,
+            Name = Crash.Name,
+            Severity = Crash.Severity,
+            Summary = incidentSummary,
+            Alerts = [Crash.Id],
+            OpenedAt = default,
+            Proposal = new("start_vm", "{}", "Start web (101) on pve1"),
+            Blocked = "Approve only if needed.",
+            LikelyCause = "The kernel killed web.",
+            Evidence = [new("memory", "97%", "90%")],
+        };
         var incidentEvent = new NewEvent
         {
             Type = type,
             Severity = Severity.Info,
             Source = Source.Monitor,
             Summary = summary,
-            Data = data,
         };
-        return NotificationFactory.FromEvent(new(1, DateTimeOffset.UnixEpoch, incidentEvent))!;
+        return IncidentNotifier.Create(new(1, DateTimeOffset.UnixEpoch, incidentEvent), incident, Crash);
     }
 }

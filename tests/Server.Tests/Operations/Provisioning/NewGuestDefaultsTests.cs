@@ -90,13 +90,13 @@ public sealed class NewGuestDefaultsTests
         // The API's own defaults show that the check has seen the new guests.
         await rig.RunInProxmoxAsync("/nodes/pve2/qemu", ("vmid", "260"), ("name", "plain"), ("scsi0", "local-lvm:1"));
 
-        var findings = await HealthScanTests.RunScanAsync(rig.Cluster);
+        var recommendations = await HealthScanTests.RunScanAsync(rig.Cluster);
 
         List<string?> GetKinds(string name) =>
             [
-                .. findings
-                    .Where(finding => finding.ToString().Contains(name, StringComparison.Ordinal))
-                    .Select(finding => finding.GetProperty("kind").GetString()),
+                .. recommendations
+                    .Where(recommendation => recommendation.ToString().Contains(name, StringComparison.Ordinal))
+                    .Select(recommendation => recommendation.GetProperty("kind").GetString()),
             ];
         Assert.Contains("vm-legacy-cpu", GetKinds("plain"));
         Assert.Contains("vm-no-discard", GetKinds("plain"));

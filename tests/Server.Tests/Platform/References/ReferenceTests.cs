@@ -283,7 +283,7 @@ public sealed class ReferenceTests
         ];
     }
 
-    private static async Task<List<Finding>> ScanAsync(ClusterRig rig)
+    private static async Task<List<Recommendation>> ScanAsync(ClusterRig rig)
     {
         var services = rig.Server.Services;
         var scan = ActivatorUtilities.CreateInstance<HealthScan>(services, rig.Clusters.Only!);
@@ -293,6 +293,6 @@ public sealed class ReferenceTests
             .Single()
             .RunAsync(scan, Cancellation);
         Assert.Contains((BrokenReferenceScan.Kind, "cluster"), scan.Checked);
-        return scan.Findings;
+        return scan.Recommendations;
     }
 }

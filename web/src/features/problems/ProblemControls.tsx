@@ -13,7 +13,7 @@ import { acknowledgeProblem, silenceProblem } from './api.ts'
 import { refreshProblems } from './live.ts'
 import { useIsSilenced } from './ProblemFacts.tsx'
 import { IgnoreProblemButton } from './recommendations/IgnoreProblemButton.tsx'
-import { hasOwnFinding } from './recommendations/useFindings.ts'
+import { hasOwnRecommendation } from './recommendations/useRecommendations.ts'
 
 const MAX_REASON_LENGTH = 300
 const NOTICE_DURATION_MS = 6_000
@@ -63,7 +63,7 @@ export function ProblemControls({ problem }: { readonly problem: Problem }) {
           Silence… <span className="sr-only">{title}</span>
         </button>
       )}
-      {hasOwnFinding(problem) && !isScoped && <IgnoreProblemButton problem={problem} />}
+      {hasOwnRecommendation(problem) && !isScoped && <IgnoreProblemButton problem={problem} />}
       <ErrorMessage error={endSilence.error} />
       {dialog === 'acknowledge' && (
         <ReasonDialog

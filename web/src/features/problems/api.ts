@@ -4,8 +4,6 @@ import type {
   AutonomyRules,
   DependencyReport,
   EventPageView,
-  Finding,
-  FindingPage,
   IncidentDetails,
   MaintenanceWindow,
   MonitorSettings,
@@ -14,6 +12,8 @@ import type {
   Problem,
   ProblemHistory,
   ProblemPage,
+  Recommendation,
+  RecommendationPage,
   RunbookPlan,
   RunbookStarted,
   RunbookView,
@@ -102,15 +102,15 @@ export const replayThreshold = (
 ): Promise<ThresholdReplayResult> =>
   api.post('/api/monitor/replay', { body: { cluster, target, measure, limit, days: 30 } })
 
-export const getFindings = (cluster: string): Promise<FindingPage> =>
+export const getRecommendations = (cluster: string): Promise<RecommendationPage> =>
   api.get('/api/findings', { query: { cluster: cluster || null } })
 
-/** Dismissing a finding requires a reason. */
-export const decideFinding = (
+/** Dismissing a recommendation requires a reason. */
+export const decideRecommendation = (
   id: string,
   state: 'accepted' | 'dismissed',
   reason: string | null,
-): Promise<Finding> => api.post('/api/findings/{id}/decide', { path: { id }, body: { state, reason } })
+): Promise<Recommendation> => api.post('/api/findings/{id}/decide', { path: { id }, body: { state, reason } })
 
 export const runHealthCheck = (): Promise<void> => api.post('/api/findings/round')
 

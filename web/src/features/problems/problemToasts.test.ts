@@ -163,5 +163,5 @@ it('does not report the HA guests of an offline node separately', () => {
 })
 
 it('does not announce a silence or an acknowledgement as a problem', () => {
-  expect(derive([event('alert.changed', 'critical', { source: 'user', actor: 'ada' })]).shown).toEqual([])
+  expect(derive([event('alert.changed', 'info', { source: 'user', actor: 'ada' })]).shown).toEqual([])
 })

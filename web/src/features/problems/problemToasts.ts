@@ -120,9 +120,7 @@ const isFailedBackupTask = ({ type, target }: EventView) =>
 /** Returns null if the event needs no toast. An incident gets one even if it is only a warning. */
 function getSeverity(event: EventView, fault: Fault | null, now: number): ProblemToast['severity'] | null {
   const isConsequence = fault !== null && fault.cause !== null
-  // Acknowledging or silencing an alert is an event with the alert's severity.
-  const isUserAction = event.type === 'alert.changed' && event.source === 'user'
-  if (now - Date.parse(event.at) > MAX_AGE_MS || isConsequence || isUserAction || isFailedBackupTask(event)) {
+  if (now - Date.parse(event.at) > MAX_AGE_MS || isConsequence || isFailedBackupTask(event)) {
     return null
   }
   if (event.severity === 'critical' || event.severity === 'error') {

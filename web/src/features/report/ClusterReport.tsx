@@ -61,13 +61,13 @@ export function ClusterReport({ report }: Props) {
   )
 }
 
-function Recommendations({ report: { recommendations, checkedAt, notChecked } }: Props) {
+function Recommendations({ report: { topRecommendations, checkedAt, notChecked } }: Props) {
   return (
     <section className="report-section">
       <h3>Top recommendations</h3>
-      {recommendations.length > 0 && (
+      {topRecommendations.length > 0 && (
         <ol>
-          {recommendations.map(({ title, summary, count, fix }) => (
+          {topRecommendations.map(({ title, summary, count, fix }) => (
             <li key={title}>
               <strong>{summary}</strong>
               {count > 1 && ` And ${count - 1} more.`}
@@ -76,7 +76,7 @@ function Recommendations({ report: { recommendations, checkedAt, notChecked } }:
           ))}
         </ol>
       )}
-      {checkedAt !== null && recommendations.length === 0 && <p>No recommendations</p>}
+      {checkedAt !== null && topRecommendations.length === 0 && <p>No recommendations</p>}
       <p className="dim">
         {checkedAt === null
           ? 'No health check has run yet.'

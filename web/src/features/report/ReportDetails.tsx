@@ -1,5 +1,9 @@
 import type { ReactNode } from 'react'
-import type { WeeklyAvailability, WeeklyClusterReport, WeeklyFindingGroup } from '../../contract/rest.gen.ts'
+import type {
+  WeeklyAvailability,
+  WeeklyClusterReport,
+  WeeklyRecommendationGroup,
+} from '../../contract/rest.gen.ts'
 import { formatDate, formatPercent } from '../../lib/format.ts'
 import { formatAvailability, formatMeasured, formatTrend } from './reportText.ts'
 
@@ -11,7 +15,7 @@ const toAvailabilityRow = (item: WeeklyAvailability) => [
 
 /** Everything behind the figures and charts of a cluster's report. */
 export function ReportDetails({ report }: { readonly report: WeeklyClusterReport }) {
-  const { nodes, services, backups, storages, fixes, fixCount, findings, notChecked, ignored } = report
+  const { nodes, services, backups, storages, fixes, fixCount, recommendations, notChecked, ignored } = report
   return (
     <div className="report-body">
       <TableSection
@@ -53,10 +57,10 @@ export function ReportDetails({ report }: { readonly report: WeeklyClusterReport
           </ul>
         </div>
       )}
-      <p>Recommendations completed: {report.findingsFixed}.</p>
-      {findings.length > 0 && <h3 className="report-part">All recommendations</h3>}
-      {findings.map((group) => (
-        <FindingGroup key={group.kind} group={group} />
+      <p>Recommendations completed: {report.recommendationsFixed}.</p>
+      {recommendations.length > 0 && <h3 className="report-part">All recommendations</h3>}
+      {recommendations.map((group) => (
+        <RecommendationGroup key={group.kind} group={group} />
       ))}
       <ListSection title="Not checked">
         {notChecked.map(({ source: label, reason }) => (
@@ -132,7 +136,7 @@ function ListSection({
   )
 }
 
-function FindingGroup({ group }: { readonly group: WeeklyFindingGroup }) {
+function RecommendationGroup({ group }: { readonly group: WeeklyRecommendationGroup }) {
   const unlistedCount = group.count - group.items.length
   return (
     <div className="report-section">

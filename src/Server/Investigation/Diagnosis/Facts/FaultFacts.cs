@@ -22,8 +22,8 @@ internal sealed record FaultFacts
     /// <summary>The target's open problems, worst first.</summary>
     public IReadOnlyList<ProblemFacts> Problems { get; init; } = [];
 
-    /// <summary>The target's open findings of the health check that can explain a symptom.</summary>
-    public IReadOnlyList<FindingFacts> Findings { get; init; } = [];
+    /// <summary>The target's open recommendations that can explain a symptom.</summary>
+    public IReadOnlyList<RecommendationFacts> Recommendations { get; init; } = [];
 
     /// <summary>The broken apps of the target guest, worst first.</summary>
     public IReadOnlyList<AppFacts> Apps { get; init; } = [];
@@ -41,12 +41,17 @@ internal sealed record FaultFacts
 
 internal sealed record ProblemFacts(string Kind, string Summary, DateTimeOffset? Since);
 
-/// <summary>A finding of the health check, and the symptoms that it can produce.</summary>
-internal sealed record FindingFacts(string Summary, string Fix, IReadOnlyList<Symptom> Symptoms, DateTimeOffset FoundAt)
+/// <summary>A recommendation, and the symptoms that it can produce.</summary>
+internal sealed record RecommendationFacts(
+    string Summary,
+    string Fix,
+    IReadOnlyList<Symptom> Symptoms,
+    DateTimeOffset FoundAt
+)
 {
     /// <summary>Returns null for a kind that explains no symptom.</summary>
-    public static FindingFacts? Create(string kind, string summary, DateTimeOffset foundAt) =>
-        FindingKind.All.GetValueOrDefault(kind) is { Symptoms.Count: > 0 } known
+    public static RecommendationFacts? Create(string kind, string summary, DateTimeOffset foundAt) =>
+        RecommendationKind.All.GetValueOrDefault(kind) is { Symptoms.Count: > 0 } known
             ? new(
                 summary,
                 known.Fix,

@@ -8,7 +8,10 @@ using Jarvis.Server.Monitoring.Problems;
 
 namespace Jarvis.Server.Investigation.Diagnosis.Facts;
 
-/// <summary>Reads what Jarvis itself has recorded about a target: open problems and findings, its actions and its reboots of a node.</summary>
+/// <summary>
+/// Reads what Jarvis itself has recorded about a target: open problems and recommendations, its actions and its reboots
+/// of a node.
+/// </summary>
 internal sealed class OwnRecordsReader(
     ProblemService problems,
     HealthScanWorker healthScan,
@@ -29,14 +32,18 @@ internal sealed class OwnRecordsReader(
         return [.. open.Where(p => Concerns(p, target)).Select(p => new ProblemFacts(p.Kind, p.Summary, p.Since))];
     }
 
-    /// <summary>Returns the target's findings whose kind names symptoms, the most important first.</summary>
-    public List<FindingFacts> ReadFindings(FactReader reader, string target) =>
+    /// <summary>Returns the target's recommendations whose kind names symptoms, the most important first.</summary>
+    public List<RecommendationFacts> ReadRecommendations(FactReader reader, string target) =>
         [
             .. healthScan
-                .Findings.Open.Where(finding => finding.Cluster == reader.Cluster.Key && finding.Target == target)
-                .OrderBy(finding => finding.Rank)
-                .Select(finding => FindingFacts.Create(finding.Kind, finding.Summary, finding.FoundAt))
-                .OfType<FindingFacts>(),
+                .Recommendations.Open.Where(recommendation =>
+                    recommendation.Cluster == reader.Cluster.Key && recommendation.Target == target
+                )
+                .OrderBy(recommendation => recommendation.Rank)
+                .Select(recommendation =>
+                    RecommendationFacts.Create(recommendation.Kind, recommendation.Summary, recommendation.FoundAt)
+                )
+                .OfType<RecommendationFacts>(),
         ];
 
     /// <summary>Returns the changes that Jarvis made or tried on the target, newest first.</summary>

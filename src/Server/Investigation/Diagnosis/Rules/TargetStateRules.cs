@@ -11,7 +11,7 @@ internal static class TargetStateRules
 {
     private const double FullPercent = 98;
 
-    /// <summary>A smaller offset is a finding of the health check, but breaks nothing that a user would notice.</summary>
+    /// <summary>A smaller offset gets a recommendation, but breaks nothing that a user would notice.</summary>
     private static readonly TimeSpan MinClockOffset = TimeSpan.FromMinutes(1);
 
     public static RuleMatch? MatchClock(Fault fault)
@@ -36,7 +36,7 @@ internal static class TargetStateRules
             Causes.WrongClock,
             $"The clock of {fault.Node.Name} is {Durations.Format(offset.Duration())} {(offset > TimeSpan.Zero ? "ahead of" : "behind")} "
                 + "Jarvis's, which breaks logins, certificates and schedules.",
-            FindingKind.All["clock"].Fix,
+            RecommendationKind.All["clock"].Fix,
             [.. RuleMatch.Quote(lines), RuleMatch.State($"Clock offset: {Durations.FormatSeconds(offset)}.")]
         )
         {
@@ -107,14 +107,15 @@ internal static class TargetStateRules
             : null;
     }
 
-    public static RuleMatch? MatchFinding(Fault fault) =>
+    public static RuleMatch? MatchRecommendation(Fault fault) =>
         fault.Failure is null
-        && fault.Facts.Findings.FirstOrDefault(finding => finding.Symptoms.Contains(fault.Symptom)) is { } finding
+        && fault.Facts.Recommendations.FirstOrDefault(recommendation => recommendation.Symptoms.Contains(fault.Symptom))
+            is { } recommendation
             ? new(
                 Causes.HealthFinding,
-                $"The health check has found a possible reason. {finding.Summary}",
-                finding.Fix,
-                [new("health check", finding.Summary, finding.FoundAt)]
+                $"The health check has found a possible reason. {recommendation.Summary}",
+                recommendation.Fix,
+                [new("health check", recommendation.Summary, recommendation.FoundAt)]
             )
             : null;
 

@@ -13,7 +13,7 @@ internal sealed record DiagnosisScenario
     public bool Quorate { get; init; } = true;
     public required IReadOnlyList<ScenarioNode> Nodes { get; init; }
     public IReadOnlyList<GuestFacts> Guests { get; init; } = [];
-    public IReadOnlyList<ScenarioFinding> Findings { get; init; } = [];
+    public IReadOnlyList<ScenarioRecommendation> Recommendations { get; init; } = [];
     public IReadOnlyList<AppFacts> Apps { get; init; } = [];
     public IReadOnlyList<ScenarioAlert> HardwareAlerts { get; init; } = [];
     public IReadOnlyList<StorageFacts> Storages { get; init; } = [];
@@ -48,7 +48,7 @@ internal sealed record ScenarioNode
     public string Journal { get; init; } = "";
 }
 
-internal sealed record ScenarioFinding(string Kind, string Summary);
+internal sealed record ScenarioRecommendation(string Kind, string Summary);
 
 internal sealed record ScenarioAlert
 {

@@ -108,13 +108,13 @@ internal static class DiagnosisScenarioReader
             Nodes = [.. scenario.Nodes.Select(ToFacts)],
             Guests = [.. scenario.Guests.Select(guest => guest with { Cores = guest.Cores ?? 2 })],
             Apps = scenario.Apps,
-            Findings =
+            Recommendations =
             [
                 .. scenario
-                    .Findings.Select(finding =>
-                        FindingFacts.Create(finding.Kind, finding.Summary, ParseTime(scenario.At))
+                    .Recommendations.Select(recommendation =>
+                        RecommendationFacts.Create(recommendation.Kind, recommendation.Summary, ParseTime(scenario.At))
                     )
-                    .OfType<FindingFacts>(),
+                    .OfType<RecommendationFacts>(),
             ],
             HardwareAlerts = [.. scenario.HardwareAlerts.Select(ToFacts)],
             Storages = scenario.Storages,

@@ -10,10 +10,10 @@ namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
 /// <summary>The result of a check for one target. Without evidence, the target passed.</summary>
 /// <param name="Target"><c>cluster</c>, <c>node/NAME</c> or <c>guest/VMID</c>.</param>
 /// <param name="Subject">Names the target in the summary. Null for the cluster as a whole.</param>
-/// <param name="Evidence">The settings that caused the finding.</param>
+/// <param name="Evidence">The settings that caused the recommendation.</param>
 internal sealed record AuditResult(string Target, string? Subject, IReadOnlyList<Evidence> Evidence)
 {
-    /// <summary>The tool calls that would fix the finding.</summary>
+    /// <summary>The tool calls that would fix the recommendation.</summary>
     public IReadOnlyList<ProposedCall> Fixes { get; init; } = [];
 
     public IReadOnlyList<FixCommand> Commands { get; init; } = [];
@@ -36,7 +36,7 @@ internal sealed record AuditCheck(string Kind, Func<AuditFacts, IEnumerable<Audi
         .. ServerTypes
             .CreateAll<IAuditCheckSet>()
             .SelectMany(set => set.All)
-            .OrderBy(check => FindingKind.All[check.Kind].Position),
+            .OrderBy(check => RecommendationKind.All[check.Kind].Position),
     ];
 
     public static AuditCheck ForCluster(string kind, Func<AuditContext, IEnumerable<Evidence>> find) =>
@@ -45,7 +45,7 @@ internal sealed record AuditCheck(string Kind, Func<AuditFacts, IEnumerable<Audi
     public static AuditCheck ForNodes(string kind, Func<AuditContext, IEnumerable<Evidence>> find) =>
         new(kind, facts => facts.Nodes.SelectMany(node => Evaluate(new(facts, node.Name), node.Ref, node.Name, find)));
 
-    /// <summary>Creates a check with one finding per guest. Guests that are not of <paramref name="type"/> pass.</summary>
+    /// <summary>Creates a check with one recommendation per guest. Guests that are not of <paramref name="type"/> pass.</summary>
     public static AuditCheck ForGuests(
         string kind,
         GuestType? type,
@@ -60,7 +60,7 @@ internal sealed record AuditCheck(string Kind, Func<AuditFacts, IEnumerable<Audi
             )
         );
 
-    /// <summary>Merges the findings of all guests into one, for advice that applies to many guests of a normal cluster.</summary>
+    /// <summary>Merges the recommendations of all guests into one, for advice that applies to many guests of a normal cluster.</summary>
     public AuditCheck Merged() => this with { Run = facts => Merge([.. Run(facts)], facts.Guests.Count()) };
 
     /// <summary>Returns one piece of evidence if the condition is true.</summary>

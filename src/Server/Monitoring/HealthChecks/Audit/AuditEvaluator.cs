@@ -5,9 +5,9 @@ using Jarvis.Server.Monitoring.Remedies;
 
 namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
 
-/// <summary>The findings of an audit, and all checks that ran, whether they passed or not.</summary>
+/// <summary>The recommendations of an audit, and all checks that ran, whether they passed or not.</summary>
 internal sealed record AuditOutcome(
-    IReadOnlyList<Finding> Findings,
+    IReadOnlyList<Recommendation> Recommendations,
     IReadOnlySet<(string Kind, string Target)> Checked
 );
 
@@ -19,7 +19,7 @@ internal static class AuditEvaluator
 
     public static AuditOutcome Evaluate(AuditFacts facts)
     {
-        List<Finding> findings = [];
+        List<Recommendation> recommendations = [];
         HashSet<(string Kind, string Target)> completed = [];
         foreach (var check in AuditCheck.All)
         {
@@ -28,14 +28,18 @@ internal static class AuditEvaluator
                 completed.Add((check.Kind, result.Target));
                 if (result.Evidence.Count > 0)
                 {
-                    findings.Add(
-                        CreateFinding(facts, FindingKind.All[check.Kind], AddRemedies(facts, check.Kind, result))
+                    recommendations.Add(
+                        CreateRecommendation(
+                            facts,
+                            RecommendationKind.All[check.Kind],
+                            AddRemedies(facts, check.Kind, result)
+                        )
                     );
                 }
             }
         }
 
-        return new(findings, completed);
+        return new(recommendations, completed);
     }
 
     private static AuditResult AddRemedies(AuditFacts facts, string kind, AuditResult result)
@@ -52,9 +56,9 @@ internal static class AuditEvaluator
         return result with { Fixes = [.. result.Fixes, .. remedies.Offers], Commands = remedies.Commands };
     }
 
-    private static Finding CreateFinding(AuditFacts facts, FindingKind kind, AuditResult result)
+    private static Recommendation CreateRecommendation(AuditFacts facts, RecommendationKind kind, AuditResult result)
     {
-        // Sorted, because Proxmox returns many lists in random order and a changed finding is stored again.
+        // Sorted, because Proxmox returns many lists in random order and a changed recommendation is stored again.
         List<Evidence> evidence =
         [
             .. result
@@ -66,7 +70,7 @@ internal static class AuditEvaluator
                     {
                         Label = PlainText.Shown(item.Label, MaxTextLength),
                         Value = PlainText.Shown(item.Value, MaxTextLength),
-                        // The finding must equal its stored copy, which has neither.
+                        // The recommendation must equal its stored copy, which has neither.
                         Slot = null,
                         Item = null,
                     }
@@ -93,7 +97,7 @@ internal static class AuditEvaluator
             Proposal = fixes.Count == 1 ? fixes[0] : null,
             Proposals = fixes.Count > 1 ? fixes : [],
             Commands = [.. result.Commands.OrderBy(command => command.Command, StringComparer.Ordinal)],
-            State = FindingState.New,
+            State = RecommendationState.New,
             FoundAt = facts.Now,
         };
     }

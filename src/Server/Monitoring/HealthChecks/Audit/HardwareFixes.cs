@@ -6,10 +6,10 @@ using Jarvis.Server.Monitoring.Incidents;
 
 namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
 
-/// <summary>The tool calls that fix findings about a guest's settings. A user reviews the plan of each before it runs.</summary>
+/// <summary>The tool calls that fix recommendations about a guest's settings. A user reviews the plan of each before it runs.</summary>
 internal static class HardwareFixes
 {
-    /// <summary>Returns the fix for one piece of a finding's evidence, or null if no setting fixes it.</summary>
+    /// <summary>Returns the fix for one piece of a recommendation's evidence, or null if no setting fixes it.</summary>
     public static ProposedCall? Find(string kind, AuditContext context, GuestSettings settings, Evidence evidence)
     {
         var guest = settings.Guest;

@@ -6,13 +6,13 @@ namespace Jarvis.Server.Monitoring.HealthChecks.JarvisUpdates;
 internal sealed class InstalledUpdateWorker(
     AptPackageReader apt,
     HealthScanWorker scans,
-    FindingCleanup findings,
+    RecommendationCleanup recommendations,
     WorkerSupervisor supervisor
 ) : Worker(supervisor, "check of the installed update")
 {
     public async Task CheckAsync(CancellationToken cancellationToken)
     {
-        if (!apt.HasRepository || !await scans.Findings.TryCatchUpAsync(cancellationToken))
+        if (!apt.HasRepository || !await scans.Recommendations.TryCatchUpAsync(cancellationToken))
         {
             return;
         }
@@ -20,11 +20,11 @@ internal sealed class InstalledUpdateWorker(
         try
         {
             if (
-                scans.Findings.Open.Any(finding => finding.Kind == JarvisUpdateScan.UpdateKind)
+                scans.Recommendations.Open.Any(recommendation => recommendation.Kind == JarvisUpdateScan.UpdateKind)
                 && (await apt.ReadAsync(cancellationToken))?.Update is null
             )
             {
-                await findings.TryResolveAsync(JarvisUpdateScan.UpdateKind);
+                await recommendations.TryResolveAsync(JarvisUpdateScan.UpdateKind);
             }
         }
         catch (IOException)

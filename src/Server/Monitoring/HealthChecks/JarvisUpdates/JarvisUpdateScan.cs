@@ -18,7 +18,7 @@ internal sealed class JarvisUpdateScan(AptPackageReader apt, LiveClusters cluste
         }
         catch (IOException e)
         {
-            // An earlier finding of an update stays as it is.
+            // An earlier recommendation of an update stays as it is.
             AddUnknown(scan, e.Message);
             return;
         }
@@ -31,7 +31,7 @@ internal sealed class JarvisUpdateScan(AptPackageReader apt, LiveClusters cluste
 
         if (package.Update is not null)
         {
-            scan.AddFinding(
+            scan.AddRecommendation(
                 UpdateKind,
                 ResourceRef.Cluster,
                 $"Jarvis {package.Update} is available.",
@@ -45,7 +45,7 @@ internal sealed class JarvisUpdateScan(AptPackageReader apt, LiveClusters cluste
     }
 
     private static void AddUnknown(HealthScan scan, string reason) =>
-        scan.AddFinding(
+        scan.AddRecommendation(
             UnknownKind,
             ResourceRef.Cluster,
             $"Jarvis cannot check for its own updates: {reason}",

@@ -57,7 +57,7 @@ internal sealed class DailyDigest(
         var open = (await outbox.ListOpenThreadsAsync(MaxListed, cancellationToken))
             .Where(n => onlyDemo || !n.Simulated)
             .ToList();
-        var newFindings = await events.ReadAsync(
+        var newRecommendations = await events.ReadAsync(
             new()
             {
                 Type = "finding.new",
@@ -66,7 +66,7 @@ internal sealed class DailyDigest(
             },
             cancellationToken
         );
-        var findings = newFindings.Items.Where(row => IsIncluded(row.Event)).ToList();
+        var recommendations = newRecommendations.Items.Where(row => IsIncluded(row.Event)).ToList();
         var lines = new List<string>
         {
             string.Create(
@@ -88,9 +88,9 @@ internal sealed class DailyDigest(
             lines.Add($"Open and not acknowledged:\n{string.Join('\n', open.Select(n => n.ListItem))}");
         }
 
-        if (findings.Count > 0)
+        if (recommendations.Count > 0)
         {
-            lines.Add($"New health check findings:\n{string.Join('\n', findings.Select(FormatItem))}");
+            lines.Add($"New recommendations:\n{string.Join('\n', recommendations.Select(FormatItem))}");
         }
 
         var monitored = active

@@ -16,7 +16,7 @@ public sealed record WeeklyClusterReport
     /// <summary>The current health, in a sentence.</summary>
     public required string Health { get; init; }
 
-    /// <summary>When the last health check finished. Null if none has run, so that the findings are unknown.</summary>
+    /// <summary>When the last health check finished. Null if none has run, so that the recommendations are unknown.</summary>
     public required DateTimeOffset? CheckedAt { get; init; }
 
     /// <summary>The problems that began in the week, as the Problems page counts them.</summary>
@@ -33,12 +33,12 @@ public sealed record WeeklyClusterReport
     public required int IncidentsResolved { get; init; }
 
     [Unit(UnitKind.Count)]
-    public required int FindingsFixed { get; init; }
+    public required int RecommendationsFixed { get; init; }
     public required IReadOnlyList<WeeklyStorageUsage> Storages { get; init; }
 
-    /// <summary>The open findings by kind, most important first.</summary>
-    public required IReadOnlyList<WeeklyFindingGroup> Findings { get; init; }
-    public required IReadOnlyList<WeeklyIgnoredFinding> Ignored { get; init; }
+    /// <summary>The open recommendations by kind, most important first.</summary>
+    public required IReadOnlyList<WeeklyRecommendationGroup> Recommendations { get; init; }
+    public required IReadOnlyList<WeeklyIgnoredRecommendation> Ignored { get; init; }
     public required IReadOnlyList<UnreadAuditData> NotChecked { get; init; }
     public required IReadOnlyList<WeeklyAvailability> Nodes { get; init; }
 
@@ -54,8 +54,8 @@ public sealed record WeeklyClusterReport
     [Unit(UnitKind.Count)]
     public required int FixCount { get; init; }
 
-    /// <summary>The three most important kinds of findings.</summary>
-    public required IReadOnlyList<WeeklyRecommendation> Recommendations { get; init; }
+    /// <summary>The three most important kinds of recommendations.</summary>
+    public required IReadOnlyList<WeeklyTopRecommendation> TopRecommendations { get; init; }
 }
 
 /// <summary>The availability of a node or service while it was measured. Time without data counts neither way.</summary>
@@ -100,8 +100,8 @@ public sealed record WeeklyDay(
 /// <summary>An incident, and the action that resolved it.</summary>
 public sealed record WeeklyFix(string Incident, DateTimeOffset At, string Problem, string Action);
 
-/// <summary>A kind of finding. <c>Summary</c> describes the first of its <c>Count</c> findings.</summary>
-public sealed record WeeklyRecommendation(
+/// <summary>A kind of recommendation. <c>Summary</c> describes the first of its <c>Count</c> recommendations.</summary>
+public sealed record WeeklyTopRecommendation(
     string Title,
     string Summary,
     [Unit(UnitKind.Count)] int Count,
@@ -124,20 +124,20 @@ public sealed record WeeklyStorageUsage(string Storage, [Unit(UnitKind.Fraction)
     public double? DaysUntilFull { get; init; }
 }
 
-/// <summary>The findings of one kind. <c>Count</c> can exceed the number of listed items.</summary>
-public sealed record WeeklyFindingGroup(
+/// <summary>The recommendations of one kind. <c>Count</c> can exceed the number of listed items.</summary>
+public sealed record WeeklyRecommendationGroup(
     string Kind,
     string Title,
     string Impact,
     string Fix,
     [Unit(UnitKind.Count)] int Count,
-    IReadOnlyList<WeeklyFinding> Items
+    IReadOnlyList<WeeklyRecommendation> Items
 );
 
-/// <summary>A finding. <c>IsNew</c> means that it was found in the report's period.</summary>
-public sealed record WeeklyFinding(string Id, string Summary, bool IsNew, IReadOnlyList<Evidence> Evidence);
+/// <summary>A recommendation. <c>IsNew</c> means that it was found in the report's period.</summary>
+public sealed record WeeklyRecommendation(string Id, string Summary, bool IsNew, IReadOnlyList<Evidence> Evidence);
 
-public sealed record WeeklyIgnoredFinding(string Id, string Summary, string By, string Reason);
+public sealed record WeeklyIgnoredRecommendation(string Id, string Summary, string By, string Reason);
 
 /// <summary>The e-mail channels for which the report was queued.</summary>
 public sealed record WeeklyReportRecipients(IReadOnlyList<string> Channels);

@@ -1,6 +1,6 @@
-using System.Text.Json;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
+using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Storage;
 
@@ -19,24 +19,26 @@ internal sealed class WeeklyReportBuilder(
     TimeProvider time
 )
 {
-    public const int MaxFindingsPerKind = 20;
+    public const int MaxRecommendationsPerKind = 20;
     private const int MaxStorages = 10;
     private const int MaxFixes = 20;
-    private const int MaxRecommendations = 3;
+    private const int MaxTopRecommendations = 3;
     private static readonly TimeSpan Period = TimeSpan.FromDays(7);
 
     public Task<WeeklyReport> CreateAsync(CancellationToken cancellationToken) =>
         CreateAsync(clusters.All, cancellationToken);
 
-    /// <exception cref="EventStoreUnavailableException">The findings or events cannot be read.</exception>
+    /// <exception cref="EventStoreUnavailableException">The recommendations or events cannot be read.</exception>
     public async Task<WeeklyReport> CreateAsync(
         IReadOnlyList<LiveCluster> selected,
         CancellationToken cancellationToken
     )
     {
-        if (!await scans.Findings.TryCatchUpAsync(cancellationToken))
+        if (!await scans.Recommendations.TryCatchUpAsync(cancellationToken))
         {
-            throw new EventStoreUnavailableException(scans.Findings.Error ?? "the findings cannot be read");
+            throw new EventStoreUnavailableException(
+                scans.Recommendations.Error ?? "the recommendations cannot be read"
+            );
         }
 
         var now = time.GetUtcNow();
@@ -65,17 +67,22 @@ internal sealed class WeeklyReportBuilder(
         return (WeeklyReportText.GetHeadline(report), WeeklyReportText.Format(report));
     }
 
-    /// <summary>Groups the findings that are not ignored. New findings come first within a kind.</summary>
-    internal static List<WeeklyFindingGroup> Group(IEnumerable<Finding> findings, DateTimeOffset from) =>
+    /// <summary>Groups the recommendations that are not ignored. New recommendations come first within a kind.</summary>
+    internal static List<WeeklyRecommendationGroup> Group(
+        IEnumerable<Recommendation> recommendations,
+        DateTimeOffset from
+    ) =>
         [
-            .. findings
-                .Where(finding => finding.State is FindingState.New or FindingState.Accepted)
-                .OrderBy(finding => finding.Rank)
-                .ThenBy(finding => finding.Kind, StringComparer.Ordinal)
-                .ThenByDescending(finding => finding.FoundAt >= from)
-                .ThenBy(finding => finding.Summary, StringComparer.Ordinal)
-                .GroupBy(finding => finding.Group)
-                .Select(group => new WeeklyFindingGroup(
+            .. recommendations
+                .Where(recommendation =>
+                    recommendation.State is RecommendationState.New or RecommendationState.Accepted
+                )
+                .OrderBy(recommendation => recommendation.Rank)
+                .ThenBy(recommendation => recommendation.Kind, StringComparer.Ordinal)
+                .ThenByDescending(recommendation => recommendation.FoundAt >= from)
+                .ThenBy(recommendation => recommendation.Summary, StringComparer.Ordinal)
+                .GroupBy(recommendation => recommendation.Group)
+                .Select(group => new WeeklyRecommendationGroup(
                     group.First().Kind,
                     group.First().Title ?? group.Key,
                     group.First().Impact ?? "",
@@ -83,18 +90,18 @@ internal sealed class WeeklyReportBuilder(
                     group.Count(),
                     [
                         .. group
-                            .Take(MaxFindingsPerKind)
-                            .Select(f => new WeeklyFinding(f.Id, f.Summary, f.FoundAt >= from, f.Evidence)),
+                            .Take(MaxRecommendationsPerKind)
+                            .Select(f => new WeeklyRecommendation(f.Id, f.Summary, f.FoundAt >= from, f.Evidence)),
                     ]
                 )),
         ];
 
-    /// <summary>One per kind, so that ten guests with the same finding do not take every place.</summary>
-    internal static List<WeeklyRecommendation> Recommend(IEnumerable<WeeklyFindingGroup> groups) =>
+    /// <summary>One per kind, so that ten guests with the same recommendation do not take every place.</summary>
+    internal static List<WeeklyTopRecommendation> Recommend(IEnumerable<WeeklyRecommendationGroup> groups) =>
         [
             .. groups
-                .Take(MaxRecommendations)
-                .Select(g => new WeeklyRecommendation(g.Title, g.Items[0].Summary, g.Count, g.Impact, g.Fix)),
+                .Take(MaxTopRecommendations)
+                .Select(g => new WeeklyTopRecommendation(g.Title, g.Items[0].Summary, g.Count, g.Impact, g.Fix)),
         ];
 
     /// <summary>Returns when each problem began.</summary>
@@ -103,9 +110,9 @@ internal sealed class WeeklyReportBuilder(
         CancellationToken cancellationToken
     ) =>
         raised
-            .Select(row => (row.At, Alert: row.Event.Data?.Deserialize(MonitoringJson.Default.AlertEventData)))
+            .Select(row => (row.At, Alert: AlertStore.Projection.ReadChange(row)))
             .Where(item => item.Alert is { Cause: null })
-            .GroupBy(item => item.Alert!.ProblemId ?? item.Alert.Id)
+            .GroupBy(item => item.Alert!.ProblemId)
             .Select(problem => problem.Min(item => item.At))
             .ToListAsync(cancellationToken);
 
@@ -116,9 +123,11 @@ internal sealed class WeeklyReportBuilder(
         CancellationToken cancellationToken
     )
     {
-        var findings = scans.Findings.Open.Where(finding => finding.Cluster == cluster.Key).ToList();
+        var recommendations = scans
+            .Recommendations.Open.Where(recommendation => recommendation.Cluster == cluster.Key)
+            .ToList();
         var lastScan = await scanReports.GetLatestAsync(cluster.Key, cancellationToken);
-        var groups = Group(findings, from);
+        var groups = Group(recommendations, from);
         var resolved = await ReadEvents("incident.resolved").ToListAsync(cancellationToken);
         var fixes = await ReadFixesAsync(resolved, cancellationToken);
         var problemStarts = await ListProblemStartsAsync(ReadEvents("alert.raised"), cancellationToken);
@@ -132,7 +141,7 @@ internal sealed class WeeklyReportBuilder(
             Days = WeeklyDays.Create(from, to, problemStarts),
             IncidentsOpened = await ReadEvents("incident.opened").CountAsync(cancellationToken),
             IncidentsResolved = resolved.Count,
-            FindingsFixed = await ReadEvents("finding.changed").CountAsync(IsFixed, cancellationToken),
+            RecommendationsFixed = await ReadEvents("finding.changed").CountAsync(IsFixed, cancellationToken),
             Storages =
             [
                 .. cluster
@@ -141,12 +150,12 @@ internal sealed class WeeklyReportBuilder(
                     .OrderByDescending(storage => storage.Usage)
                     .Take(MaxStorages),
             ],
-            Findings = groups,
+            Recommendations = groups,
             Ignored =
             [
-                .. findings
-                    .Where(finding => finding.State is FindingState.Dismissed)
-                    .Select(f => new WeeklyIgnoredFinding(f.Id, f.Summary, f.By ?? "", f.Reason ?? "")),
+                .. recommendations
+                    .Where(recommendation => recommendation.State is RecommendationState.Dismissed)
+                    .Select(f => new WeeklyIgnoredRecommendation(f.Id, f.Summary, f.By ?? "", f.Reason ?? "")),
             ],
             NotChecked = lastScan?.NotChecked ?? [],
             Nodes = await availability.ReadNodesAsync(cluster, from, to, cancellationToken),
@@ -154,7 +163,7 @@ internal sealed class WeeklyReportBuilder(
             Backups = null,
             Fixes = [.. fixes.Take(MaxFixes)],
             FixCount = fixes.Count,
-            Recommendations = Recommend(groups),
+            TopRecommendations = Recommend(groups),
         };
         foreach (var section in sections)
         {

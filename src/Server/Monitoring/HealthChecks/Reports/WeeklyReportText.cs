@@ -18,10 +18,13 @@ internal static class WeeklyReportText
             return "Weekly report: no cluster is monitored";
         }
 
-        var findings = Plural.Format(report.Clusters.Sum(c => c.Findings.Sum(group => group.Count)), "recommendation");
+        var recommendations = Plural.Format(
+            report.Clusters.Sum(c => c.Recommendations.Sum(group => group.Count)),
+            "recommendation"
+        );
         var problems = Plural.Format(report.Clusters.Sum(c => c.NewProblems), "new problem");
         var isIncomplete = report.Clusters.Any(c => c.CheckedAt is null || c.NotChecked.Count > 0);
-        return $"Weekly report: {problems}, {findings}{(isIncomplete ? ", checks incomplete" : "")}";
+        return $"Weekly report: {problems}, {recommendations}{(isIncomplete ? ", checks incomplete" : "")}";
     }
 
     public static string Format(WeeklyReport report) =>
@@ -37,17 +40,19 @@ internal static class WeeklyReportText
             "",
             $"== {cluster.Name} ==",
             cluster.Health,
-            Invariant($"New problems: {cluster.NewProblems}. Recommendations completed: {cluster.FindingsFixed}."),
+            Invariant(
+                $"New problems: {cluster.NewProblems}. Recommendations completed: {cluster.RecommendationsFixed}."
+            ),
             cluster.CheckedAt is { } at
                 ? $"Last health check: {Timestamps.Format(at)}."
                 : "No health check has run yet.",
-            .. GetSection("Top recommendations", cluster.Recommendations.Select(FormatRecommendation)),
+            .. GetSection("Top recommendations", cluster.TopRecommendations.Select(FormatTopRecommendation)),
             .. GetSection("Node availability", cluster.Nodes.Select(FormatAvailability)),
             .. GetSection("Service availability", cluster.Services.Select(FormatAvailability)),
             .. GetSection("Backups", FormatBackups(cluster.Backups)),
             .. GetSection("Fullest storages", cluster.Storages.Select(FormatStorage)),
             .. GetSection("Fixed by Jarvis", FormatFixes(cluster)),
-            .. cluster.Findings.SelectMany(GetLines),
+            .. cluster.Recommendations.SelectMany(GetLines),
             .. GetSection("Not checked", cluster.NotChecked.Select(item => $"{item.Source}: {item.Reason}")),
             .. GetSection(
                 "Ignored",
@@ -55,9 +60,9 @@ internal static class WeeklyReportText
             ),
         ];
 
-    private static IEnumerable<string> GetLines(WeeklyFindingGroup group)
+    private static IEnumerable<string> GetLines(WeeklyRecommendationGroup group)
     {
-        var items = group.Items.Select(FormatFinding).ToList();
+        var items = group.Items.Select(FormatRecommendation).ToList();
         if (group.Count > items.Count)
         {
             items.Add(Invariant($"and {group.Count - items.Count} more"));
@@ -66,7 +71,7 @@ internal static class WeeklyReportText
         return [.. GetSection(group.Title, items), $"Why it matters: {group.Impact}", $"How to fix it: {group.Fix}"];
     }
 
-    private static string FormatRecommendation(WeeklyRecommendation item) =>
+    private static string FormatTopRecommendation(WeeklyTopRecommendation item) =>
         Invariant($"{item.Summary}{(item.Count > 1 ? $" And {item.Count - 1} more like it." : "")} {item.Fix}");
 
     private static string FormatAvailability(WeeklyAvailability item)
@@ -112,16 +117,16 @@ internal static class WeeklyReportText
         return unlisted > 0 ? lines.Append(Invariant($"and {unlisted} more")) : lines.DefaultIfEmpty("No fixes");
     }
 
-    private static string FormatFinding(WeeklyFinding finding)
+    private static string FormatRecommendation(WeeklyRecommendation recommendation)
     {
-        var evidence = finding.Evidence.Take(MaxEvidence).Select(item => $"{item.Label}: {item.Value}").ToList();
-        if (finding.Evidence.Count > MaxEvidence)
+        var evidence = recommendation.Evidence.Take(MaxEvidence).Select(item => $"{item.Label}: {item.Value}").ToList();
+        if (recommendation.Evidence.Count > MaxEvidence)
         {
             evidence.Add("…");
         }
 
         var details = evidence.Count == 0 ? "" : $" ({string.Join("; ", evidence)})";
-        return $"{(finding.IsNew ? "New: " : "")}{finding.Summary}{details}";
+        return $"{(recommendation.IsNew ? "New: " : "")}{recommendation.Summary}{details}";
     }
 
     private static List<string> GetSection(string title, IEnumerable<string> items)

@@ -29,11 +29,11 @@ internal sealed class WeeklyReportTools(WeeklyReportBuilder builder, TargetResol
     )
     {
         var report = await builder.CreateAsync(resolver.GetClusters(cluster), cancellationToken);
-        // The individual findings would not fit a model's context. Their kinds and counts stay.
+        // The individual recommendations would not fit a model's context. Their kinds and counts stay.
         var clusters = report.Clusters.Select(c =>
             c with
             {
-                Findings = [.. c.Findings.Select(group => group with { Items = [] })],
+                Recommendations = [.. c.Recommendations.Select(group => group with { Items = [] })],
             }
         );
         return report with { Clusters = [.. clusters] };

@@ -14,7 +14,7 @@ internal sealed class AuditScan(HealthDataReader healthData, ExpectedStorageStat
             SometimesOffStorages = await expectedStates.ListSometimesOffAsync(scan.Cluster, cancellationToken),
         };
         var outcome = AuditEvaluator.Evaluate(facts);
-        scan.Findings.AddRange(outcome.Findings);
+        scan.Recommendations.AddRange(outcome.Recommendations);
         scan.Checked.UnionWith(outcome.Checked);
         scan.Unread.AddRange(facts.Unread);
         scan.SeesAllGuests = facts.SeesAllGuests;

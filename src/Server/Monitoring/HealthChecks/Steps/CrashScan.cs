@@ -26,7 +26,7 @@ internal sealed class CrashScan(AlertStore alerts) : IHealthScanStep
                     continue;
                 }
 
-                scan.AddFinding(
+                scan.AddRecommendation(
                     "crashes",
                     guest.Ref,
                     $"{guest.DisplayName} crashes every few days.",

@@ -18,7 +18,7 @@ internal sealed class NodeScan(HealthDataReader healthData) : IHealthScanStep
                 scan.Checked.Add((HealthScan.UpdatesKind, node.Ref));
                 if (ScanRules.DescribeUpdates(updates) is [_, ..] evidence)
                 {
-                    scan.AddFinding(
+                    scan.AddRecommendation(
                         HealthScan.UpdatesKind,
                         node.Ref,
                         $"Updates are available for {node.Name}.",
@@ -33,7 +33,7 @@ internal sealed class NodeScan(HealthDataReader healthData) : IHealthScanStep
                 scan.Checked.Add(("clock", node.Ref));
                 if (ScanRules.IsClockWrong(drift))
                 {
-                    scan.AddFinding(
+                    scan.AddRecommendation(
                         "clock",
                         node.Ref,
                         $"The clock of {node.Name} differs from that of the Jarvis server.",

@@ -35,7 +35,7 @@ internal sealed class SizingScan : IHealthScanStep
             {
                 // Twice the peak usage, rounded up to whole GiB.
                 var recommendedGib = (int)Math.Ceiling(2 * peakMemory / Gib);
-                scan.AddFinding(
+                scan.AddRecommendation(
                     "oversized",
                     guest.Ref,
                     $"{guest.DisplayName} has far more memory than it uses.",
@@ -54,7 +54,7 @@ internal sealed class SizingScan : IHealthScanStep
             if (series.Values[Metric.Cpu].Average() is { } averageCpu && ScanRules.IsStarved(averageCpu))
             {
                 var cores = (int)(guest.MaxCpu ?? 0);
-                scan.AddFinding(
+                scan.AddRecommendation(
                     "starved",
                     guest.Ref,
                     $"{guest.DisplayName} needs more CPU.",

@@ -20,7 +20,7 @@ internal sealed class SnapshotScan(HealthDataReader healthData) : IHealthScanSte
                 scan.Checked.Add(("old-snapshot", guest.Ref));
                 if (ScanRules.FindOldSnapshots(snapshots, scan.StartedAt) is [var oldest, ..] old)
                 {
-                    scan.AddFinding(
+                    scan.AddRecommendation(
                         "old-snapshot",
                         guest.Ref,
                         $"{guest.DisplayName} has an old snapshot, {oldest.Name}, from {Timestamps.FormatDate(oldest.At)}.",

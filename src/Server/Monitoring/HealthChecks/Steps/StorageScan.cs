@@ -33,7 +33,7 @@ internal sealed class StorageScan(HealthDataReader healthData) : IHealthScanStep
                     && ScanRules.FillsSoon(forecast, total - used)
                 )
                 {
-                    scan.AddFinding(
+                    scan.AddRecommendation(
                         "fills",
                         target,
                         $"Storage {storage.Id} will be full within three months at its current growth rate.",
@@ -69,7 +69,7 @@ internal sealed class StorageScan(HealthDataReader healthData) : IHealthScanStep
                     1 => "belongs",
                     _ => "belong",
                 };
-                scan.AddFinding(
+                scan.AddRecommendation(
                     "lone-disks",
                     target,
                     $"{string.Join(", ", orphans.OrderByDescending(l => l.Bytes).Take(MaxListed).Select(l => l.Volume))} "

@@ -24,7 +24,10 @@ internal sealed class RunbookDraftService(
     public async Task<List<RunbookDraft>> ListAsync(string? incidentId, CancellationToken cancellationToken)
     {
         await registry.RefreshAsync(cancellationToken);
-        var candidates = (await FindIncidentsAsync(incidentId, cancellationToken)).Where(NeedsRunbook).ToList();
+        var candidates = await (await FindIncidentsAsync(incidentId, cancellationToken))
+            .ToAsyncEnumerable()
+            .Where(NeedsRunbookAsync)
+            .ToListAsync(cancellationToken);
         if (candidates.Count == 0)
         {
             return [];
@@ -77,10 +80,10 @@ internal sealed class RunbookDraftService(
         return resolved.Where(incident => time.GetUtcNow() - incident.ResolvedAt < MaxAge);
     }
 
-    private bool NeedsRunbook(Incident incident) =>
+    private async ValueTask<bool> NeedsRunbookAsync(Incident incident, CancellationToken cancellationToken) =>
         RunbookSchema.TriggerKinds.Contains(incident.Kind)
         && incident.Attempts is not [.., { Outcome: RemediationAttempt.Completed }]
-        && runbookResolver.CreatePastContext(incident) is { } context
+        && await runbookResolver.CreatePastContextAsync(incident, cancellationToken) is { } context
         && !registry.Runbooks.Any(runbook => runbook.AppliesTo(context));
 
     /// <summary>A change from the dashboard, the REST API or a user's chat.</summary>

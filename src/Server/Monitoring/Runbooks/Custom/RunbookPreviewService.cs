@@ -29,14 +29,22 @@ internal sealed class RunbookPreviewService(
 
         var runbook = registry.Create(definition, time.GetUtcNow());
         var recent = await incidents.Entries.ListAsync(null, null, null, MaxIncidents, cancellationToken);
-        var matching = recent
-            .Select(incident => (Incident: incident, Context: runbookResolver.CreatePastContext(incident)))
-            .Where(match => match.Context is not null && runbook.AppliesTo(match.Context))
-            .ToList();
+        List<(Incident Incident, RunbookContext Context)> matching = [];
+        foreach (var incident in recent.Where(incident => incident.Kind == runbook.AlertKind))
+        {
+            if (
+                await runbookResolver.CreatePastContextAsync(incident, cancellationToken) is { } context
+                && runbook.AppliesTo(context)
+            )
+            {
+                matching.Add((incident, context));
+            }
+        }
+
         List<RunbookPreviewMatch> matches = [];
         foreach (var (incident, context) in matching.Take(MaxMatches))
         {
-            var (result, reason) = await EvaluateAsync(runbook, incident, context!, cancellationToken);
+            var (result, reason) = await EvaluateAsync(runbook, incident, context, cancellationToken);
             matches.Add(new(incident.Id, incident.Cluster, incident.Name, incident.OpenedAt, result, reason));
         }
 

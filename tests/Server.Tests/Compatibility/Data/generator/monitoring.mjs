@@ -20,9 +20,21 @@ steps:
 cooldown: 30m
 `
 
+/** The incidents of the lab's open and resolved problems. */
+export async function listIncidents() {
+  const incidents = []
+  for (const state of ['open', 'resolved']) {
+    const { items } = await get(`/api/problems?cluster=lab&state=${state}`)
+    for (const { incidentId } of items.filter((problem) => problem.incidentId !== null)) {
+      incidents.push((await get(`/api/incidents/${incidentId}`)).incident)
+    }
+  }
+  return incidents
+}
+
 export function waitForIncident(guest, state) {
   return until(`the incident of guest ${guest} to be ${state}`, async () => {
-    const { items } = await get('/api/incidents?cluster=lab')
+    const items = await listIncidents()
     return items.find((incident) => incident.target === `guest/${guest}` && incident.state === state)
   })
 }
@@ -93,8 +105,8 @@ export async function createMonitoringData(simulator) {
   await api('POST', '/api/monitor/windows', { cluster: 'demo' })
   await addFault(simulator, 'guest-crash', '102')
   const incident = await waitForIncident(102, 'proposed')
-  await api('POST', `/api/incidents/${incident.id}/acknowledge`)
-  await api('POST', `/api/incidents/${incident.id}/silence`, { minutes: 600 })
+  await api('POST', `/api/problems/${incident.id}/acknowledge`)
+  await api('POST', `/api/problems/${incident.id}/silence`, { minutes: 600 })
 }
 
 /** The automatic investigations ran before a model was added. This one has the model's report. */
@@ -109,8 +121,8 @@ export async function investigateWithModel() {
 
 export async function acknowledgeAlert() {
   const { id } = await waitForAlert('pbs-unavailable')
-  await api('POST', `/api/alerts/${id}/acknowledge`, { reason: 'The power supply is on order' })
-  await api('POST', `/api/alerts/${id}/silence`, { minutes: 900, reason: 'Until the delivery' })
+  await api('POST', `/api/problems/${id}/acknowledge`, { reason: 'The power supply is on order' })
+  await api('POST', `/api/problems/${id}/silence`, { minutes: 900, reason: 'Until the delivery' })
 }
 
 /** Returns the watcher's credential. */

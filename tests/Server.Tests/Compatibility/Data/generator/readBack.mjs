@@ -2,6 +2,7 @@ import { get } from './api.mjs'
 import { until } from './clock.mjs'
 import { CHANGES } from './clusters.mjs'
 import { JOB_FIELDS } from './jobs.mjs'
+import { listIncidents } from './monitoring.mjs'
 import { POWER_PLAN_FIELDS } from './power.mjs'
 import { select } from './select.mjs'
 
@@ -77,10 +78,10 @@ export async function readBack(auditId, pastMoment, jobIds) {
       'acknowledgeReason silencedBy silenceReason',
   )
   const incidentFields =
-    'id state kind cluster target node name~ severity summary~ alerts openedAt resolvedAt acknowledgedBy ' +
-    'silencedUntil quiet runbook approval blocked~ proposal. offers. tool arguments inWords~ ' +
+    'id state kind cluster target node name~ severity summary~ alerts openedAt resolvedAt ' +
+    'runbook approval blocked~ proposal. offers. tool arguments inWords~ ' +
     'attempts. at auditId key outcome~ endedAt evidence. what~ seen~'
-  for (const { id } of (await read('/api/incidents?cluster=lab', `items. ${incidentFields}`)).items) {
+  for (const { id } of await listIncidents()) {
     await read(`/api/incidents/${id}`, `incident. ${incidentFields} events. type source actor correlation`)
     const investigation = `/api/incidents/${id}/investigation`
     if ((await get(investigation)).investigation) {
@@ -173,7 +174,7 @@ export async function readOpenAlerts() {
 
 /** The incidents that propose a fix while the kill switch is off. */
 export async function readProposals() {
-  const incidents = (await get('/api/incidents?cluster=lab')).items.filter(
+  const incidents = (await listIncidents()).filter(
     ({ state }) => state === 'proposed',
   )
   return select(incidents, ['id', 'state', 'alerts', 'proposal.', 'tool', 'arguments'])

@@ -58,7 +58,7 @@ internal static class RunbookSamples
         return new(definition!, Now.AddDays(-1), Catalog);
     }
 
-    /// <param name="text">The guest's name, and the text of the alert's evidence.</param>
+    /// <param name="text">The guest's name.</param>
     public static RunbookContext CreateContext(string text = "web") =>
         new()
         {
@@ -66,7 +66,6 @@ internal static class RunbookSamples
             Target = Crash.Target,
             Severity = AlertSeverity.Warning,
             OpenedAt = Now,
-            AlertEvidence = [new("task log", text)],
             ReadAsync = (_, _, _) => throw new InvalidOperationException("A custom runbook reads nothing."),
             Snapshot = new(
                 1,

@@ -379,8 +379,8 @@ export async function resumeToolRuns(): Promise<void> {
     return
   }
   const known = new Set([...useToolRunStore.getState().runs.values()].map(({ auditId }) => auditId))
-  for (const { auditId, tool, title, progress, mine } of activeRuns) {
-    if (mine && !known.has(auditId)) {
+  for (const { auditId, tool, title, progress, isOwnRun } of activeRuns) {
+    if (isOwnRun && !known.has(auditId)) {
       const run = createRun({ title, tool, args: {} })
       void followRun(run, { outcome: 'running', auditId, progress })
     }

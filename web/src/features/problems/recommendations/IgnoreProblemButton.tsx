@@ -1,14 +1,16 @@
 import { useState } from 'react'
 import type { Problem } from '../../../contract/rest.gen.ts'
 import { IgnoreDialog } from './RecommendationRow.tsx'
-import { isFindingOf, useFindings } from './useFindings.ts'
+import { isRecommendationOf, useRecommendations } from './useRecommendations.ts'
 
 /** Ends a problem by ignoring the recommendation that it stands for. */
 export function IgnoreProblemButton({ problem }: { readonly problem: Problem }) {
   const [isOpen, setOpen] = useState(false)
-  const findings = useFindings(problem.cluster ?? '').data?.items
-  const finding = findings?.find((item) => isFindingOf(item, problem) && item.state !== 'dismissed')
-  if (finding === undefined) {
+  const recommendations = useRecommendations(problem.cluster ?? '').data?.items
+  const recommendation = recommendations?.find(
+    (item) => isRecommendationOf(item, problem) && item.state !== 'dismissed',
+  )
+  if (recommendation === undefined) {
     return null
   }
   return (
@@ -16,7 +18,9 @@ export function IgnoreProblemButton({ problem }: { readonly problem: Problem }) 
       <button type="button" className="btn" onClick={() => setOpen(true)}>
         Ignore… <span className="sr-only">{problem.title}</span>
       </button>
-      {isOpen && <IgnoreDialog finding={finding} noun="problem" onClose={() => setOpen(false)} />}
+      {isOpen && (
+        <IgnoreDialog recommendation={recommendation} noun="problem" onClose={() => setOpen(false)} />
+      )}
     </>
   )
 }

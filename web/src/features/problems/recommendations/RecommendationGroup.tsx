@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { Advice } from '../../actions/fixes/Advice.tsx'
-import type { Recommendation } from './groupByKind.ts'
+import type { KindGroup } from './groupByKind.ts'
 import { RecommendationRow } from './RecommendationRow.tsx'
 
 const PAGE_SIZE = 10
@@ -8,9 +8,9 @@ const PAGE_SIZE = 10
 /** One line per kind, which expands to the reason, the fix and the affected resources. */
 export function RecommendationGroup({
   scope,
-  findings,
-}: { readonly scope: string } & Pick<Recommendation, 'findings'>) {
-  const [{ title, summary, impact, fix, cluster, target }] = findings
+  recommendations,
+}: { readonly scope: string } & Pick<KindGroup, 'recommendations'>) {
+  const [{ title, summary, impact, fix, cluster, target }] = recommendations
   const [isOpen, setOpen] = useState(false)
   const [limit, setLimit] = useState(PAGE_SIZE)
   return (
@@ -18,7 +18,9 @@ export function RecommendationGroup({
       <details open={isOpen} onToggle={(event) => setOpen(event.currentTarget.open)}>
         <summary className="recommendation-title">
           <b>{title ?? summary}</b>
-          {findings.length > 1 && <span className="dim"> ({findings.length.toLocaleString('en')})</span>}{' '}
+          {recommendations.length > 1 && (
+            <span className="dim"> ({recommendations.length.toLocaleString('en')})</span>
+          )}{' '}
           <span className="recommendation-impact">{impact}</span>
         </summary>
         {isOpen && (
@@ -29,13 +31,13 @@ export function RecommendationGroup({
               </p>
             )}
             <ul>
-              {findings.slice(0, limit).map((finding) => (
-                <RecommendationRow key={finding.id} scope={scope} finding={finding} />
+              {recommendations.slice(0, limit).map((recommendation) => (
+                <RecommendationRow key={recommendation.id} scope={scope} recommendation={recommendation} />
               ))}
             </ul>
-            {findings.length > limit && (
+            {recommendations.length > limit && (
               <button type="button" className="btn" onClick={() => setLimit(limit * PAGE_SIZE)}>
-                Show {Math.min(findings.length, limit * PAGE_SIZE) - limit} more
+                Show {Math.min(recommendations.length, limit * PAGE_SIZE) - limit} more
               </button>
             )}
           </div>

@@ -5,13 +5,13 @@ import { Field } from '../../../components/forms/Field.tsx'
 import { Form } from '../../../components/forms/Form.tsx'
 import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
 import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
-import type { Finding } from '../../../contract/rest.gen.ts'
+import type { Recommendation } from '../../../contract/rest.gen.ts'
 import { formatTimestamp } from '../../../lib/format.ts'
 import { targetHref } from '../../../lib/routing/paths.ts'
 import { FixCommands } from '../../actions/fixes/FixCommands.tsx'
 import { OfferButton } from '../../actions/fixes/OfferButton.tsx'
 import { useHasRole, useIsScopedUser } from '../../auth/store.ts'
-import { decideFinding } from '../api.ts'
+import { decideRecommendation } from '../api.ts'
 import { EvidenceList } from '../EvidenceList.tsx'
 import { useClusterLabel } from '../useClusterLabel.ts'
 
@@ -20,28 +20,28 @@ const FIX_LABELS: Readonly<Record<string, string>> = {
   delete_snapshot: 'Delete snapshot',
 }
 
-function useFindingDecision(id: string, state: 'accepted' | 'dismissed') {
+function useRecommendationDecision(id: string, state: 'accepted' | 'dismissed') {
   const client = useQueryClient()
   return useMutation({
-    mutationFn: (reason: string | null) => decideFinding(id, state, reason),
-    onSuccess: () => client.invalidateQueries({ queryKey: ['findings'] }),
+    mutationFn: (reason: string | null) => decideRecommendation(id, state, reason),
+    onSuccess: () => client.invalidateQueries({ queryKey: ['recommendations'] }),
   })
 }
 
 interface Props {
   /** The page's cluster. Empty for all clusters. */
   readonly scope: string
-  readonly finding: Finding
+  readonly recommendation: Recommendation
 }
 
 function Row({
   scope,
-  finding,
+  recommendation,
   status,
   fixes,
   children,
 }: Props & { readonly status: string; readonly fixes?: ReactNode; readonly children: ReactNode }) {
-  const { cluster, target, summary, evidence } = finding
+  const { cluster, target, summary, evidence } = recommendation
   const clusterLabel = useClusterLabel(scope, cluster)
   return (
     <li className="problem">
@@ -60,10 +60,10 @@ function Row({
           </details>
         )}
         {fixes}
-        {finding.state !== 'dismissed' && (
+        {recommendation.state !== 'dismissed' && (
           <FixCommands
-            commands={finding.commands}
-            collapsed={Boolean(finding.proposal ?? finding.proposals?.[0])}
+            commands={recommendation.commands}
+            collapsed={Boolean(recommendation.proposal ?? recommendation.proposals?.[0])}
           />
         )}
       </div>
@@ -72,18 +72,20 @@ function Row({
   )
 }
 
-export function RecommendationRow({ scope, finding }: Props) {
-  const { id, cluster, proposal, proposals = [], state } = finding
+export function RecommendationRow({ scope, recommendation }: Props) {
+  const { id, cluster, proposal, proposals = [], state } = recommendation
   const isScoped = useIsScopedUser()
   const canManage = useHasRole('operator') && !isScoped
-  const acknowledge = useFindingDecision(id, 'accepted')
+  const acknowledge = useRecommendationDecision(id, 'accepted')
   const [isIgnoring, setIgnoring] = useState(false)
   return (
     <Row
       scope={scope}
-      finding={finding}
+      recommendation={recommendation}
       status={
-        state === 'accepted' ? `Acknowledged by ${finding.by}` : `Found ${formatTimestamp(finding.foundAt)}`
+        state === 'accepted'
+          ? `Acknowledged by ${recommendation.by}`
+          : `Found ${formatTimestamp(recommendation.foundAt)}`
       }
       fixes={
         canManage &&
@@ -113,20 +115,20 @@ export function RecommendationRow({ scope, finding }: Props) {
             Ignore…
           </button>
           <ErrorMessage error={acknowledge.error} />
-          {isIgnoring && <IgnoreDialog finding={finding} onClose={() => setIgnoring(false)} />}
+          {isIgnoring && <IgnoreDialog recommendation={recommendation} onClose={() => setIgnoring(false)} />}
         </>
       )}
     </Row>
   )
 }
 
-export function IgnoredRecommendationRow({ scope, finding }: Props) {
-  const { id, by, reason } = finding
+export function IgnoredRecommendationRow({ scope, recommendation }: Props) {
+  const { id, by, reason } = recommendation
   const isScoped = useIsScopedUser()
   const canManage = useHasRole('operator') && !isScoped
-  const restore = useFindingDecision(id, 'accepted')
+  const restore = useRecommendationDecision(id, 'accepted')
   return (
-    <Row scope={scope} finding={finding} status={`Ignored by ${by}: ${reason}`}>
+    <Row scope={scope} recommendation={recommendation} status={`Ignored by ${by}: ${reason}`}>
       {canManage && (
         <>
           <button
@@ -145,14 +147,14 @@ export function IgnoredRecommendationRow({ scope, finding }: Props) {
 }
 
 interface IgnoreProps {
-  readonly finding: Finding
+  readonly recommendation: Recommendation
   readonly noun?: 'recommendation' | 'problem'
   readonly onClose: () => void
 }
 
-export function IgnoreDialog({ finding, noun = 'recommendation', onClose }: IgnoreProps) {
+export function IgnoreDialog({ recommendation, noun = 'recommendation', onClose }: IgnoreProps) {
   const [reason, setReason] = useState('')
-  const ignore = useFindingDecision(finding.id, 'dismissed')
+  const ignore = useRecommendationDecision(recommendation.id, 'dismissed')
   return (
     <TitledDialog title={`Ignore this ${noun}?`} onClose={onClose}>
       <Form
@@ -163,7 +165,7 @@ export function IgnoreDialog({ finding, noun = 'recommendation', onClose }: Igno
         onSubmit={() => ignore.mutate(reason, { onSuccess: onClose })}
         onCancel={onClose}
       >
-        <p>{finding.summary}</p>
+        <p>{recommendation.summary}</p>
         <Field
           label="Reason"
           value={reason}

@@ -9,7 +9,7 @@ import { ProblemControls } from '../ProblemControls.tsx'
 import { RecommendationsPanel } from './RecommendationsPanel.tsx'
 
 const summary = 'ci has no backup.'
-const finding = {
+const recommendation = {
   id: 'f1',
   cluster: 'lab',
   target: 'guest/104',
@@ -24,9 +24,9 @@ const finding = {
   by: 'admin',
   foundAt: '2026-06-01T07:00:00Z',
 }
-const findings = (changes: object) => ({
+const recommendations = (changes: object) => ({
   status: 200,
-  body: { reports: [], items: [{ ...finding, ...changes }] },
+  body: { reports: [], items: [{ ...recommendation, ...changes }] },
 })
 
 /** The test DOM does not toggle a `details` element on a click. */
@@ -39,9 +39,12 @@ async function expand(title: string) {
 beforeEach(() => useSessionStore.setState({ role: 'operator' }))
 afterEach(() => vi.unstubAllGlobals())
 
-it('shows who acknowledged a finding', async () => {
+it('shows who acknowledged a recommendation', async () => {
   mockFetch({
-    'GET /api/findings?cluster=lab': [findings({ state: 'new' }), findings({ state: 'accepted' })],
+    'GET /api/findings?cluster=lab': [
+      recommendations({ state: 'new' }),
+      recommendations({ state: 'accepted' }),
+    ],
     'POST /api/findings/f1/decide': { status: 200, body: {} },
   })
   renderWithProviders(<RecommendationsPanel cluster="lab" />)
@@ -50,9 +53,9 @@ it('shows who acknowledged a finding', async () => {
   expect(await screen.findByText('Acknowledged by admin')).toBeTruthy()
 })
 
-it('labels a fix with its action and links to the cluster of the finding', async () => {
+it('labels a fix with its action and links to the cluster of the recommendation', async () => {
   const proposal = { tool: 'backup_guest', arguments: '{"guest":104}', description: 'Back up ci (104)' }
-  mockFetch({ 'GET /api/findings': findings({ state: 'new', proposal }) })
+  mockFetch({ 'GET /api/findings': recommendations({ state: 'new', proposal }) })
   renderWithProviders(<RecommendationsPanel cluster="" />)
   await expand('No recent backup')
   expect(await screen.findByRole('button', { name: 'Back up now' })).toBeTruthy()
@@ -61,7 +64,7 @@ it('labels a fix with its action and links to the cluster of the finding', async
 
 it('lists one line per kind, most important first', async () => {
   const others = Array.from({ length: 7 }, (_, i) => ({
-    ...finding,
+    ...recommendation,
     id: `o${i}`,
     kind: `k${i}`,
     title: `Kind ${i}`,
@@ -70,7 +73,7 @@ it('lists one line per kind, most important first', async () => {
   }))
   const items = [
     ...others,
-    ...Array.from({ length: 30 }, (_, i) => ({ ...finding, id: `b${i}`, state: 'new' })),
+    ...Array.from({ length: 30 }, (_, i) => ({ ...recommendation, id: `b${i}`, state: 'new' })),
   ]
   mockFetch({ 'GET /api/findings?cluster=lab': { status: 200, body: { reports: [], items } } })
   const { container } = renderWithProviders(<RecommendationsPanel cluster="lab" />)
@@ -89,8 +92,8 @@ it('lists one line per kind, most important first', async () => {
 
 it('shows a cluster without backups as one problem, which can be ignored', async () => {
   const problem = { id: 'p1', cluster: 'lab', kind: 'no-backups', title: 'No backups', silencedUntil: null }
-  const noJob = { ...finding, id: 'f2', kind: 'backup-no-job', title: 'No backup job is enabled' }
-  const items = [finding, noJob].map((item) => ({ ...item, state: 'new' }))
+  const noJob = { ...recommendation, id: 'f2', kind: 'backup-no-job', title: 'No backup job is enabled' }
+  const items = [recommendation, noJob].map((item) => ({ ...item, state: 'new' }))
   mockFetch({
     'GET /api/findings?cluster=lab': { status: 200, body: { reports: [], items } },
     'GET /api/problems?cluster=lab&state=open': { status: 200, body: { items: [problem], count: 1 } },

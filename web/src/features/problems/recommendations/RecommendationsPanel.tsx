@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { Panel } from '../../../components/layout/Panel.tsx'
 import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
 import { QueryBoundary } from '../../../components/status/QueryBoundary.tsx'
-import type { Finding, HealthScanReport } from '../../../contract/rest.gen.ts'
+import type { HealthScanReport, Recommendation } from '../../../contract/rest.gen.ts'
 import { formatCount, formatTimestamp, formatUsd } from '../../../lib/format.ts'
 import { useHasRole, useIsScopedUser } from '../../auth/store.ts'
 import { runHealthCheck } from '../api.ts'
@@ -13,7 +13,7 @@ import { useProblems } from '../useProblems.ts'
 import { groupByKind } from './groupByKind.ts'
 import { RecommendationGroup } from './RecommendationGroup.tsx'
 import { IgnoredRecommendationRow } from './RecommendationRow.tsx'
-import { isFindingOf, useFindings } from './useFindings.ts'
+import { isRecommendationOf, useRecommendations } from './useRecommendations.ts'
 
 const INITIAL_GROUPS = 6
 
@@ -21,8 +21,8 @@ const INITIAL_GROUPS = 6
 export function RecommendationsPanel({ cluster }: { readonly cluster: string }) {
   const isScoped = useIsScopedUser()
   const canManage = useHasRole('operator') && !isScoped
-  const findings = useFindings(cluster)
-  const reportVersion = `${cluster} ${findings.data?.reports.map(({ at }) => at).join() ?? ''}`
+  const recommendations = useRecommendations(cluster)
+  const reportVersion = `${cluster} ${recommendations.data?.reports.map(({ at }) => at).join() ?? ''}`
   // The check has finished when the reports differ from those shown at its start.
   const check = useMutation({ mutationFn: (_versionAtStart: string) => runHealthCheck() })
   const runButton = (
@@ -45,7 +45,7 @@ export function RecommendationsPanel({ cluster }: { readonly cluster: string }) 
       {check.isSuccess && check.variables === reportVersion && (
         <p role="status">The health check is running…</p>
       )}
-      <QueryBoundary subject="recommendations" query={findings}>
+      <QueryBoundary subject="recommendations" query={recommendations}>
         {({ items, reports }) => (
           <>
             {reports.length === 0 && <p className="dim">No health check has run yet</p>}
@@ -62,23 +62,26 @@ export function RecommendationsPanel({ cluster }: { readonly cluster: string }) 
 
 interface ListProps {
   readonly scope: string
-  readonly items: readonly Finding[]
+  readonly items: readonly Recommendation[]
   readonly hasRun: boolean
 }
 
 function Recommendations({ scope, items, hasRun }: ListProps) {
   const [showAll, setShowAll] = useState(false)
   const problems = useProblems(scope).data?.items ?? []
-  const isProblem = (finding: Finding) => problems.some((problem) => isFindingOf(finding, problem))
-  const groups = groupByKind(items.filter((finding) => finding.state !== 'dismissed' && !isProblem(finding)))
+  const isProblem = (recommendation: Recommendation) =>
+    problems.some((problem) => isRecommendationOf(recommendation, problem))
+  const groups = groupByKind(
+    items.filter((recommendation) => recommendation.state !== 'dismissed' && !isProblem(recommendation)),
+  )
   const ignored = items.filter(({ state }) => state === 'dismissed')
   const shown = showAll ? groups : groups.slice(0, INITIAL_GROUPS)
   return (
     <>
       {hasRun && groups.length === 0 && <p className="dim">No recommendations</p>}
       <ul>
-        {shown.map(({ kind, findings }) => (
-          <RecommendationGroup key={kind} scope={scope} findings={findings} />
+        {shown.map(({ kind, recommendations }) => (
+          <RecommendationGroup key={kind} scope={scope} recommendations={recommendations} />
         ))}
       </ul>
       {shown.length < groups.length && (
@@ -89,8 +92,12 @@ function Recommendations({ scope, items, hasRun }: ListProps) {
       {ignored.length > 0 && (
         <CollapsedSection title={`Ignored (${ignored.length})`}>
           <ul>
-            {ignored.map((finding) => (
-              <IgnoredRecommendationRow key={finding.id} scope={scope} finding={finding} />
+            {ignored.map((recommendation) => (
+              <IgnoredRecommendationRow
+                key={recommendation.id}
+                scope={scope}
+                recommendation={recommendation}
+              />
             ))}
           </ul>
         </CollapsedSection>

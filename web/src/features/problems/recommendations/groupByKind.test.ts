@@ -1,24 +1,29 @@
 import { expect, it } from 'vitest'
-import type { Finding } from '../../../contract/rest.gen.ts'
+import type { Recommendation } from '../../../contract/rest.gen.ts'
 import { groupByKind } from './groupByKind.ts'
 
-const buildFinding = (kind: string, rank: number, group: string | null) => ({ kind, rank, group }) as Finding
+const buildRecommendation = (kind: string, rank: number, group: string | null) =>
+  ({ kind, rank, group }) as Recommendation
 
-const getKinds = (findings: readonly Finding[]) =>
-  groupByKind(findings).map((entry) => entry.findings.map(({ kind }) => kind))
+const getKinds = (recommendations: readonly Recommendation[]) =>
+  groupByKind(recommendations).map((entry) => entry.recommendations.map(({ kind }) => kind))
 
-it('joins the kinds of one group, with the most important finding first', () => {
-  const findings = [
-    buildFinding('backup-guest-no-job', 5, 'backup'),
-    buildFinding('old-snapshot', 3, 'old-snapshot'),
-    buildFinding('no-backup', 1, 'backup'),
+it('joins the kinds of one group, with the most important recommendation first', () => {
+  const recommendations = [
+    buildRecommendation('backup-guest-no-job', 5, 'backup'),
+    buildRecommendation('old-snapshot', 3, 'old-snapshot'),
+    buildRecommendation('no-backup', 1, 'backup'),
   ]
 
-  expect(getKinds(findings)).toEqual([['no-backup', 'backup-guest-no-job'], ['old-snapshot']])
+  expect(getKinds(recommendations)).toEqual([['no-backup', 'backup-guest-no-job'], ['old-snapshot']])
 })
 
-it('groups findings without a group by their kind', () => {
-  const findings = [buildFinding('a', 1, null), buildFinding('b', 2, null), buildFinding('a', 3, null)]
+it('groups recommendations without a group by their kind', () => {
+  const recommendations = [
+    buildRecommendation('a', 1, null),
+    buildRecommendation('b', 2, null),
+    buildRecommendation('a', 3, null),
+  ]
 
-  expect(getKinds(findings)).toEqual([['a', 'a'], ['b']])
+  expect(getKinds(recommendations)).toEqual([['a', 'a'], ['b']])
 })

@@ -1,24 +1,28 @@
-import type { Finding } from '../../../contract/rest.gen.ts'
+import type { Recommendation } from '../../../contract/rest.gen.ts'
 
-/** The findings with one remedy. The most important one gives the title, impact and fix. */
-export interface Recommendation {
+/** The recommendations with one remedy. The most important one gives the title, impact and fix. */
+export interface KindGroup {
   readonly kind: string
-  readonly findings: readonly [Finding, ...Finding[]]
+  readonly recommendations: readonly [Recommendation, ...Recommendation[]]
 }
 
-/** Most important first. Among equals, the kind with more findings comes first. */
-export function groupByKind(findings: readonly Finding[]): Recommendation[] {
-  const groups = new Map<string, [Finding, ...Finding[]]>()
-  for (const finding of findings.toSorted((a, b) => a.rank - b.rank)) {
-    const key = finding.group ?? finding.kind
+/** Most important first. Among equals, the kind with more recommendations comes first. */
+export function groupByKind(recommendations: readonly Recommendation[]): KindGroup[] {
+  const groups = new Map<string, [Recommendation, ...Recommendation[]]>()
+  for (const recommendation of recommendations.toSorted((a, b) => a.rank - b.rank)) {
+    const key = recommendation.group ?? recommendation.kind
     const group = groups.get(key)
     if (group) {
-      group.push(finding)
+      group.push(recommendation)
     } else {
-      groups.set(key, [finding])
+      groups.set(key, [recommendation])
     }
   }
   return [...groups]
-    .map(([kind, group]) => ({ kind, findings: group }))
-    .sort((a, b) => a.findings[0].rank - b.findings[0].rank || b.findings.length - a.findings.length)
+    .map(([kind, group]) => ({ kind, recommendations: group }))
+    .sort(
+      (a, b) =>
+        a.recommendations[0].rank - b.recommendations[0].rank ||
+        b.recommendations.length - a.recommendations.length,
+    )
 }

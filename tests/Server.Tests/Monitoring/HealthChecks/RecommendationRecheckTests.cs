@@ -3,16 +3,16 @@ using Jarvis.Server.Monitoring.HealthChecks;
 
 namespace Jarvis.Server.Tests.Monitoring.HealthChecks;
 
-public sealed class FindingRecheckTests
+public sealed class RecommendationRecheckTests
 {
     [Theory]
     [InlineData("create_backup_job", true)]
     [InlineData("update_backup_job", true)]
     [InlineData("add_to_backup_job", true)]
     [InlineData("start_vm", false)]
-    public void A_changed_backup_job_can_fix_a_finding_that_does_not_propose_it(string tool, bool expected)
+    public void A_changed_backup_job_can_fix_a_recommendation_that_does_not_propose_it(string tool, bool expected)
     {
-        var finding = new Finding
+        var recommendation = new Recommendation
         {
             Id = "1",
             Kind = "backup-guest-no-job",
@@ -20,7 +20,7 @@ public sealed class FindingRecheckTests
             Target = "cluster",
             Summary = "Not in any backup job: 10 guests.",
             Rank = 4,
-            State = FindingState.New,
+            State = RecommendationState.New,
             FoundAt = AuditFixture.Now,
         };
         var action = new ActionRecord
@@ -33,6 +33,6 @@ public sealed class FindingRecheckTests
             StartedAt = AuditFixture.Now,
         };
 
-        Assert.Equal(expected, FindingRecheckWorker.MayFix(action, finding));
+        Assert.Equal(expected, RecommendationRecheckWorker.MayFix(action, recommendation));
     }
 }

@@ -9,10 +9,10 @@ using Jarvis.Server.Platform.Formatting;
 namespace Jarvis.Server.Backups.Alerts;
 
 /// <summary>
-/// Recommends protecting the last backup of a guest whose ID another one has now. The finding is the cluster's, because
+/// Recommends protecting the last backup of a guest whose ID another one has now. The recommendation is the cluster's, because
 /// the users of the later guest may not see these backups.
 /// </summary>
-internal static class EarlierGuestBackupFinding
+internal static class EarlierGuestBackupRecommendation
 {
     public const string Kind = "backup-earlier-guest";
     private const int MaxListed = 25;
@@ -25,13 +25,13 @@ internal static class EarlierGuestBackupFinding
         if (atRisk.Count > 0)
         {
             var listed = atRisk.Take(MaxListed).ToList();
-            scan.AddFinding(
+            scan.AddRecommendation(
                 Kind,
                 ResourceRef.Cluster,
                 $"Pruning can delete the last backup of {Plural.Format(atRisk.Count, "earlier guest")} whose ID is in use again.",
                 [.. listed.Select(file => new Evidence("backup", file.VolumeId))]
             );
-            scan.Findings[^1] = scan.Findings[^1] with { Proposals = listed.ConvertAll(CreateFix) };
+            scan.Recommendations[^1] = scan.Recommendations[^1] with { Proposals = listed.ConvertAll(CreateFix) };
         }
 
         IEnumerable<BackupFile> ListAtRisk(GuestView guest)

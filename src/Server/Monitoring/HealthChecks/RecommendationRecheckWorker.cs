@@ -7,14 +7,14 @@ using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Monitoring.HealthChecks;
 
-/// <summary>Updates a cluster's findings after a run of a tool that may have fixed one, so that it disappears.</summary>
-internal sealed class FindingRecheckWorker(
+/// <summary>Updates a cluster's recommendations after a run of a tool that may have fixed one, so that it disappears.</summary>
+internal sealed class RecommendationRecheckWorker(
     EventLog events,
     LiveClusters clusters,
     HealthScanWorker scans,
     TimeProvider time,
     WorkerSupervisor supervisor
-) : EventConsumer(events, supervisor, "checks of fixed findings")
+) : EventConsumer(events, supervisor, "checks of fixed recommendations")
 {
     private readonly Dictionary<string, DateTimeOffset> _checkedAt = new(StringComparer.Ordinal);
 
@@ -29,9 +29,9 @@ internal sealed class FindingRecheckWorker(
         }
 
         var keys = scans
-            .Findings.Open.Where(finding => finding.State is not FindingState.Dismissed)
-            .Where(finding => action.MayBeIn(finding.Cluster) && MayFix(action, finding))
-            .Select(finding => finding.Cluster)
+            .Recommendations.Open.Where(recommendation => recommendation.State is not RecommendationState.Dismissed)
+            .Where(recommendation => action.MayBeIn(recommendation.Cluster) && MayFix(action, recommendation))
+            .Select(recommendation => recommendation.Cluster)
             .Distinct();
         foreach (var cluster in keys.Select(clusters.Find).OfType<LiveCluster>().ToList())
         {
@@ -48,10 +48,12 @@ internal sealed class FindingRecheckWorker(
         }
     }
 
-    internal static bool MayFix(ActionRecord action, Finding finding)
+    internal static bool MayFix(ActionRecord action, Recommendation recommendation)
     {
-        var isProposed = finding.Proposals.Prepend(finding.Proposal).Any(call => call?.Tool == action.Tool);
-        var isAffected = finding.Target == ResourceRef.Cluster || action.Affects(finding.Target);
-        return (isProposed && isAffected) || ToolFacts.Get(action.Tool).Has(ToolTraits.RechecksFindings);
+        var isProposed = recommendation
+            .Proposals.Prepend(recommendation.Proposal)
+            .Any(call => call?.Tool == action.Tool);
+        var isAffected = recommendation.Target == ResourceRef.Cluster || action.Affects(recommendation.Target);
+        return (isProposed && isAffected) || ToolFacts.Get(action.Tool).Has(ToolTraits.RechecksRecommendations);
     }
 }

@@ -10,47 +10,47 @@ using Microsoft.AspNetCore.Mvc;
 namespace Jarvis.Server.Monitoring.HealthChecks;
 
 /// <summary>
-/// The unfixed findings, most important first, and each cluster's latest report. <c>lastCheckAt</c> is when the last health
+/// The unfixed recommendations, most important first, and each cluster's latest report. <c>lastCheckAt</c> is when the last health
 /// check finished, or null before the first.
 /// </summary>
-public sealed record FindingPage(
-    IReadOnlyList<Finding> Items,
+public sealed record RecommendationPage(
+    IReadOnlyList<Recommendation> Items,
     DateTimeOffset? LastCheckAt,
     IReadOnlyList<HealthScanReport> Reports
 );
 
-/// <summary>A decision on a finding. The reason for a dismissal is stored.</summary>
-public sealed record FindingDecision(FindingState State, [property: MaxLength(300)] string? Reason);
+/// <summary>A decision on a recommendation. The reason for a dismissal is stored.</summary>
+public sealed record RecommendationDecision(RecommendationState State, [property: MaxLength(300)] string? Reason);
 
-/// <summary>Endpoints for health checks and their findings.</summary>
-internal static class FindingsApi
+/// <summary>Endpoints for health checks and their recommendations.</summary>
+internal static class RecommendationsApi
 {
-    public static void MapFindingsApi(this IEndpointRouteBuilder app)
+    public static void MapRecommendationsApi(this IEndpointRouteBuilder app)
     {
-        var findings = app.MapGroup("/api/findings")
+        var recommendations = app.MapGroup("/api/findings")
             .WithTags("Monitoring")
             .AddEndpointFilter(AlertsApi.HandleStoreErrorsAsync)
             .WithMetadata(new RequestSizeLimitAttribute(8 * 1024))
             .ProducesProblem(503);
-        findings
+        recommendations
             .MapGet("", ListAsync)
             .AllowScoped()
             .RequireAuthorization("viewer")
-            .WithSummary("Lists the open findings of the latest health checks.");
-        findings
+            .WithSummary("Lists the open recommendations of the latest health checks.");
+        recommendations
             .MapPost("/{id}/decide", DecideAsync)
             .RequireAuthorization("operator")
             .ProducesProblem(400)
             .ProducesProblem(404)
-            .WithSummary("Accepts or dismisses a finding.");
-        findings
+            .WithSummary("Accepts or dismisses a recommendation.");
+        recommendations
             .MapPost("/round", StartScan)
             .RequireAuthorization("operator")
             .ProducesProblem(409)
             .WithSummary("Starts a health check now.");
     }
 
-    private static async Task<Ok<FindingPage>> ListAsync(
+    private static async Task<Ok<RecommendationPage>> ListAsync(
         HealthScanWorker scanWorker,
         HealthScanReporter reports,
         LiveClusters clusters,
@@ -58,8 +58,8 @@ internal static class FindingsApi
         CancellationToken cancellationToken
     )
     {
-        // Loads the stored findings if no health check has run since the start.
-        await scanWorker.Findings.TryCatchUpAsync(cancellationToken);
+        // Loads the stored recommendations if no health check has run since the start.
+        await scanWorker.Recommendations.TryCatchUpAsync(cancellationToken);
         List<HealthScanReport> latestReports = [];
         foreach (var liveCluster in clusters.All.Where(c => (cluster is null || c.Key == cluster) && c.CanSeeAll()))
         {
@@ -69,12 +69,12 @@ internal static class FindingsApi
             }
         }
 
-        await scanWorker.Findings.WaitForWritesAsync(cancellationToken);
+        await scanWorker.Recommendations.WaitForWritesAsync(cancellationToken);
         return TypedResults.Ok(
-            new FindingPage(
+            new RecommendationPage(
                 [
                     .. scanWorker
-                        .Findings.Open.Where(f => cluster is null || f.Cluster == cluster)
+                        .Recommendations.Open.Where(f => cluster is null || f.Cluster == cluster)
                         .OrderBy(f => f.State)
                         .ThenBy(f => f.Rank)
                         .ThenBy(f => f.FoundAt)
@@ -86,22 +86,24 @@ internal static class FindingsApi
         );
     }
 
-    private static async Task<Results<Ok<Finding>, ProblemHttpResult>> DecideAsync(
+    private static async Task<Results<Ok<Recommendation>, ProblemHttpResult>> DecideAsync(
         string id,
-        FindingDecision decision,
+        RecommendationDecision decision,
         HealthScanWorker scanWorker,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
     )
     {
-        if (decision.State is not (FindingState.Accepted or FindingState.Dismissed))
+        if (decision.State is not (RecommendationState.Accepted or RecommendationState.Dismissed))
         {
-            return ApiError.BadRequest("FINDING_STATE", "state must be accepted or dismissed.").ToProblem();
+            return ApiError.BadRequest("RECOMMENDATION_STATE", "state must be accepted or dismissed.").ToProblem();
         }
 
-        if (decision.State is FindingState.Dismissed && string.IsNullOrWhiteSpace(decision.Reason))
+        if (decision.State is RecommendationState.Dismissed && string.IsNullOrWhiteSpace(decision.Reason))
         {
-            return ApiError.BadRequest("FINDING_REASON", "A reason is required to dismiss a finding.").ToProblem();
+            return ApiError
+                .BadRequest("RECOMMENDATION_REASON", "A reason is required to dismiss a recommendation.")
+                .ToProblem();
         }
 
         return
@@ -114,7 +116,9 @@ internal static class FindingsApi
             )
                 is { } updated
             ? TypedResults.Ok(updated)
-            : ApiError.NotFound("FINDING_UNKNOWN", "The finding does not exist or has been fixed.").ToProblem();
+            : ApiError
+                .NotFound("RECOMMENDATION_UNKNOWN", "The recommendation does not exist or has been fixed.")
+                .ToProblem();
     }
 
     private static Results<Accepted, ProblemHttpResult> StartScan(HealthScanWorker scanWorker) =>

@@ -1,0 +1,91 @@
+using System.Text.Json.Serialization;
+using Jarvis.Server.Clusters.KnownErrors;
+using Jarvis.Server.Events;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Storage;
+
+namespace Jarvis.Server.Monitoring.HealthChecks;
+
+/// <summary>A risk that a health check has found. Unlike an alert, it does not mean that something is broken.</summary>
+public sealed record Recommendation : IProjectedEntry<Recommendation>
+{
+    /// <summary>A unique ID of 1 to 64 characters that is never reused.</summary>
+    public required string Id { get; init; }
+
+    /// <summary>The type of recommendation, such as <c>no-backup</c>.</summary>
+    public required string Kind { get; init; }
+    public required string Cluster { get; init; }
+
+    /// <summary><c>cluster</c>, <c>node/NAME</c>, <c>storage/ID</c> or <c>guest/VMID</c>.</summary>
+    public required string Target { get; init; }
+
+    /// <summary>A one-sentence description for users.</summary>
+    public required string Summary { get; init; }
+
+    /// <summary>The evidence for the recommendation.</summary>
+    public IReadOnlyList<Evidence> Evidence { get; init; } = [];
+
+    /// <summary>The kind of recommendation in a few words. Null for a kind that this version does not know.</summary>
+    public string? Title => RecommendationKind.All.GetValueOrDefault(Kind)?.Title;
+
+    /// <summary>Why the recommendation matters. Null for a kind that this version does not know.</summary>
+    public string? Impact => RecommendationKind.All.GetValueOrDefault(Kind)?.Impact;
+
+    /// <summary>How to fix the recommendation. Null for a kind that this version does not know.</summary>
+    public string? Fix => RecommendationKind.All.GetValueOrDefault(Kind)?.Fix;
+
+    /// <summary>Recommendations with one remedy have the same group, and are shown together.</summary>
+    public string Group => RecommendationKind.All.GetValueOrDefault(Kind)?.Group ?? Kind;
+
+    /// <summary>The priority, from 1 (highest) to 9 (lowest).</summary>
+    public required int Rank { get; init; }
+
+    /// <summary>The tool call that would fix it, if there is one.</summary>
+    public ProposedCall? Proposal { get; init; }
+
+    /// <summary>The fixes of a recommendation that needs several, one for each guest or disk. <see cref="Proposal"/> is then null.</summary>
+    public IReadOnlyList<ProposedCall> Proposals
+    {
+        get => field ?? [];
+        init;
+    }
+
+    /// <summary>Commands that fix the recommendation or show its cause, with the real names filled in.</summary>
+    public IReadOnlyList<FixCommand> Commands
+    {
+        get => field ?? [];
+        init;
+    }
+    public required RecommendationState State { get; init; }
+    public required DateTimeOffset FoundAt { get; init; }
+    public string? By { get; init; }
+
+    /// <summary>The reason given for dismissing the recommendation.</summary>
+    public string? Reason { get; init; }
+
+    /// <summary>A dismissed recommendation stays open, so that the next health check does not report it again.</summary>
+    [JsonIgnore]
+    public bool IsOpen => State is not RecommendationState.Fixed;
+
+    public Recommendation? Shrink() =>
+        Evidence.Count == 0
+            ? null
+            : this with
+            {
+                Evidence = [.. Evidence.Take(Evidence.Count / 2)],
+                Proposals = [.. Proposals.Take(Proposals.Count / 2)],
+                Commands = [.. Commands.Take(Commands.Count / 2)],
+            };
+
+    DateTimeOffset IProjectedEntry<Recommendation>.GetOpenedAt() => FoundAt;
+}
+
+[JsonConverter(typeof(CamelCaseEnumConverter<RecommendationState>))]
+public enum RecommendationState
+{
+    New,
+    Accepted,
+    Dismissed,
+    Fixed,
+}

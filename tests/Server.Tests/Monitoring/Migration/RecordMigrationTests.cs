@@ -1,0 +1,89 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Jarvis.Server.Events;
+using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Problems;
+using Jarvis.Server.Tests.Cli;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Jarvis.Server.Tests.Monitoring.Migration;
+
+public sealed class RecordMigrationTests : IDisposable
+{
+    private readonly TestFolder _folder = new();
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    public void Dispose() => _folder.Dispose();
+
+    [Fact]
+    public async Task Each_old_record_gets_one_new_event_and_the_alert_gets_the_silence_of_its_incident()
+    {
+        var until = new DateTimeOffset(2099, 1, 1, 0, 0, 0, TimeSpan.Zero);
+        Evidence state = new("state", "stopped", "running");
+        var oldAlert = OldRecordConverterTests.CreateAlert("guest-crashed", state);
+        var oldIncident = OldRecordConverterTests.CreateIncident(state, new("guest agent", "answered"));
+        oldAlert["clearedAt"] = oldAlert["raisedAt"]!.DeepClone();
+        oldIncident["resolvedAt"] = oldIncident["openedAt"]!.DeepClone();
+        oldIncident["acknowledgedBy"] = "anna";
+        oldIncident["silencedUntil"] = until;
+        await using (var server = await StartAsync())
+        {
+            await LoadAsync(server);
+            await AppendAsync(server, "alert.cleared", oldAlert);
+            await AppendAsync(server, "incident.resolved", oldIncident);
+        }
+
+        for (var start = 0; start < 2; start++)
+        {
+            await using var server = await StartAsync();
+            await LoadAsync(server);
+
+            var problem = (
+                await server.Services.GetRequiredService<ProblemService>().FindAsync("i", Cancellation)
+            )!.Problem;
+            Assert.Equal(("a", "anna", until), (problem.Id, problem.AcknowledgedBy, problem.SilencedUntil));
+            Assert.Equal([state with { Kind = EvidenceKind.State }], problem.Evidence);
+            var incident = await server
+                .Services.GetRequiredService<IncidentStore>()
+                .Entries.FindAsync("i", Cancellation);
+            Assert.Equal(("guest agent", true), (Assert.Single(incident!.Evidence).Label, incident.HadGuestAgent));
+            Assert.Equal(["alert.cleared", "alert.migrated"], await ListEventsAsync(server, "alert"));
+            Assert.Equal(["incident.resolved", "incident.migrated"], await ListEventsAsync(server, "incident"));
+        }
+
+        var rebuild = await CliRun.ExecuteAsync("rebuild", "--data", _folder.File("data"));
+        Assert.Equal(0, rebuild.Code);
+        Assert.DoesNotContain("did not match", rebuild.Output, StringComparison.Ordinal);
+    }
+
+    private Task<TestServer> StartAsync() => TestServer.StartAsync(data: _folder.File("data"));
+
+    private static async Task LoadAsync(TestServer server)
+    {
+        Assert.True(await server.Services.GetRequiredService<AlertStore>().Entries.TryCatchUpAsync(Cancellation));
+        Assert.True(await server.Services.GetRequiredService<IncidentStore>().Entries.TryCatchUpAsync(Cancellation));
+    }
+
+    private static async Task AppendAsync(TestServer server, string type, JsonObject data) =>
+        await server
+            .Services.GetRequiredService<EventLog>()
+            .AppendAsync(
+                new()
+                {
+                    Type = type,
+                    Severity = Severity.Info,
+                    Source = Source.Monitor,
+                    Summary = "Stored by an earlier release.",
+                    Data = JsonSerializer.SerializeToElement(data),
+                },
+                Cancellation
+            );
+
+    private static async Task<IEnumerable<string>> ListEventsAsync(TestServer server, string family)
+    {
+        var rows = await server.Services.GetRequiredService<EventLog>().ReadAfterAsync(0, family, 10, Cancellation);
+        return rows.Select(row => row.Event.Type);
+    }
+}
