@@ -92,11 +92,11 @@ public sealed partial record EventAudience(string? User, bool IsOperator, bool I
         };
     }
 
-    /// <summary>The arguments of a proposed fix come from a runbook, which only operators can read.</summary>
     /// <summary>The name of an API key in the summary of an event that has no data to word it from.</summary>
     [GeneratedRegex(@"\b(?:key|mcp):\S+")]
     private static partial Regex KeyActor { get; }
 
+    /// <summary>The arguments of a proposed fix come from a runbook, which only operators can read.</summary>
     private static JsonElement? HideFixArguments(JsonElement? data)
     {
         if (

@@ -7,6 +7,9 @@ public sealed record EventQuery
 {
     public const int MaxLimit = 1000;
 
+    /// <summary>Ends the type of an event that repeats a record in the current data format. Users see it only by type.</summary>
+    internal const string ConvertedSuffix = ".converted";
+
     /// <summary>Matches only lower IDs. This is the cursor returned with the previous page.</summary>
     public long? Before { get; init; }
 

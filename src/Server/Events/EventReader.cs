@@ -129,6 +129,12 @@ internal sealed class EventReader(SqliteFile file)
             where.Add($"(substr(type, 1, instr(type || '.', '.') - 1) NOT IN ({families}){isOwn})");
         }
 
+        // A conversion of stored data says nothing new, and would bury the recent events after an upgrade.
+        if (query.Audience is not null && query.Type is null)
+        {
+            where.Add($"+type NOT LIKE '%{EventQuery.ConvertedSuffix}'");
+        }
+
         // One UNION branch per value of an indexed column, each ordered by ID, so that SQLite sorts at most one page
         // per branch.
         var branches = new List<string> { "" };

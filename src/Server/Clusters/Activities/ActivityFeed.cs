@@ -58,10 +58,7 @@ internal sealed class ActivityFeed(
             history.CreateTaskLookup(actions)
         );
         var groups = HideDuplicateAlerts(page.Items)
-            .Where(row =>
-                query.Type is not null
-                || row.Event.Type is not ("incident.diagnosed" or "alert.migrated" or "incident.migrated")
-            )
+            .Where(row => query.Type is not null || row.Event.Type is not "incident.diagnosed")
             .Reverse()
             .Select(row => (Cause: grouper.FindCause(row), Row: row))
             .GroupBy(entry => entry.Cause.Id, StringComparer.Ordinal)

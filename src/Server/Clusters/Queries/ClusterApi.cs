@@ -23,6 +23,10 @@ internal static class ClusterApi
         api.MapGet("/clusters", ListClusters)
             .AllowScoped()
             .WithSummary("Lists the clusters that this server monitors.");
+        api.MapGet("/cluster", GetCluster)
+            .AllowScoped()
+            .Produces<ClusterResponse>()
+            .WithSummary("The full state of the only cluster.");
         api.MapGet("/cluster/at", GetClusterAt)
             .AllowScoped(ScopeAccess.WholeClusters)
             .WithSummary("The state of the only cluster at a past time, as far as it was recorded.");
@@ -49,7 +53,7 @@ internal static class ClusterApi
         [.. clusters.All.Select(ClusterListing.From)];
 
     private static async Task<IResult> GetCluster(
-        string key,
+        string? key,
         LiveClusters clusters,
         ClusterResponseWriter pages,
         HttpContext http

@@ -52,7 +52,7 @@ internal sealed class IncidentNotifier(AlertStore alerts, IncidentStore incident
             Part = incident.Alerts[0],
             HasDetailsPage = true,
             Rank = ProblemKind.Get(incident.Kind).Rank,
-            Title = incident.Summary,
+            Title = HasFurtherCause(alert, incident) ? alert!.Summary : incident.Summary,
             Incident = true,
             Text = Describe(row.Event, incident, evidence),
             IsResolved = row.Event.Type is "incident.resolved",
@@ -75,6 +75,10 @@ internal sealed class IncidentNotifier(AlertStore alerts, IncidentStore incident
             }
             : notification;
     }
+
+    /// <summary>The incident's summary names only the causes that it was opened for.</summary>
+    private static bool HasFurtherCause(Alert? alert, Incident incident) =>
+        incident is { IsOpen: true, CauseKeys: { } known } && alert?.CauseKeys?.Except(known).Any() is true;
 
     private static string Describe(NewEvent step, Incident incident, IReadOnlyList<Evidence> evidence)
     {

@@ -46,8 +46,10 @@ internal sealed class RecordMigration(AppDb db, EventLog events) : IDisposable
             stored => OldAlertConverter.Convert(stored.Record, stored.Json)
         );
         List<Incident> incidents = [];
+        HashSet<string> seenAlerts = [];
         foreach (var (incident, json) in await ReadAsync(IncidentStore.Projection, cancellationToken))
         {
+            var isNewest = seenAlerts.Add(incident.Alerts[0]);
             if (!OldIncidentConverter.IsOld(json))
             {
                 continue;
@@ -55,7 +57,9 @@ internal sealed class RecordMigration(AppDb db, EventLog events) : IDisposable
 
             var alert = alerts.GetValueOrDefault(incident.Alerts[0]);
             incidents.Add(OldIncidentConverter.Convert(incident, json, alert));
-            if (alert is not null)
+
+            // An alert that has outlasted its incident holds what users have set since.
+            if (alert is not null && isNewest && (incident.IsOpen || !alert.IsOpen))
             {
                 alerts[alert.Id] = OldIncidentConverter.MoveAttention(json, alert);
             }

@@ -76,7 +76,7 @@ internal sealed record Projection<T>(string Family, JsonTypeInfo<T> TypeInfo)
     public T Parse(string data) => JsonSerializer.Deserialize(data, TypeInfo)!;
 
     /// <summary>The type of the events that store a record in a new form. They are not news for anyone.</summary>
-    public string MigratedType => $"{Family}.migrated";
+    public string MigratedType => Family + EventQuery.ConvertedSuffix;
 
     /// <summary>Returns the record after the change that an event reports. Null if it reports no change of this family.</summary>
     /// <exception cref="JsonException">The event's data is not such a record.</exception>

@@ -49,13 +49,40 @@ public sealed class RecordMigrationTests : IDisposable
                 .Services.GetRequiredService<IncidentStore>()
                 .Entries.FindAsync("i", Cancellation);
             Assert.Equal(("guest agent", true), (Assert.Single(incident!.Evidence).Label, incident.HadGuestAgent));
-            Assert.Equal(["alert.cleared", "alert.migrated"], await ListEventsAsync(server, "alert"));
-            Assert.Equal(["incident.resolved", "incident.migrated"], await ListEventsAsync(server, "incident"));
+            Assert.Equal(["alert.cleared", "alert.converted"], await ListEventsAsync(server, "alert"));
+            Assert.Equal(["incident.resolved", "incident.converted"], await ListEventsAsync(server, "incident"));
         }
 
         var rebuild = await CliRun.ExecuteAsync("rebuild", "--data", _folder.File("data"));
         Assert.Equal(0, rebuild.Code);
         Assert.DoesNotContain("did not match", rebuild.Output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_open_alert_keeps_its_silence_after_its_incident_has_ended_and_the_conversion_is_not_listed()
+    {
+        var until = new DateTimeOffset(2099, 1, 1, 0, 0, 0, TimeSpan.Zero);
+        var oldAlert = OldRecordConverterTests.CreateAlert("guest-crashed");
+        var oldIncident = OldRecordConverterTests.CreateIncident();
+        oldAlert["silencedUntil"] = until;
+        oldIncident["resolvedAt"] = oldIncident["openedAt"]!.DeepClone();
+        oldIncident["silencedUntil"] = DateTimeOffset.UnixEpoch;
+        await using (var old = await StartAsync())
+        {
+            await LoadAsync(old);
+            await AppendAsync(old, "alert.raised", oldAlert);
+            await AppendAsync(old, "incident.resolved", oldIncident);
+        }
+
+        await using var server = await StartAsync();
+        await LoadAsync(server);
+
+        var alert = await server.Services.GetRequiredService<AlertStore>().FindAsync("a", Cancellation);
+        Assert.Equal(until, alert!.SilencedUntil);
+        var query = new EventQuery { Audience = EventAudience.Everyone };
+        var page = await server.Services.GetRequiredService<EventLog>().ReadAsync(query, Cancellation);
+        Assert.Contains(page.Items, row => row.Event.Type is "incident.resolved");
+        Assert.DoesNotContain(page.Items, row => row.Event.Type is "incident.converted");
     }
 
     private Task<TestServer> StartAsync() => TestServer.StartAsync(data: _folder.File("data"));

@@ -105,11 +105,22 @@ public sealed class NotificationFactoryTests
         Assert.Equal(path, NotificationFactory.FromEvent(new(1, DateTimeOffset.UnixEpoch, problem))!.Path);
     }
 
+    [Fact]
+    public void A_further_cause_is_named_in_the_title()
+    {
+        var alert = Crash with { Summary = "FAN1 and FAN2 have stopped.", CauseKeys = ["FAN1", "FAN2"] };
+
+        var notification = Create("alert.changed", alert.Summary, "escalated", "FAN1 has stopped.", alert);
+
+        Assert.Equal("FAN1 and FAN2 have stopped.", notification.Title);
+    }
+
     private static Notification Create(
         string type,
         string summary,
         string state,
-        string incidentSummary = "web (101) stopped unexpectedly."
+        string incidentSummary = "web (101) stopped unexpectedly.",
+        Alert? alert = null
     )
     {
         var incident = new Incident
@@ -122,6 +133,7 @@ public sealed class NotificationFactoryTests
             Name = Crash.Name,
             Severity = Crash.Severity,
             Summary = incidentSummary,
+            CauseKeys = ["FAN1"],
             Alerts = [Crash.Id],
             OpenedAt = default,
             Proposal = new("start_vm", "{}", "Start web (101) on pve1"),
@@ -136,6 +148,6 @@ public sealed class NotificationFactoryTests
             Source = Source.Monitor,
             Summary = summary,
         };
-        return IncidentNotifier.Create(new(1, DateTimeOffset.UnixEpoch, incidentEvent), incident, Crash);
+        return IncidentNotifier.Create(new(1, DateTimeOffset.UnixEpoch, incidentEvent), incident, alert ?? Crash);
     }
 }

@@ -2,8 +2,8 @@ import { get } from './api.mjs'
 import { until } from './clock.mjs'
 import { CHANGES } from './clusters.mjs'
 import { JOB_FIELDS } from './jobs.mjs'
-import { POWER_PLAN_FIELDS } from './power.mjs'
 import { listIncidents } from './monitoring.mjs'
+import { POWER_PLAN_FIELDS } from './power.mjs'
 import { select } from './select.mjs'
 
 export const APPROVAL_FIELDS =
