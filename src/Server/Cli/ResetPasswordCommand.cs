@@ -2,7 +2,6 @@ using System.Data.Common;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Auth.Credentials;
-using Jarvis.Server.Platform.Inputs;
 using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Cli;
