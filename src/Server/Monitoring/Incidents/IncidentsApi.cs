@@ -12,6 +12,9 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Jarvis.Server.Monitoring.Incidents;
 
+/// <summary>The latest incidents, newest first.</summary>
+public sealed record IncidentList(IReadOnlyList<Incident> Items);
+
 /// <summary>An incident and its events, oldest first.</summary>
 public sealed record IncidentDetails(Incident Incident, IReadOnlyList<EventView> Events);
 
@@ -21,6 +24,9 @@ public sealed record PlannedFix(string ApprovalId, DateTimeOffset ExpiresAt, str
 /// <summary>Endpoints for incidents.</summary>
 internal static class IncidentsApi
 {
+    [Limit("Incidents that the API lists")]
+    private const int MaxListed = 200;
+
     private const int MaxEvents = 500;
 
     public static void MapIncidentsApi(this IEndpointRouteBuilder app)
@@ -30,6 +36,11 @@ internal static class IncidentsApi
             .AddEndpointFilter(HandleStoreErrorsAsync)
             .WithMetadata(new RequestSizeLimitAttribute(8 * 1024))
             .ProducesProblem(503);
+        incidents
+            .MapGet("", ListAsync)
+            .AllowScoped()
+            .RequireAuthorization("viewer")
+            .WithSummary("Lists the diagnoses and fixes of the latest problems.");
         incidents
             .MapGet("/{id}", GetAsync)
             .AllowScoped()
@@ -42,6 +53,17 @@ internal static class IncidentsApi
             .ProducesProblem(404)
             .ProducesProblem(409)
             .WithSummary("Plans the incident's fix against the current state and requests approval for it.");
+    }
+
+    private static async Task<Ok<IncidentList>> ListAsync(
+        IncidentStore incidentStore,
+        ClaimsPrincipal user,
+        string? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var items = await incidentStore.Entries.ListAsync(cluster, null, null, MaxListed, cancellationToken);
+        return TypedResults.Ok(new IncidentList([.. items.Select(incident => ShowTo(user, incident))]));
     }
 
     private static async Task<Results<Ok<IncidentDetails>, ProblemHttpResult>> GetAsync(
