@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Platform.Tools;
@@ -12,10 +13,11 @@ internal sealed record ActionStep(FunctionCallContent Call, ToolAnswer Answer);
 /// Decides whether each action of one answer can start, and how long the answer waits for it. An action that cannot
 /// start is skipped. Only a job, or a model that continues, runs anything after the answer has ended.
 /// </summary>
+/// <param name="isOrdered">The user stated an order.</param>
 /// <param name="singleResponse">The client receives one JSON response and does not see later messages.</param>
 /// <param name="waits">How long to wait for each action.</param>
 /// <param name="time">Measures the waits.</param>
-internal sealed class ActionSequence(bool singleResponse, ActionWaits waits, TimeProvider time)
+internal sealed class ActionSequence(bool isOrdered, bool singleResponse, ActionWaits waits, TimeProvider time)
 {
     public const string SkippedVerdict = "SKIPPED";
 
@@ -74,17 +76,31 @@ internal sealed class ActionSequence(bool singleResponse, ActionWaits waits, Tim
         return remaining > TimeSpan.Zero ? remaining : TimeSpan.Zero;
     }
 
-    private static bool Prevents(ActionStep earlier, FunctionCallContent later)
+    public static bool HaveSameGuest(FunctionCallContent first, FunctionCallContent second) =>
+        ListGuests(first).Intersect(ListGuests(second), StringComparer.Ordinal).Any();
+
+    private bool Prevents(ActionStep earlier, FunctionCallContent later)
     {
-        if (earlier.Answer.Succeeded || IsForeground(earlier.Call) && IsForeground(later))
+        // A memory or a standing request changes no guest, so it need not wait.
+        if (earlier.Answer.Succeeded || IsOpen(earlier) && ToolFacts.Get(later.Name).Has(ToolTraits.Personal))
         {
             return false;
         }
 
-        // As in a job, a failure stops the rest. Otherwise, one action on several targets is a list of independent steps.
-        var hasFailed = !IsOpen(earlier) && earlier.Answer.Status is not ToolStatus.Refused;
-        var hasSameGuest = GetGuest(later) is { } guest && guest == GetGuest(earlier.Call);
-        return hasFailed || hasSameGuest || earlier.Call.Name != later.Name;
+        if (isOrdered)
+        {
+            return true;
+        }
+
+        // A diagnostic command that fails is a finding.
+        if (IsForeground(earlier.Call) && (!IsOpen(earlier) || IsForeground(later)))
+        {
+            return false;
+        }
+
+        // One action on several guests is a list of independent steps.
+        var stopsOtherActions = earlier.Answer.Status is not ToolStatus.Refused;
+        return HaveSameGuest(earlier.Call, later) || stopsOtherActions && earlier.Call.Name != later.Name;
     }
 
     private static bool IsOpen(ActionStep step) =>
@@ -94,6 +110,9 @@ internal sealed class ActionSequence(bool singleResponse, ActionWaits waits, Tim
 
     private static bool IsForeground(FunctionCallContent call) => ToolFacts.Get(call.Name).Has(ToolTraits.Foreground);
 
-    private static string? GetGuest(FunctionCallContent call) =>
-        AgentLoop.GetDisplayArguments(call).ReadString("guest");
+    private static IEnumerable<string> ListGuests(FunctionCallContent call) =>
+        ListSteps(call).Select(step => step.Args.ReadString("guest")).OfType<string>();
+
+    private static List<(string Tool, JsonElement Args)> ListSteps(FunctionCallContent call) =>
+        JobCalls.ListSteps(call.Name, AgentLoop.GetDisplayArguments(call));
 }

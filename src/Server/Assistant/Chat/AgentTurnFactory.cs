@@ -1,3 +1,4 @@
+using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Prompting;
@@ -80,6 +81,7 @@ internal sealed class AgentTurnFactory(
             GetTools = candidate => declarations.GetForModel(candidate.Card),
             ResolveCall = callResolver.Resolve,
             History = chat.History,
+            IsOrdered = StatedOrder.IsIn(chat.Message),
             SingleResponse = chat.SingleResponse,
             OnWriteStarted = answerBuilder.SetActiveWrite,
             BuildMessages = (candidate, messages) =>

@@ -43,7 +43,7 @@ internal sealed class AgentLoop(
         var calls = 0;
         var providerIndex = 0;
         var hasActed = false;
-        var actions = new ActionSequence(turn.SingleResponse, waits, time);
+        var actions = new ActionSequence(turn.IsOrdered, turn.SingleResponse, waits, time);
         yield return new TurnEvent.Routed(
             turn.Candidates[0].Name,
             turn.Candidates[0].Card?.Id,

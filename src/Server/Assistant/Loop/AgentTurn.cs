@@ -43,6 +43,9 @@ internal sealed record AgentTurn
     /// </summary>
     public required IList<ChatMessage> History { get; init; }
 
+    /// <summary>Whether the user's message states an order, as in "start db, then start app".</summary>
+    public bool IsOrdered { get; init; }
+
     /// <summary>Whether the client receives one JSON response and does not see later messages.</summary>
     public bool SingleResponse { get; init; }
 

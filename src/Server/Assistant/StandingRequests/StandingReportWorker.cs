@@ -2,8 +2,6 @@ using System.Text.RegularExpressions;
 using System.Threading.Channels;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Events;
-using Jarvis.Server.Notifications;
 using Jarvis.Server.Notifications.Outbox;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
@@ -22,7 +20,6 @@ internal sealed partial class StandingReportWorker(
     ChatAnnouncer announcer,
     PersonalMessagePublisher publisher,
     ICallerResolver callerResolver,
-    EventLog events,
     TimeProvider time,
     WorkerSupervisor supervisor
 ) : Worker(supervisor, "reports of standing requests")
@@ -53,12 +50,6 @@ internal sealed partial class StandingReportWorker(
             return;
         }
 
-        if (request.Kind is StandingRequestKind.Reminder)
-        {
-            await RemindAsync(request, report, cancellationToken);
-            return;
-        }
-
         var owner = await callerResolver.ResolveByNameAsync(request.UserName, cancellationToken);
         if (owner is null || (request.AccountId is { } account && account != owner.AccountId))
         {
@@ -78,7 +69,8 @@ internal sealed partial class StandingReportWorker(
             : await questions.AnswerAsync(request, report, owner, conversation, cancellationToken);
         cancellationToken.ThrowIfCancellationRequested();
         var titleEnd = FindTitleEnd(report, request);
-        var notification = CreateNotification(request, report[..titleEnd], DashboardLinks.Conversation(conversation));
+        var path = DashboardLinks.Conversation(conversation);
+        var notification = StandingNotifications.Create(request, report[..titleEnd], path, time.GetUtcNow());
         await publisher.PublishAsync(
             notification with
             {
@@ -89,29 +81,6 @@ internal sealed partial class StandingReportWorker(
             cancellationToken
         );
         await store.CompleteReportAsync(id, CancellationToken.None);
-    }
-
-    /// <summary>A reminder goes to the feed instead of a conversation. Its owner can be automation, which has no account.</summary>
-    private async Task RemindAsync(StandingRequestEntity request, string report, CancellationToken cancellationToken)
-    {
-        await events.AppendAsync(
-            new()
-            {
-                Type = "reminder.due",
-                Severity = Severity.Info,
-                Source = Source.User,
-                Actor = request.UserName,
-                Summary = report,
-            },
-            cancellationToken
-        );
-        await publisher.PublishAsync(
-            CreateNotification(request, report, DashboardLinks.Overview),
-            conversation: null,
-            mayUseSharedChannels: true,
-            cancellationToken
-        );
-        await store.CompleteReportAsync(request.Id, CancellationToken.None);
     }
 
     /// <summary>Starts a conversation if the request has none, or if that was deleted.</summary>
@@ -129,20 +98,6 @@ internal sealed partial class StandingReportWorker(
         await store.SetConversationAsync(request.Id, created, cancellationToken);
         return created;
     }
-
-    private Notification CreateNotification(StandingRequestEntity request, string title, string path) =>
-        new()
-        {
-            Thread = $"standing request {Guid.NewGuid():N}",
-            Kind = NotificationKind.Message,
-            Severity = Severity.Info,
-            Title = title,
-            Path = path,
-            Cluster = request.Cluster.Length > 0 ? request.Cluster : null,
-            At = time.GetUtcNow(),
-            NeedsNoReminder = true,
-            Owner = request.UserName,
-        };
 
     /// <summary>The title is the first sentence. A period in the user's own text, as in "St. Louis", does not end it.</summary>
     internal static int FindTitleEnd(string report, StandingRequestEntity request)

@@ -8,10 +8,14 @@ using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Assistant.StandingRequests;
 
-/// <summary>Finds the requests whose condition is met, whose time has come or that have expired, and stores their reports.</summary>
+/// <summary>
+/// Finds the requests whose condition is met, whose time has come or that have expired, and stores their reports. It
+/// sends reminders itself, because a report can wait for a model or a busy conversation.
+/// </summary>
 internal sealed class StandingRequestChecker(
     StandingRequestStore store,
     StandingReportWorker reports,
+    ReminderPublisher reminders,
     ICallerResolver callerResolver,
     LiveClusters clusters,
     TimeProvider time,
@@ -43,6 +47,12 @@ internal sealed class StandingRequestChecker(
         _emptyVersion = requests.Count == 0 ? version : null;
         var now = time.GetUtcNow();
         var due = requests.FindAll(r => r.PendingReport is null && (r.Condition is not null || r.NextRunAt <= now));
+        foreach (var reminder in due.Where(IsReminder))
+        {
+            await RunStepAsync(token => reminders.PublishAsync(reminder, token), cancellationToken);
+        }
+
+        due.RemoveAll(IsReminder);
         var corrected = requests.FindAll(r => r.PendingReport is null && CorrectNextRun(r, now));
         foreach (var ownRequests in due.GroupBy(request => request.UserName))
         {
@@ -50,12 +60,7 @@ internal sealed class StandingRequestChecker(
             using var scope = AmbientScope.Enter(owner is null ? AccessScope.Nothing : owner.Access);
             foreach (var request in ownRequests)
             {
-                request.PendingReport = request.Kind switch
-                {
-                    StandingRequestKind.Condition => Check(request, now),
-                    StandingRequestKind.Scheduled => AdvanceSchedule(request, now),
-                    _ => EndReminder(request),
-                };
+                request.PendingReport = request.Condition is null ? AdvanceSchedule(request, now) : Check(request, now);
             }
         }
 
@@ -93,11 +98,7 @@ internal sealed class StandingRequestChecker(
     private static ScheduleTiming GetTiming(StandingRequestEntity request) =>
         ScheduleTiming.FromStored(request.Schedule!, request.GetZone().Id);
 
-    private static string EndReminder(StandingRequestEntity request)
-    {
-        request.NextRunAt = null;
-        return $"Reminder: {request.Description}";
-    }
+    private static bool IsReminder(StandingRequestEntity request) => request.Kind is StandingRequestKind.Reminder;
 
     /// <summary>Runs that were missed while the server was stopped become one report.</summary>
     private static string AdvanceSchedule(StandingRequestEntity request, DateTimeOffset now)

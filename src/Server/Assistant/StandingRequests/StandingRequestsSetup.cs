@@ -15,6 +15,7 @@ internal static class StandingRequestsSetup
             .AddSingleton<StandingRequestFactory>()
             .AddSingleton<StandingRequestService>()
             .AddSingleton<StandingQuestionRunner>()
+            .AddSingleton<ReminderPublisher>()
             .AddSingleton<IIntentSource, StandingRequestIntentSource>()
             .AddWorker<StandingRequestChecker>()
             .AddWorker<StandingReportWorker>();

@@ -24,7 +24,7 @@ public sealed class ActionSequenceTests
         bool singleResponse,
         bool isLast,
         double seconds
-    ) => Assert.Equal(seconds, Create(singleResponse).GetWait(tool, isLast).TotalSeconds);
+    ) => Assert.Equal(seconds, Create(singleResponse: singleResponse).GetWait(tool, isLast).TotalSeconds);
 
     [Fact]
     public void The_actions_of_a_response_share_one_wait()
@@ -41,21 +41,40 @@ public sealed class ActionSequenceTests
     }
 
     [Theory]
-    [InlineData(ToolStatus.Completed, "restart_vm", 100, false)]
-    [InlineData(ToolStatus.Failed, "restart_vm", 100, true)]
-    [InlineData(ToolStatus.Unknown, "restart_vm", 100, true)]
-    [InlineData(ToolStatus.Refused, "restart_vm", 100, true)]
-    [InlineData(ToolStatus.Running, "restart_vm", 100, true)]
-    [InlineData(ToolStatus.AwaitingApproval, "restart_vm", 100, true)]
-    [InlineData(ToolStatus.AwaitingApproval, "restart_vm", 101, true)]
-    [InlineData(ToolStatus.AwaitingApproval, "create_snapshot", 100, true)]
-    [InlineData(ToolStatus.AwaitingApproval, "create_snapshot", 101, false)]
-    [InlineData(ToolStatus.Running, "create_snapshot", 101, false)]
-    [InlineData(ToolStatus.Refused, "create_snapshot", 101, false)]
-    [InlineData(ToolStatus.Failed, "create_snapshot", 101, true)]
-    public void A_dependent_step_runs_only_after_success(ToolStatus first, string tool, int guest, bool isSkipped)
+    [InlineData("snapshot a and restart it", ToolStatus.Completed, "restart_vm", 100, false)]
+    [InlineData("snapshot a and restart it", ToolStatus.Failed, "restart_vm", 100, true)]
+    [InlineData("snapshot a and restart it", ToolStatus.Unknown, "restart_vm", 100, true)]
+    [InlineData("snapshot a and restart it", ToolStatus.Refused, "restart_vm", 100, true)]
+    [InlineData("snapshot a and restart it", ToolStatus.Running, "restart_vm", 100, true)]
+    [InlineData("snapshot a and restart it", ToolStatus.AwaitingApproval, "restart_vm", 100, true)]
+    [InlineData("snapshot a and restart b", ToolStatus.AwaitingApproval, "restart_vm", 101, true)]
+    [InlineData("snapshot a and restart b", ToolStatus.Failed, "restart_vm", 101, true)]
+    [InlineData("snapshot a and restart b", ToolStatus.Refused, "restart_vm", 101, false)]
+    [InlineData("snapshot a, then restart b", ToolStatus.Refused, "restart_vm", 101, true)]
+    [InlineData("snapshot a, then restart it", ToolStatus.Completed, "restart_vm", 100, false)]
+    [InlineData("snapshot a twice", ToolStatus.AwaitingApproval, "create_snapshot", 100, true)]
+    [InlineData("snapshot a and b", ToolStatus.AwaitingApproval, "create_snapshot", 101, false)]
+    [InlineData("snapshot a and b", ToolStatus.Running, "create_snapshot", 101, false)]
+    [InlineData("snapshot a and b", ToolStatus.Refused, "create_snapshot", 101, false)]
+    [InlineData("snapshot a and b", ToolStatus.Failed, "create_snapshot", 101, false)]
+    [InlineData("snapshot a and b at once", ToolStatus.Failed, "create_snapshot", 101, false)]
+    [InlineData("snapshot a and b as before-upgrade", ToolStatus.Failed, "create_snapshot", 101, false)]
+    [InlineData("snapshot b once a has one", ToolStatus.Failed, "create_snapshot", 101, true)]
+    [InlineData("snapshot a, then b", ToolStatus.Failed, "create_snapshot", 101, true)]
+    [InlineData("snapshot a, then b", ToolStatus.Refused, "create_snapshot", 101, true)]
+    [InlineData("snapshot a, then b", ToolStatus.Running, "create_snapshot", 101, true)]
+    [InlineData("snapshot a, then b", ToolStatus.AwaitingApproval, "create_snapshot", 101, true)]
+    [InlineData("snapshot a and note why", ToolStatus.AwaitingApproval, "remember", 100, false)]
+    [InlineData("snapshot a, then watch it", ToolStatus.AwaitingApproval, "set_standing_request", 100, false)]
+    public void A_dependent_step_runs_only_after_success(
+        string request,
+        ToolStatus first,
+        string tool,
+        int guest,
+        bool isSkipped
+    )
     {
-        var sequence = Create();
+        var sequence = Create(request);
         Add(sequence, "create_snapshot", first);
 
         Assert.Equal(isSkipped, sequence.FindSkip(CreateCall(tool, guest)) is not null);
@@ -75,15 +94,21 @@ public sealed class ActionSequenceTests
         Assert.True(sequence.MustWait);
     }
 
-    [Fact]
-    public void A_command_with_a_non_zero_exit_code_stops_the_changes_after_it_but_no_other_command()
+    [Theory]
+    [InlineData("check the config, then restart the service", "restart_service", true)]
+    [InlineData("fix the service", "restart_service", false)]
+    [InlineData("fix the service", "inspect_guest", false)]
+    public void A_command_with_a_non_zero_exit_code_stops_later_steps_only_in_a_stated_order(
+        string request,
+        string tool,
+        bool isSkipped
+    )
     {
-        var sequence = Create();
+        var sequence = Create(request);
         var result = JsonElement.Parse("""{"exitCode":1,"output":"","errors":"syntax error"}""");
         Add(sequence, "execute_ssh", ToolStatus.Completed, result);
 
-        Assert.Equal(ActionSequence.SkippedVerdict, sequence.FindSkip(CreateCall("restart_service"))?.Verdict);
-        Assert.Null(sequence.FindSkip(CreateCall("inspect_guest")));
+        Assert.Equal(isSkipped, sequence.FindSkip(CreateCall(tool)) is not null);
     }
 
     [Fact]
@@ -113,9 +138,9 @@ public sealed class ActionSequenceTests
             }
         );
 
-    private ActionSequence Create(bool singleResponse = false)
+    private ActionSequence Create(string request = "do it", bool singleResponse = false)
     {
-        var sequence = new ActionSequence(singleResponse, new ActionWaits(), _time);
+        var sequence = new ActionSequence(StatedOrder.IsIn(request), singleResponse, new ActionWaits(), _time);
         sequence.BeginResponse();
         return sequence;
     }

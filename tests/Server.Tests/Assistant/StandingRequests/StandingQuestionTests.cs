@@ -1,6 +1,8 @@
 using System.Text.Json;
 using Jarvis.Safety;
+using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Assistant.StandingRequests;
 using Jarvis.Server.Tests.Assistant.Support;
 using Jarvis.Server.Tests.Operations;
 
@@ -154,6 +156,31 @@ public sealed class StandingQuestionTests
 
         Assert.Equal("Not without its cache.", (await rig.WaitForEndAsync()).Text);
         Assert.Contains("cache (103) is stopped.", rig.Chat.Llm.Requests.Last().NewMessages, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_reminder_does_not_wait_for_a_report_whose_conversation_is_busy()
+    {
+        await using var rig = await StandingRig.StartAsync();
+        await rig.SayAsync("every Sunday, tell me what needs attention");
+        var request = Assert.Single(await rig.ListAsync());
+        var release = new TaskCompletionSource();
+        rig.Get<ChatRunRegistry>().Start(request.ConversationId!, "admin", _ => AnswerAsync());
+        request.PendingReport = "Scheduled report.";
+        await rig.Get<StandingRequestStore>().SaveChecksAsync([request], StandingRig.Cancellation);
+        var at = $"{rig.Time.GetUtcNow().AddMinutes(3):yyyy-MM-ddTHH:mm:ssZ}";
+        await rig.Tools.ReadAsync("set_reminder", new { text = "Change the tape", at });
+
+        await rig.WaitForNotificationsAsync("Reminder: Change the tape");
+
+        Assert.NotNull((await rig.ListAsync())[0].PendingReport);
+        release.SetResult();
+
+        async IAsyncEnumerable<TurnEvent> AnswerAsync()
+        {
+            await release.Task;
+            yield return new TurnEvent.Finished("stop");
+        }
     }
 
     private static Task<JsonElement> ScheduleAsync(StandingRig rig, string question) =>
