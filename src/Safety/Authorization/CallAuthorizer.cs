@@ -119,7 +119,7 @@ internal sealed class CallAuthorizer(KernelContext context)
                 transaction.Limits.ConsumeBudget(
                     owner,
                     call.Cluster,
-                    input.BudgetUnits,
+                    verdict.Consent is Consent.Request ? RequestedJobRules.GetBudgetUnits(input) : input.BudgetUnits,
                     now,
                     verdict.Waits ? approval!.Id : null
                 );
@@ -224,6 +224,24 @@ internal sealed class CallAuthorizer(KernelContext context)
             ConfirmsUnrequestedCalls = turn.ConfirmsUnrequestedCalls && caller is Caller.Model,
             ScheduledTool = call.Schedule?.Tool,
             StepTools = [.. call.Steps.Select(step => step.Call.Tool)],
+            Steps =
+            [
+                .. call.Steps.Select(step =>
+                    CreateGateInput(
+                        step.Call,
+                        caller,
+                        turn,
+                        kill,
+                        keywordSet,
+                        budgetLeft,
+                        requestsLeft,
+                        deniedUntil
+                    ) with
+                    {
+                        IsDeferred = step.IsDeferred,
+                    }
+                ),
+            ],
             LargestStep = call.Steps.Max(step => (int?)step.Call.Targets.Count),
             ScheduleRefusal = call.ScheduleRefusal,
             IncludedTargets = InclusionRules.Read(call),

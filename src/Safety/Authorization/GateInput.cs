@@ -46,6 +46,12 @@ internal sealed record GateInput
     /// <summary>The tools of the steps of a job that the call runs or schedules.</summary>
     public IReadOnlyList<Tool> StepTools { get; init; } = [];
 
+    /// <summary>The steps of that job, each as if it were sent alone.</summary>
+    public IReadOnlyList<GateInput> Steps { get; init; } = [];
+
+    /// <inheritdoc cref="PreparedStep.IsDeferred"/>
+    public bool IsDeferred { get; init; }
+
     /// <summary>The number of targets of a job's largest step, or null.</summary>
     public int? LargestStep { get; init; }
 

@@ -235,14 +235,15 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
         return null;
     }
 
-    /// <summary>Evaluates the request for a job, which always needs a user's approval. Returns null for other calls.</summary>
-    private static Verdict? EvaluateJob(GateInput call) =>
+    /// <summary>Evaluates the request for a job. Returns null for other calls.</summary>
+    private Verdict? EvaluateJob(GateInput call) =>
         call switch
         {
             { Tool.RunsJob: false } => null,
             { Caller: Caller.Runbook } => new(VerdictCode.DenyRole, "A runbook cannot run a job."),
             { Tier: > Tier.Yellow } => EvaluateTier(call with { Caller = WithoutAdvanceApprovals(call.Caller) }),
             { Caller: Caller.Operator { Confirmed: true } } => PreApproved(Consent.Own, "the user confirmed the job"),
+            _ when RequestedJobRules.Covers(call, Evaluate) => AllowedAndLogged with { Consent = Consent.Request },
             _ => RequireApproval(call, null),
         };
 

@@ -31,6 +31,9 @@ public enum Consent
     Grant,
     Standing,
     BreakGlass,
+
+    /// <summary>No approval: the gate would allow each step of the job alone. See <see cref="RequestedJobRules"/>.</summary>
+    Request,
 }
 
 /// <summary>The gate's decision and its reason (<c>Why</c>), which is safe to show to the caller.</summary>

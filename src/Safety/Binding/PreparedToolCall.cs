@@ -68,6 +68,10 @@ internal sealed record PreparedToolCall
 
     public string TargetsText => string.Join(", ", Targets.Select(t => t.State.Target.ToString()));
 
+    /// <summary>Returns the value of an argument, or null if the tool has none of that name.</summary>
+    public object? GetArgument(string name) =>
+        Tool.Parameters.Members.Zip(Values).FirstOrDefault(pair => pair.First.Name == name).Second;
+
     /// <summary>Records the approver in the standing approval that the call issues, if any.</summary>
     public PreparedToolCall ApprovedBy(string user, bool isSecondPerson) =>
         Schedule is null

@@ -276,7 +276,7 @@ internal sealed class ToolExecutor(KernelContext context)
             outcome = AddStep(outcome, failedStep);
         }
 
-        if (invoked && call.Tool.Outside && outcome.MayContainUntrustedText())
+        if (invoked && call.Tool.Outside && outcome.MayContainUntrustedText() && run.Job is not { IsTrusted: true })
         {
             turn.Mark(UntrustedSource.FromCall(call));
         }

@@ -144,6 +144,7 @@ public sealed class ToolInvoker
         return new(verdict, _context.Rules.PlanRenderer.Render(call, caller, turn), call.PreviewDigest)
         {
             Targets = call.Targets,
+            IsAlreadyDone = verdict.Code is VerdictCode.DenyState && call.StateErrorKind is StateErrorKind.AlreadyDone,
             TwoPersons = verdict.Waits && _authorizer.RequiresTwoPersons(call),
         };
     }
@@ -596,6 +597,9 @@ public sealed record Preview(Verdict Verdict, ShownPlan? Plan, string? Seen = nu
 {
     /// <summary>The targets that the call would touch.</summary>
     public IReadOnlyList<Touched> Targets { get; init; } = [];
+
+    /// <summary>Whether the call would be refused because its result already holds.</summary>
+    public bool IsAlreadyDone { get; init; }
 
     /// <summary>Whether the call would wait for an approval that its requester cannot give.</summary>
     public bool TwoPersons { get; init; }

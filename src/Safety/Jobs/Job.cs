@@ -26,6 +26,10 @@ public sealed record Job(string Id, DateTimeOffset StartedAt, IReadOnlyList<JobS
 
     /// <summary>Why the job ended before its last step had succeeded, or null.</summary>
     public string? StopReason { get; init; }
+
+    /// <summary>Whether a step had its turn after an earlier one did not succeed.</summary>
+    public bool RanPastFailure =>
+        Steps.Zip(Steps.Skip(1)).Any(pair => pair.First.HasFailed && pair.Second.State is not JobStepState.Pending);
 }
 
 /// <summary>A step of an approved job.</summary>
@@ -47,6 +51,8 @@ public sealed record JobStep(
 
     /// <summary>Why the step was skipped or refused, or did not succeed. It can be untrusted text.</summary>
     public string? Detail { get; init; }
+
+    public bool HasFailed => State is JobStepState.Refused or JobStepState.Failed or JobStepState.Unknown;
 
     /// <summary>Whether the step did not succeed, and was running when the server stopped.</summary>
     public bool WasInterrupted => Detail?.StartsWith(JobStepRunner.Restarted, StringComparison.Ordinal) is true;

@@ -21,6 +21,9 @@ public sealed class JobRun
         _run = run;
     }
 
+    /// <summary>Whether the job needed no approval, and has completed without a step that would taint a turn alone.</summary>
+    internal bool IsTrusted { get; private set; }
+
     /// <summary>Runs the remaining steps in order, and reports their read-backs as those of the job.</summary>
     /// <param name="beforeStep">Called with the index of each step before the gate checks it.</param>
     /// <param name="cancellationToken">The run's token. No step starts after it is cancelled.</param>
@@ -47,12 +50,16 @@ public sealed class JobRun
             job = await StopAsync(reason);
         }
 
+        var cause =
+            _activeRun.CancelledBy is null && job.StopReason != Jobs.Withdrawn ? (CauseCode?)null : CauseCode.Cancelled;
+        if (job.ToJob().RanPastFailure)
+        {
+            throw new JobStoppedException(DescribeFailures(job), cause);
+        }
+
         if (job.StopReason is not null && (job.Results.Count < job.Steps.Count || !job.Results[^1].Succeeded))
         {
-            throw new JobStoppedException(
-                DescribeStop(job),
-                _activeRun.CancelledBy is null ? null : CauseCode.Cancelled
-            );
+            throw new JobStoppedException(DescribeStop(job), cause);
         }
 
         foreach (var verification in job.Results.Select(result => result.Verification).OfType<Verification>())
@@ -60,8 +67,17 @@ public sealed class JobRun
             _run.Report(verification);
         }
 
+        IsTrusted = job.Consent is Consent.Request && job.Results.All(HasTrustedOutput);
         return _context.Store.Write(transaction => job.ToJob(transaction.Undos));
     }
+
+    private bool HasTrustedOutput(StepResult result) =>
+        result.AuditId is not { } id
+        || _context.Store.Write(transaction => transaction.Runs.Find(id)) is { } run
+            && (
+                _context.Catalogue.Find(run.Tool) is { Outside: false }
+                || !ToolInvoker.ToOutcome(run, progress: null).MayContainUntrustedText()
+            );
 
     private async Task<StoredJob> RunStepsAsync(
         Func<Job, int, CancellationToken, Task> beforeStep,
@@ -119,6 +135,22 @@ public sealed class JobRun
             job.StopReason!,
             .. DescribeRange(1, index, "completed"),
             .. DescribeRange(firstNotRun, job.Steps.Count, "did not run"),
+        ];
+        return string.Join(' ', sentences);
+    }
+
+    private static string DescribeFailures(StoredJob job)
+    {
+        var failures =
+            from entry in job.Results.Index()
+            where entry.Item.HasFailed
+            let summary = PlainText.Shown(job.Steps[entry.Index].Summary.TrimEnd('.'), MaxSummaryLength)
+            select $"Step {entry.Index + 1} ({summary}) did not succeed. {entry.Item.Detail}".TrimEnd();
+        string?[] sentences =
+        [
+            job.StopReason,
+            .. failures,
+            .. DescribeRange(job.Results.Count + 1, job.Steps.Count, "did not run"),
         ];
         return string.Join(' ', sentences);
     }

@@ -3,6 +3,9 @@ namespace Jarvis.Safety;
 /// <summary>Stores a job in the transaction that authorizes its run. Other calls pass through unchanged.</summary>
 internal sealed class JobStarter(KernelContext context)
 {
+    /// <summary>The optional argument in which a tool that runs a job takes whether a failed step stops it.</summary>
+    private const string StopAtFailureArgument = "stop_at_failure";
+
     /// <summary>Returns the refusal if the call would give its user too many unfinished jobs, or null.</summary>
     public static Verdict? CheckLimit(SafetyTransaction transaction, PreparedToolCall call, Caller caller) =>
         call.Tool.RunsJob
@@ -52,6 +55,7 @@ internal sealed class JobStarter(KernelContext context)
                 ApprovedBySecondPerson = standing?.ApprovedBySecondPerson
                     ?? (approval.Consent is Consent.Approval && (approval.TwoPersons || approver != caller.Person)),
                 IsSimulated = approval is { Tier: Tier.Orange, Consent: Consent.Approval, KeywordRequired: false },
+                ContinuesAfterFailure = call.GetArgument(StopAtFailureArgument) is false,
                 StartedAt = context.Clock.Now,
                 AliveAt = context.Clock.Now,
                 Steps = [.. call.Steps.Zip(approval.Plan.Steps!, Record)],

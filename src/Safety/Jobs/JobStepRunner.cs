@@ -152,7 +152,7 @@ internal sealed class JobStepRunner
         // No read-back follows a task whose end was seen only later.
         var canContinue = result.Succeeded || (result.State is JobStepState.Completed && run.IsReconciled);
         var finished = await FinishAsync(job.Id, index, result, JobStateReader.Forget(job, step), canContinue);
-        var isNeededLater = job.Steps.Skip(index + 1).Any(later => later.Needs.Intersect(step.Changes).Any());
+        var isNeededLater = job.IsNeededLater(index);
         var reason =
             $"Jarvis restarted during step {index + 1}, and cannot tell whether anyone else changed its target meanwhile.";
         return finished.HasNextStep && isNeededLater
@@ -244,7 +244,8 @@ internal sealed class JobStepRunner
 
         _context.InjectFault(FaultPoint.Record);
         var approver = PlainText.Shown(job.ApprovedBy, 100);
-        var allowed = new Verdict(VerdictCode.AllowLogged, $"Approved by {approver}, as a step of a job.", job.Consent);
+        var action = job.Consent is Consent.Request ? "Requested" : "Approved";
+        var allowed = new Verdict(VerdictCode.AllowLogged, $"{action} by {approver}, as a step of a job.", job.Consent);
         transaction.Jobs.Save(job with { Results = [.. job.Results, new(JobStepState.Running, id, null, null)] });
         if (call.Tier > Tier.Green)
         {
@@ -332,9 +333,22 @@ internal sealed class JobStepRunner
                 Results = [.. job.Results.Take(index), result],
                 Expected = expected,
                 AliveAt = _context.Clock.Now,
-                StopReason = job.StopReason ?? (stops ? result.Detail ?? result.Verification!.Describe() : null),
+                StopReason = job.StopReason ?? FindStopReason(job, index, result, stops),
             };
         });
+
+    /// <summary>A job that has run past a failure still ends as stopped, so that nothing takes it for a success.</summary>
+    private static string? FindStopReason(StoredJob job, int index, StepResult result, bool stops)
+    {
+        var isLast = index == job.Steps.Count - 1;
+        if (isLast && job.Results.Take(index).Any(earlier => earlier.HasFailed))
+        {
+            return "Not every step succeeded.";
+        }
+
+        var isIndependent = job.ContinuesAfterFailure && !isLast && !job.IsNeededLater(index);
+        return stops && !isIndependent ? result.Detail ?? result.Verification!.Describe() : null;
+    }
 
     private string Sanitize(string text) => PlainText.Shown(_context.Rules.Output.Clean(text), MaxDetailLength);
 }

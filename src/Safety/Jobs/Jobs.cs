@@ -6,6 +6,7 @@ namespace Jarvis.Safety;
 /// <summary>Reads jobs, and carries the unfinished ones across a restart.</summary>
 public sealed class Jobs
 {
+    internal const string Withdrawn = "The user cancelled or edited the request.";
     private const int MaxSearched = 200;
 
     private readonly KernelContext _context;
@@ -55,6 +56,22 @@ public sealed class Jobs
                 .Where(job => ToolInvoker.CanAccess(by, job.Actor))
                 .Select(job => transaction.Jobs.Find(job.Id)!.ToJob(transaction.Undos))
                 .FirstOrDefault()
+        );
+
+    /// <summary>
+    /// Keeps the remaining steps of the caller's job from starting, if it needed no approval. A running step continues.
+    /// </summary>
+    /// <exception cref="StoreUnavailableException">The store cannot be written.</exception>
+    public void Withdraw(string id, Caller by) =>
+        _context.Store.Write(transaction =>
+            transaction.Jobs.StopWhere(
+                job =>
+                    job.Id == id
+                    && job.Consent is Consent.Request
+                    && job.Caller.Actor == by.Actor
+                    && job.Results.Count < job.Steps.Count,
+                Withdrawn
+            )
         );
 
     /// <summary>

@@ -61,9 +61,6 @@ internal sealed class StepPlanner(
             ? vmid
             : null;
 
-    private static object? GetArgument(PreparedToolCall call, string name) =>
-        call.Tool.Parameters.Members.Zip(call.Values).FirstOrDefault(pair => pair.First.Name == name).Second;
-
     private async Task<PreparedToolCall> PrepareAsync(
         Tool tool,
         ToolArguments args,
@@ -113,7 +110,7 @@ internal sealed class StepPlanner(
 
     private TargetState? GetNewGuest(PreparedToolCall call)
     {
-        if (GetArgument(call, NewVmidArgument) is not VmId vmid)
+        if (call.GetArgument(NewVmidArgument) is not VmId vmid)
         {
             return null;
         }
@@ -129,8 +126,8 @@ internal sealed class StepPlanner(
         return new()
         {
             Target = target,
-            Name = GetArgument(call, "name") as string ?? "",
-            Node = (GetArgument(call, "target_node") ?? GetArgument(call, "node"))?.ToString() ?? source?.Node,
+            Name = call.GetArgument("name") as string ?? "",
+            Node = (call.GetArgument("target_node") ?? call.GetArgument("node"))?.ToString() ?? source?.Node,
             Pool = source?.Pool,
             Tags = source?.Tags ?? [],
             Fingerprint = "",

@@ -19,6 +19,9 @@ internal sealed record StoredJob
 
     /// <summary>Whether the approval needed no passphrase only because <see cref="SimulationRules"/> covered the job.</summary>
     public bool IsSimulated { get; init; }
+
+    /// <summary>Whether a step that does not succeed stops the job only if a later step needs its targets.</summary>
+    public bool ContinuesAfterFailure { get; init; }
     public required DateTimeOffset StartedAt { get; init; }
 
     /// <summary>When the server was last seen working on the job.</summary>
@@ -48,6 +51,10 @@ internal sealed record StoredJob
             .Skip(Results.Count - (IsInStep ? 1 : 0))
             .SelectMany(step => step.Targets.Select(target => target.Target).Concat(step.NamedGuests))
             .Where(target => target.Kind is Kind.Guest);
+
+    /// <summary>Whether a later step needs a guest or node that this step can change.</summary>
+    public bool IsNeededLater(int index) =>
+        Steps.Skip(index + 1).Any(later => later.Needs.Intersect(Steps[index].Changes).Any());
 
     /// <summary>Returns the job with the undo of each step.</summary>
     public Job ToJob(UndoTable undos)
@@ -142,6 +149,9 @@ internal sealed record ApprovedTarget(
 
 internal sealed record StepResult(JobStepState State, string? AuditId, string? Detail, Verification? Verification)
 {
+    [JsonIgnore]
+    public bool HasFailed => State is JobStepState.Refused or JobStepState.Failed or JobStepState.Unknown;
+
     /// <summary>Whether the step did what it should, as far as that can be known.</summary>
     [JsonIgnore]
     public bool Succeeded =>

@@ -45,9 +45,14 @@ internal static class StoppedJobDescriber
         }
     }
 
-    /// <summary>Returns the last step that had its turn, or the next step if that one succeeded.</summary>
+    /// <summary>Returns the first step that failed, or the last one that had its turn, or the next one if that succeeded.</summary>
     private static int FindStopIndex(Job job)
     {
+        if (job.RanPastFailure)
+        {
+            return job.Steps.TakeWhile(step => !step.HasFailed).Count();
+        }
+
         var started = job.Steps.Count(step => step.State is not JobStepState.Pending);
         var isBetweenSteps = started == 0 || HasSucceeded(job.Steps[started - 1]);
         return isBetweenSteps && started < job.Steps.Count ? started : started - 1;
@@ -59,6 +64,11 @@ internal static class StoppedJobDescriber
 
     private static string DescribeStop(SafetyKernel kernel, Job job, int index)
     {
+        if (job.RanPastFailure)
+        {
+            return $"Step {index + 1} of {job.Steps.Count} did not succeed, and the job continued after it.";
+        }
+
         var step = job.Steps[index];
         var reason = step.State switch
         {

@@ -34,7 +34,8 @@ internal sealed class JobTools
         string title,
         IReadOnlyList<JobStepCall> steps,
         ToolRun run,
-        CancellationToken cancellationToken
+        bool? stopAtFailure = null,
+        CancellationToken cancellationToken = default
     )
     {
         await run.Job!.RunAsync((_, index, token) => BeforeStep(index).WaitAsync(token), cancellationToken);
@@ -86,6 +87,15 @@ internal sealed class JobTools
     ]
     public string Wipe([Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest) =>
         Change(guest, $"wipe {guest.Id}");
+
+    [Tool(Tier.Yellow, Outside = true, Plan = nameof(PlanPowerOn)), Description("Probes a stopped guest.")]
+    [ChangesNothing]
+    public string Probe([Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest) =>
+        Cluster.RecordEffect($"probe {guest.Id}");
+
+    [Tool(Tier.Yellow, Outside = false), Description("Labels a guest.")]
+    public string Label([Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest) =>
+        Change(guest, $"label {guest.Id}");
 
     [Tool(Tier.Green, Outside = false, Waits = WaitKind.Check), Description("Waits for a check.")]
     public string WaitForCheck([Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest)

@@ -20,6 +20,7 @@ internal sealed record ActionStep(FunctionCallContent Call, ToolAnswer Answer);
 internal sealed class ActionSequence(bool isOrdered, bool singleResponse, ActionWaits waits, TimeProvider time)
 {
     public const string SkippedVerdict = "SKIPPED";
+    public const string FailureReason = "An earlier step did not succeed.";
 
     private readonly List<ActionStep> _steps = [];
     private long _responseStartedAt;
@@ -43,7 +44,7 @@ internal sealed class ActionSequence(bool isOrdered, bool singleResponse, Action
 
     /// <summary>Returns the result of a call that an earlier step prevents, or null if the call can start.</summary>
     public ToolAnswer? FindSkip(FunctionCallContent call) =>
-        _steps.Find(earlier => Prevents(earlier, call)) is { } obstacle
+        _steps.Where(earlier => Prevents(earlier, call)).MinBy(step => IsOpen(step) || IsSkipped(step)) is { } obstacle
             ? new()
             {
                 Tool = call.Name,
@@ -52,24 +53,21 @@ internal sealed class ActionSequence(bool isOrdered, bool singleResponse, Action
                 AuditId = "",
                 Text = IsOpen(obstacle)
                     ? "An earlier step has not finished. Request this one again afterwards."
-                    : "An earlier step did not succeed.",
+                    : FailureReason,
             }
             : null;
 
-    /// <param name="tool">The tool that is called.</param>
-    /// <param name="isLast">Whether no other action of the response follows.</param>
-    public TimeSpan GetWait(string tool, bool isLast)
+    public TimeSpan GetWait(FunctionCallContent call)
     {
-        var facts = ToolFacts.Get(tool);
-        var isSlow = facts.Has(ToolTraits.Slow);
-        if (facts.Has(ToolTraits.Foreground) || !isLast && !isSlow)
+        if (IsForeground(call))
         {
             return waits.Foreground;
         }
 
-        if (singleResponse && !isSlow)
+        var steps = ListSteps(call);
+        if (singleResponse && !steps.Exists(step => ToolFacts.Get(step.Tool).Has(ToolTraits.Slow)))
         {
-            return waits.SingleResponse;
+            return waits.SingleResponse * steps.Count;
         }
 
         var remaining = waits.Interactive - time.GetElapsedTime(_responseStartedAt);
@@ -81,8 +79,13 @@ internal sealed class ActionSequence(bool isOrdered, bool singleResponse, Action
 
     private bool Prevents(ActionStep earlier, FunctionCallContent later)
     {
+        if (earlier.Answer.Succeeded || earlier.Answer.IsNeedless)
+        {
+            return false;
+        }
+
         // A memory or a standing request changes no guest, so it need not wait.
-        if (earlier.Answer.Succeeded || IsOpen(earlier) && ToolFacts.Get(later.Name).Has(ToolTraits.Personal))
+        if (IsOpen(earlier) && ToolFacts.Get(later.Name).Has(ToolTraits.Personal))
         {
             return false;
         }

@@ -11,6 +11,6 @@ internal sealed record ActionWaits
     /// <summary>Per action, for a client that receives one JSON response and does not see later messages.</summary>
     public TimeSpan SingleResponse { get; init; } = TimeSpan.FromSeconds(15);
 
-    /// <summary>Per <see cref="ToolTraits.Foreground">foreground call</see>, and per action that another one follows.</summary>
+    /// <summary>Per <see cref="ToolTraits.Foreground">foreground call</see>.</summary>
     public TimeSpan Foreground { get; init; } = TimeSpan.FromSeconds(60);
 }

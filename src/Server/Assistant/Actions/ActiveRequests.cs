@@ -1,11 +1,15 @@
 using System.Collections.Concurrent;
+using System.Text.Json;
+using Jarvis.Safety;
+using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Memory;
+using Jarvis.Server.Automation.Jobs;
 
 namespace Jarvis.Server.Assistant.Actions;
 
 /// <summary>The requests that are being finished in the background, so that a later message can cancel them.</summary>
-internal sealed class ActiveRequests(ActionHistoryRecorder actionHistory)
+internal sealed class ActiveRequests(ActionHistoryRecorder actionHistory, SafetyKernel kernel)
 {
     private readonly ConcurrentDictionary<BackgroundRequest, byte> _requests = new();
 
@@ -29,12 +33,12 @@ internal sealed class ActiveRequests(ActionHistoryRecorder actionHistory)
     {
         foreach (var request in GetRequests(session))
         {
-            request.IsCancelled = true;
+            Cancel(request);
         }
     }
 
     /// <summary>
-    /// Keeps the model from continuing any request, or those that act on one of the names.
+    /// Keeps the remaining steps of any request from starting, or of those that act on one of the names.
     /// Returns a message for the user, or null if nothing was cancelled.
     /// </summary>
     public string? Cancel(string session, IReadOnlyList<string> names)
@@ -44,7 +48,9 @@ internal sealed class ActiveRequests(ActionHistoryRecorder actionHistory)
         {
             var known = request.Calls.SelectMany(call => actionHistory.ListNames(call.Args));
             var isMeant = names.Count == 0 || known.Intersect(names, StringComparer.Ordinal).Any();
-            if (request.Provider is null || request.IsCancelled || !isMeant)
+            var canContinue =
+                request is { Provider: not null, IsCancelled: false } || request.OpenCalls.Any(IsRunningJob);
+            if (!canContinue || !isMeant)
             {
                 continue;
             }
@@ -57,11 +63,9 @@ internal sealed class ActiveRequests(ActionHistoryRecorder actionHistory)
                 continue;
             }
 
-            request.IsCancelled = true;
+            Cancel(request);
             sentences.Add("Cancelled any remaining steps of the request.");
-            sentences.AddRange(
-                running.Select(call => $"Still running: {actionHistory.Describe(call.Name, call.Args)}.")
-            );
+            sentences.AddRange(running.SelectMany(DescribeRunning).Select(action => $"Still running: {action}."));
         }
 
         return sentences.Count == 0 ? null : string.Join(' ', sentences);
@@ -69,4 +73,24 @@ internal sealed class ActiveRequests(ActionHistoryRecorder actionHistory)
 
     public List<BackgroundRequest> GetRequests(string session) =>
         [.. _requests.Keys.Where(request => request.Session == session)];
+
+    // The line of an approved job keeps the status with which its answer ended.
+    private static bool IsRunningJob(ChatToolLine call) =>
+        call is { Name: JobTools.RunTool, Status: ToolStatus.Running };
+
+    private void Cancel(BackgroundRequest request)
+    {
+        request.IsCancelled = true;
+        foreach (var job in request.OpenCalls.Where(IsRunningJob))
+        {
+            kernel.Jobs.Withdraw(job.AuditId!, request.Caller);
+        }
+    }
+
+    private IEnumerable<string> DescribeRunning(ChatToolLine call) =>
+        IsRunningJob(call) && kernel.Jobs.Read(call.AuditId!) is { } job
+            ? job
+                .Steps.Where(step => step.State is JobStepState.Running)
+                .Select(step => actionHistory.Describe(step.Tool, JsonElement.Parse(step.Arguments)))
+            : [actionHistory.Describe(call.Name, call.Args)];
 }

@@ -10,7 +10,11 @@ namespace Jarvis.Server.Assistant.Actions;
 internal sealed record StepOutcome(JobStepState State, ChatToolLine Call, ToolAnswer Answer);
 
 /// <summary>The steps of a job that has ended, and why it stopped if the result of a step does not say so.</summary>
-internal sealed record JobOutcome(IReadOnlyList<StepOutcome> Steps, string? OtherStopReason);
+internal sealed record JobOutcome(IReadOnlyList<StepOutcome> Steps, string? OtherStopReason)
+{
+    /// <inheritdoc cref="Job.RanPastFailure"/>
+    public bool RanPastFailure { get; init; }
+}
 
 /// <summary>Reads what each step of a conversation's job did from the gate's records, which outlast a restart.</summary>
 internal sealed class JobOutcomeReader(SafetyKernel kernel)
@@ -26,8 +30,37 @@ internal sealed class JobOutcomeReader(SafetyKernel kernel)
             return null;
         }
 
-        var isExplained = job.Steps.Any(step => job.StopReason == (step.Detail ?? step.Verification?.Describe()));
-        return new([.. job.Steps.Select(step => ReadStep(call, step))], isExplained ? null : job.StopReason);
+        var isExplained =
+            job.Steps.Any(step => job.StopReason == (step.Detail ?? step.Verification?.Describe()))
+            || job.RanPastFailure && job.Steps[^1].State is not JobStepState.Pending;
+        return new([.. job.Steps.Select(step => ReadStep(call, step))], isExplained ? null : job.StopReason)
+        {
+            RanPastFailure = job.RanPastFailure,
+        };
+    }
+
+    /// <summary>Returns the answers that the steps of a job would have had as single calls, or null if it has not ended.</summary>
+    public List<ToolAnswer>? FindAnswers(ToolAnswer answer, string userName)
+    {
+        if (answer.Status is ToolStatus.Running || FindJob(answer.AuditId, userName) is not { } job)
+        {
+            return null;
+        }
+
+        var stateRefusal = Verdict.NameOf(VerdictCode.DenyState);
+        var reason = job.Steps.Any(step => step.HasFailed) ? ActionSequence.FailureReason : job.StopReason;
+        return
+        [
+            .. job.Steps.Select(step =>
+                step.State switch
+                {
+                    JobStepState.Pending => CreateAnswer(step, ActionSequence.SkippedVerdict) with { Text = reason },
+                    JobStepState.Skipped => CreateAnswer(step, stateRefusal) with { IsNeedless = true },
+                    JobStepState.Refused => CreateAnswer(step, stateRefusal),
+                    _ => FindOutput(step) ?? CreateAnswer(step, answer.Verdict),
+                }
+            ),
+        ];
     }
 
     /// <summary>Returns the steps of a job with their own statuses, or any other call unchanged.</summary>
@@ -49,22 +82,7 @@ internal sealed class JobOutcomeReader(SafetyKernel kernel)
 
     private StepOutcome ReadStep(ChatToolLine job, JobStep step)
     {
-        var answer = new ToolAnswer
-        {
-            Tool = step.Tool,
-            Status = step.State switch
-            {
-                JobStepState.Completed => ToolStatus.Completed,
-                JobStepState.Failed => ToolStatus.Failed,
-                JobStepState.Running or JobStepState.Unknown => ToolStatus.Unknown,
-                _ => ToolStatus.Refused,
-            },
-            Verdict = job.Verdict ?? "",
-            AuditId = step.AuditId ?? "",
-            Tier = kernel.Invoker.Catalogue.Find(step.Tool)?.Tier,
-            Text = step.Detail,
-            Verification = step.Verification,
-        };
+        var answer = CreateAnswer(step, job.Verdict ?? "");
         var call = job with
         {
             Name = step.Tool,
@@ -75,11 +93,31 @@ internal sealed class JobOutcomeReader(SafetyKernel kernel)
             AuditId = step.AuditId,
             Verification = step.Verification?.State,
         };
-
-        // A command with a non-zero exit code fails its step, and still has an output.
-        var hasRun = step is { State: JobStepState.Completed or JobStepState.Failed, AuditId: not null };
-        return hasRun && kernel.Invoker.Find(step.AuditId!) is ToolOutcome.Completed outcome
-            ? new(step.State, call, ToolAnswer.FromOutcome(outcome, step.Tool, answer.Tier))
-            : new(step.State, call, answer);
+        return new(step.State, call, FindOutput(step) ?? answer);
     }
+
+    private ToolAnswer CreateAnswer(JobStep step, string verdict) =>
+        new()
+        {
+            Tool = step.Tool,
+            Status = step.State switch
+            {
+                JobStepState.Completed => ToolStatus.Completed,
+                JobStepState.Failed => ToolStatus.Failed,
+                JobStepState.Running or JobStepState.Unknown => ToolStatus.Unknown,
+                _ => ToolStatus.Refused,
+            },
+            Verdict = verdict,
+            AuditId = step.AuditId ?? "",
+            Tier = kernel.Invoker.Catalogue.Find(step.Tool)?.Tier,
+            Text = step.Detail,
+            Verification = step.Verification,
+        };
+
+    // A command with a non-zero exit code fails its step, and still has an output.
+    private ToolAnswer? FindOutput(JobStep step) =>
+        step is { State: JobStepState.Completed or JobStepState.Failed, AuditId: { } id }
+        && kernel.Invoker.Find(id) is ToolOutcome.Completed outcome
+            ? ToolAnswer.FromOutcome(outcome, step.Tool, kernel.Invoker.Catalogue.Find(step.Tool)?.Tier)
+            : null;
 }

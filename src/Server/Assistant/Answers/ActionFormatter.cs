@@ -54,6 +54,8 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
             ToolStatus.Completed =>
                 $"{DisplayFormat.Capitalize(ActionPhrases.ToPast(description))}.{DescribeDetails(answer, call)}{answer.VerificationNote}",
             ToolStatus.AwaitingApproval => DescribeApproval(answer.Approval!),
+            ToolStatus.Running when answer.JobTitle is { } title =>
+                $"In progress: the job “{title}”. I will report the result here.",
             ToolStatus.Running => $"In progress: {description}. I will report the result here.",
             ToolStatus.Refused when answer.Verdict is ActionSequence.SkippedVerdict =>
                 $"Not run: {description}. {answer.Text}",

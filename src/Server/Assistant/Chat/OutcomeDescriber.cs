@@ -41,7 +41,10 @@ internal sealed class OutcomeDescriber(SafetyKernel kernel, ActionHistoryRecorde
         if (stoppedAt < steps.Count)
         {
             var position = job.Steps[stoppedAt].State is JobStepState.Pending ? "before" : "at";
-            headline = $"The job stopped {position} step {stoppedAt + 1} of {steps.Count}.";
+            var done = job.Steps.Count(step => step.State is JobStepState.Completed or JobStepState.Skipped);
+            headline = job.RanPastFailure
+                ? $"The job completed only {done} of {steps.Count} steps."
+                : $"The job stopped {position} step {stoppedAt + 1} of {steps.Count}.";
             spokenText = $"{headline} {steps[stoppedAt].SpokenText}";
         }
 

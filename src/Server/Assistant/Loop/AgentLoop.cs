@@ -105,61 +105,62 @@ internal sealed class AgentLoop(
                 .Calls.Select(c => new RequestedCall(turn.ResolveCall(c.Call), c.HasDuplicateId, ++calls > MaxCalls))
                 .ToList();
             requests = await jobs.CombineAsync(requests, turn, provider.Card is not null, cancellationToken);
-            var answers = new ToolAnswer[requests.Count];
-            foreach (var request in requests)
+            List<(RequestedCall Request, ToolAnswer Answer)> answers = [];
+            foreach (var request in requests.Where(request => !request.StartsAtOnce))
             {
                 yield return CreateStartedEvent(request);
             }
 
             // Reads run concurrently, and each is reported as soon as it finishes.
             var reads = requests
-                .Select((request, i) => (Request: request, i))
-                .Where(a => IsRead(a.Request))
-                .Select(async a =>
+                .Where(IsRead)
+                .Select(async request =>
                     (
-                        a.Request,
-                        a.i,
+                        Request: request,
                         StartedAt: time.GetTimestamp(),
-                        Answer: await RunAsync(turn, provider, a.Request, GetReadTimeout(a.Request), cancellationToken)
+                        Answer: await RunAsync(turn, provider, request, GetReadTimeout(request), cancellationToken)
                     )
                 )
                 .ToList();
             await foreach (var read in Task.WhenEach(reads))
             {
-                var (request, i, startedAt, answer) = await read;
-                answers[i] = answer;
+                var (request, startedAt, answer) = await read;
+                answers.Add((request, answer));
                 yield return CreateFinishedEvent(request, answer, time.GetElapsedTime(startedAt));
             }
 
             actions.BeginResponse();
-            var lastWrite = requests.FindLastIndex(request => !IsRead(request));
-            for (var i = 0; i < requests.Count; i++)
+            foreach (var write in requests.Where(request => !IsRead(request)))
             {
-                if (IsRead(requests[i]))
-                {
-                    continue;
-                }
-
                 var startedAt = time.GetTimestamp();
-                var write = requests[i];
                 cancellationToken.ThrowIfCancellationRequested();
                 // A call that is certain to be refused is not skipped, so that the gate records it and gives its reason.
                 var skip = IsInvalid(write) || turn.Turn.IsQuestion ? null : actions.FindSkip(write.Call);
-                var wait = actions.GetWait(write.Call.Name, isLast: i == lastWrite);
-                var answer = answers[i] = skip ?? await RunAsync(turn, provider, write, wait, cancellationToken);
-                actions.Add(write.Call, answer);
-                // Another attempt, or a way around the failure, is no longer what the user's message asked for.
-                if (provider.Card is not null && answer.Status is ToolStatus.Failed or ToolStatus.Unknown)
+                var result = skip
+                    ?? await RunAsync(turn, provider, write, actions.GetWait(write.Call), cancellationToken);
+                foreach (var (request, answer) in jobs.Split(write, result, turn.Caller))
                 {
-                    turn.Turn.RevokeRequests();
+                    answers.Add((request, answer));
+                    actions.Add(request.Call, answer);
+                    // Another attempt, or a way around the failure, is no longer what the user's message asked for.
+                    if (provider.Card is not null && answer.Status is ToolStatus.Failed or ToolStatus.Unknown)
+                    {
+                        turn.Turn.RevokeRequests();
+                    }
+
+                    hasActed |= answer.Status is not ToolStatus.Refused;
+                    if (write.StartsAtOnce)
+                    {
+                        yield return CreateStartedEvent(request);
+                    }
+
+                    yield return CreateFinishedEvent(request, answer, time.GetElapsedTime(startedAt));
                 }
 
-                hasActed |= answer.Status is not ToolStatus.Refused;
-                yield return CreateFinishedEvent(requests[i], answer, time.GetElapsedTime(startedAt));
-                if (answer.Approval is { } approval)
+                if (result.Approval is { } approval)
                 {
                     yield return new TurnEvent.ApprovalNeeded(
-                        requests[i].Call.CallId,
+                        write.Call.CallId,
                         approval.Id,
                         approval.Tool,
                         approval.Tier,
@@ -170,16 +171,16 @@ internal sealed class AgentLoop(
                 }
             }
 
-            var results = requests
-                .SelectMany((request, i) => CreateResults(turn, request, answers[i]))
+            var results = answers
+                .SelectMany(a => CreateResults(turn, a.Request, a.Answer))
                 .ToDictionary(result => result.CallId, StringComparer.Ordinal);
             turn.History.Add(
                 new(ChatRole.Tool, [.. reply.Calls.Select(c => results[c.Call.CallId])])
                 {
                     AdditionalProperties = Receipts.CreateCompletedMarker(
-                        requests
-                            .Where((request, i) => !IsRead(request) && answers[i].Status is ToolStatus.Completed)
-                            .Select(a => a.Call.CallId)
+                        answers
+                            .Where(a => !IsRead(a.Request) && a.Answer.Status is ToolStatus.Completed)
+                            .Select(a => a.Request.Call.CallId)
                     ),
                 }
             );
@@ -228,7 +229,8 @@ internal sealed class AgentLoop(
         || request.Call.Name is ToolDeclarations.ReadMore or ToolFinder.Name;
 
     private bool IsInvalid(RequestedCall request) =>
-        request.ExceedsLimit
+        request.IsRefused
+        || request.ExceedsLimit
         || request.HasDuplicateId
         || kernel.Invoker.Catalogue.Find(request.Call.Name) is null or { Tier: Tier.Black };
 

@@ -48,6 +48,12 @@ public sealed record ToolAnswer
 
     internal CauseCode? Cause { get; init; }
 
+    /// <summary>Whether the call was refused only because its result already holds.</summary>
+    internal bool IsNeedless { get; init; }
+
+    /// <summary>The title of the job that replaces the call, or null.</summary>
+    internal string? JobTitle { get; init; }
+
     public bool IsError => Status is ToolStatus.Failed or ToolStatus.Refused or ToolStatus.Unknown;
 
     /// <summary>The type from which <see cref="Result"/> was serialized, which declares the units of its numbers.</summary>

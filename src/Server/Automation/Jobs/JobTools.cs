@@ -54,6 +54,8 @@ internal sealed class JobTools(JobReporter reporter, LongRunTracker runs, LiveCl
         [Length(1, MaxTitleLength)] string title,
         [Length(1, JobLimits.MaxSteps)] IReadOnlyList<JobStepCall> steps,
         ToolRun run,
+        [Description("default: true; false also runs the steps on other targets after a failure")]
+            bool? stopAtFailure = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
@@ -83,10 +85,16 @@ internal sealed class JobTools(JobReporter reporter, LongRunTracker runs, LiveCl
         [Length(1, 64), Description("the audit ID of the job; default: the newest job")] string? id = null
     ) => reporter.Find(id, run.Caller)?.Report ?? throw new WrongStateException("The job was not found.", "id");
 
-    private static Plan PlanJob(string title, IReadOnlyList<JobStepCall> steps) =>
+    private static Plan PlanJob(string title, IReadOnlyList<JobStepCall> steps, bool? stopAtFailure) =>
         string.IsNullOrWhiteSpace(PlainText.Stripped(title))
             ? throw new WrongStateException("The title is blank. Give the job a name.", "title")
-            : new() { Summary = $"Run the job “{title}”, which has {Plural.Format(steps.Count, "step")}." };
+            : new()
+            {
+                Summary = $"Run the job “{title}”, which has {Plural.Format(steps.Count, "step")}.",
+                WarningDetails = stopAtFailure is false
+                    ? [PlanWarning.Note("If a step fails, the job continues, unless a later step has the same target.")]
+                    : [],
+            };
 
     private async Task WaitForClustersAsync(Job job, CancellationToken cancellationToken)
     {

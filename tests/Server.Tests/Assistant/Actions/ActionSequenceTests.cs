@@ -12,19 +12,28 @@ public sealed class ActionSequenceTests
     private readonly FakeTimeProvider _time = new();
 
     [Theory]
-    [InlineData("start_vm", false, true, 1.5)]
-    [InlineData("backup_guest", false, true, 1.5)]
-    [InlineData("start_vm", true, true, 15)]
-    [InlineData("backup_guest", true, true, 1.5)]
-    [InlineData("execute_ssh", false, true, 60)]
-    [InlineData("start_vm", false, false, 60)]
-    [InlineData("backup_guest", false, false, 1.5)]
-    public void The_wait_depends_on_the_tool_the_client_and_whether_an_action_follows(
-        string tool,
-        bool singleResponse,
-        bool isLast,
-        double seconds
-    ) => Assert.Equal(seconds, Create(singleResponse: singleResponse).GetWait(tool, isLast).TotalSeconds);
+    [InlineData("start_vm", false, 1.5)]
+    [InlineData("backup_guest", false, 1.5)]
+    [InlineData("start_vm", true, 15)]
+    [InlineData("backup_guest", true, 1.5)]
+    [InlineData("execute_ssh", false, 60)]
+    public void The_wait_depends_on_the_tool_and_the_client(string tool, bool singleResponse, double seconds) =>
+        Assert.Equal(seconds, Create(singleResponse: singleResponse).GetWait(CreateCall(tool)).TotalSeconds);
+
+    [Theory]
+    [InlineData("start_vm", false, 1.5)]
+    [InlineData("start_vm", true, 30)]
+    [InlineData("backup_guest", true, 1.5)]
+    public void The_wait_for_a_job_is_that_of_its_steps(string lastTool, bool singleResponse, double seconds)
+    {
+        var job = RawArguments.CreateCall(
+            "call",
+            "run_job",
+            $$"""{"steps":[{"tool":"start_vm"},{"tool":"{{lastTool}}"}]}"""
+        );
+
+        Assert.Equal(seconds, Create(singleResponse: singleResponse).GetWait(job).TotalSeconds);
+    }
 
     [Fact]
     public void The_actions_of_a_response_share_one_wait()
@@ -33,7 +42,7 @@ public sealed class ActionSequenceTests
         List<double> waits = [];
         for (var i = 0; i < 3; i++)
         {
-            waits.Add(sequence.GetWait("backup_guest", isLast: i == 2).TotalSeconds);
+            waits.Add(sequence.GetWait(CreateCall("start_vm")).TotalSeconds);
             _time.Advance(TimeSpan.FromSeconds(1));
         }
 

@@ -39,6 +39,71 @@ public sealed class BackgroundActionTests
         Assert.Equal(GetAuditIds(outcome), GetAuditIds(lines[1]));
     }
 
+    [Theory]
+    [InlineData("backup cache, dns and files", "The job completed only 2 of 3 steps", "Backed up files")]
+    [InlineData(
+        "back up cache, then back up dns, then back up files",
+        "The job stopped at step 2 of 3",
+        "Not run: back up files"
+    )]
+    public async Task Several_backups_are_acknowledged_within_two_seconds_and_each_result_is_posted(
+        string message,
+        string headline,
+        string lastStep
+    )
+    {
+        await using var rig = await LlmRig.StartWithBackgroundActionsAsync();
+        await FailBackupAsync(rig, "101");
+
+        var answer = await AskForLongActionAsync(rig, message, "built-in");
+
+        Assert.Equal(["running"], GetStatuses(answer));
+        Assert.StartsWith("In progress: the job “Back up cache", GetText(answer), StringComparison.Ordinal);
+        Assert.DoesNotMatch("Done|Backed up", GetText(answer));
+        await GreetAsync(rig, answer);
+        var outcome = Assert.Single(await rig.SettleAsync(answer), IsOutcome);
+        Assert.Matches(
+            $@"^{headline}\.
+1\. Backed up cache.*
+2\. Failed: back up dns.*job errors.*
+3\. {lastStep}",
+            GetText(outcome)
+        );
+        Assert.Equal(["failed"], GetStatuses(outcome));
+    }
+
+    [Theory]
+    [InlineData("no", "built-in")]
+    [InlineData("don't start spare", "built-in")]
+    [InlineData("cancel that", "Claude")]
+    public async Task A_retraction_skips_the_remaining_steps(string retraction, string provider)
+    {
+        await using var rig = await LlmRig.StartWithBackgroundActionsAsync();
+        rig.Llm.Add(new LlmReply(BackUpCache, StartSpare));
+        var answer = await AskForLongActionAsync(rig, "back up cache and then start spare", provider);
+        await WaitForFirstStepAsync(rig, answer);
+
+        var reply = await SendAsync(rig, answer, retraction, provider);
+
+        Assert.Matches(@"^Cancelled any remaining steps of the request\. Still running: back up cache", GetText(reply));
+        Assert.Contains(await rig.SettleAsync(answer), IsCancelledStart);
+        Assert.Contains(" stopped ", (await rig.Tools.GetGuestStatesAsync())[105], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Editing_a_message_skips_the_remaining_steps()
+    {
+        await using var rig = await LlmRig.StartWithBackgroundActionsAsync();
+        var answer = await AskForLongActionAsync(rig, "back up cache and then start spare", "built-in");
+        await WaitForFirstStepAsync(rig, answer);
+        var first = (await rig.WaitForLinesAsync(answer, _ => true))[0].GetProperty("number").GetInt32();
+
+        await SendAsync(rig, answer, Greeting, "built-in", first);
+
+        Assert.Contains(await rig.SettleAsync(answer), IsCancelledStart);
+        Assert.Contains(" stopped ", (await rig.Tools.GetGuestStatesAsync())[105], StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Quick_actions_run_in_order_without_an_approval()
     {
@@ -202,6 +267,18 @@ public sealed class BackgroundActionTests
         Assert.Equal(HttpStatusCode.OK, response.StatusCode);
         return await response.Content.ReadFromJsonAsync<JsonElement>(ToolRig.Cancellation);
     }
+
+    private static async Task WaitForFirstStepAsync(LlmRig rig, JsonElement answer)
+    {
+        var jobs = rig.Tools.Cluster.Server.Services.GetRequiredService<SafetyKernel>().Jobs;
+        var id = GetAuditIds(answer).Single()!;
+        await rig.WaitForLinesAsync(answer, _ => jobs.Read(id)!.Steps[0].State is not JobStepState.Pending);
+    }
+
+    private static bool IsCancelledStart(JsonElement line) =>
+        GetText(line) is { } text
+        && text.Contains("cancelled or edited the request.\n1. Backed up cache", StringComparison.Ordinal)
+        && text.EndsWith("2. Not run: start spare (105).", StringComparison.Ordinal);
 
     private static Task<string> FailBackupAsync(LlmRig rig, string vmid) =>
         rig.Tools.Cluster.Simulators[0].AddFaultAsync("backup-fail", vmid, null, ToolRig.Cancellation);

@@ -55,9 +55,13 @@ public sealed class ChatJobTests
     [Theory]
     [InlineData("start spare and files", "completed,completed")]
     [InlineData("start spare and stop files", "completed,refused")]
+    [InlineData("stop files, then start spare", "refused,completed")]
+    [InlineData("start ci and back up cache", "refused,completed")]
+    [InlineData("back up cache and dns", "completed,completed")]
+    [InlineData("back up cache and then start spare", "completed,completed")]
     public async Task Calls_that_need_no_approval_run_at_once(string message, string statuses)
     {
-        await using var rig = await LlmRig.StartAsync();
+        await using var rig = await LlmRig.StartAsync(("Auth:AccessMinutes", "60"));
 
         var answer = await rig.AskAsync(message);
 
@@ -65,21 +69,55 @@ public sealed class ChatJobTests
         Assert.Empty(GetApprovals(rig));
     }
 
-    [Theory]
-    [InlineData("backup cache, dns and files", "backup_guest,backup_guest,backup_guest")]
-    [InlineData("back up cache and then start spare", "backup_guest,start_vm")]
-    [InlineData("start ci and back up cache", "start_vm,backup_guest")]
-    public async Task Changes_after_a_slow_or_needless_one_are_a_job_that_a_reply_confirms(string message, string tools)
+    [Fact]
+    public async Task A_models_requested_calls_that_end_within_the_answer_each_get_their_own_result()
     {
-        await using var rig = await LlmRig.StartAsync(("Auth:AccessMinutes", "60"));
+        await using var rig = await LlmRig.StartAsync();
+        var startFiles = new LlmBlock.ToolCall("c1", "start_container", """{"guest":106}""");
+        rig.Llm.Add(new LlmReply(startFiles, StartSpare), Say("I started files and spare."));
+
+        var answer = await rig.AskAsync("please start files and spare", provider: "Claude");
+
+        Assert.Equal(["start_container", "start_vm"], GetToolValues(answer, "name"));
+        Assert.Equal(["completed", "completed"], GetToolValues(answer, "status"));
+        Assert.Null(GetUnproven((await rig.SettleAsync(answer))[^1]));
+    }
+
+    [Theory]
+    [InlineData("back up cache, then start spare and stop ci", " running ")]
+    [InlineData("stop ci and start spare", " running ")]
+    [InlineData("stop ci and back up cache and start spare", " running ")]
+    [InlineData("stop ci, then start spare", " stopped ")]
+    public async Task A_refused_step_is_reported_and_stops_only_the_steps_that_depend_on_it(
+        string message,
+        string spareState
+    )
+    {
+        await using var rig = await LlmRig.StartAsync(
+            ("Auth:AccessMinutes", "60"),
+            ("Safety:ProtectedGuests:0", "104")
+        );
 
         var answer = await rig.AskAsync(message);
 
-        Assert.Equal(tools, string.Join(',', GetSteps(rig)));
-        await rig.AskAsync("yes", answer);
-        await rig.Tools.Cluster.Server.Time.RunForAsync(TimeSpan.FromMinutes(10), TimeSpan.FromSeconds(5));
-        var lines = await rig.WaitForLinesAsync(answer, lines => lines.Count == 5);
-        Assert.Contains("The job is complete.", GetText(lines[^1]), StringComparison.Ordinal);
+        Assert.Contains(
+            ("shutdown_vm", "DENY_PROTECTED"),
+            GetToolValues(answer, "name").Zip(GetToolValues(answer, "verdict"))
+        );
+        Assert.Contains(spareState, (await rig.Tools.GetGuestStatesAsync())[105], StringComparison.Ordinal);
+        Assert.Empty(GetApprovals(rig));
+    }
+
+    [Fact]
+    public async Task A_models_call_in_a_stated_order_does_not_ask_before_the_earlier_one_is_decided()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        rig.Llm.Add(new LlmReply(StopCi), new LlmReply(new LlmBlock.ToolCall("c2", "stop_vm", """{"guest":102}""")));
+
+        var answer = await rig.AskAsync("stop ci, then stop db", provider: "Claude");
+
+        Assert.Equal(["NEEDS_HUMAN", "SKIPPED"], GetToolValues(answer, "verdict"));
+        Assert.Single(GetApprovals(rig));
     }
 
     [Theory]
