@@ -28,7 +28,7 @@ internal sealed class ActiveRequests(ActionHistoryRecorder actionHistory, Safety
         }
     }
 
-    /// <summary>Ends every request of the conversation, because the user edited a message.</summary>
+    /// <summary>Ends every request of the conversation, because the user edited a message or deleted the conversation.</summary>
     public void CancelAll(string session)
     {
         foreach (var request in GetRequests(session))

@@ -1,5 +1,6 @@
 using System.Text;
 using Jarvis.Safety;
+using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Platform.Callers;
@@ -301,6 +302,7 @@ internal static class ChatApi
         ICallerResolver callerResolver,
         ConversationStore conversationStore,
         ChatRunRegistry runs,
+        ActiveRequests activeRequests,
         CancellationToken cancellationToken
     )
     {
@@ -313,6 +315,7 @@ internal static class ChatApi
         }
 
         runs.FindActive(id)?.Cancel();
+        activeRequests.CancelAll(id);
         runs.NotifyChanged(caller.User, new(ChatChangeKind.Deleted, id, null));
         return TypedResults.NoContent();
     }

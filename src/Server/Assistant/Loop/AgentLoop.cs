@@ -157,6 +157,12 @@ internal sealed class AgentLoop(
                     yield return CreateFinishedEvent(request, answer, time.GetElapsedTime(startedAt));
                 }
 
+                // Stopping the answer skips the steps that have not started.
+                if (write.StartsAtOnce && cancellationToken.IsCancellationRequested)
+                {
+                    kernel.Jobs.Withdraw(result.AuditId, turn.Caller);
+                }
+
                 if (result.Approval is { } approval)
                 {
                     yield return new TurnEvent.ApprovalNeeded(

@@ -81,7 +81,6 @@ public sealed class BackgroundActionTests
         await using var rig = await LlmRig.StartWithBackgroundActionsAsync();
         rig.Llm.Add(new LlmReply(BackUpCache, StartSpare));
         var answer = await AskForLongActionAsync(rig, "back up cache and then start spare", provider);
-        await WaitForFirstStepAsync(rig, answer);
 
         var reply = await SendAsync(rig, answer, retraction, provider);
 
@@ -95,13 +94,25 @@ public sealed class BackgroundActionTests
     {
         await using var rig = await LlmRig.StartWithBackgroundActionsAsync();
         var answer = await AskForLongActionAsync(rig, "back up cache and then start spare", "built-in");
-        await WaitForFirstStepAsync(rig, answer);
         var first = (await rig.WaitForLinesAsync(answer, _ => true))[0].GetProperty("number").GetInt32();
 
         await SendAsync(rig, answer, Greeting, "built-in", first);
 
         Assert.Contains(await rig.SettleAsync(answer), IsCancelledStart);
         Assert.Contains(" stopped ", (await rig.Tools.GetGuestStatesAsync())[105], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Deleting_the_conversation_skips_the_remaining_steps()
+    {
+        await using var rig = await LlmRig.StartWithBackgroundActionsAsync();
+        var answer = await AskForLongActionAsync(rig, "back up cache and then start spare", "built-in");
+        var path = $"/api/chat/sessions/{answer.GetProperty("sessionId").GetString()}";
+
+        using var response = await rig.Tools.Cluster.RequestAsync(HttpMethod.Delete, path);
+
+        var jobs = rig.Tools.Cluster.Server.Services.GetRequiredService<SafetyKernel>().Jobs;
+        Assert.NotNull(jobs.Read(GetAuditIds(answer).Single()!)!.StopReason);
     }
 
     [Fact]
@@ -266,13 +277,6 @@ public sealed class BackgroundActionTests
         using var response = await rig.Tools.Cluster.RequestAsync(HttpMethod.Post, "/api/chat", request);
         Assert.Equal(HttpStatusCode.OK, response.StatusCode);
         return await response.Content.ReadFromJsonAsync<JsonElement>(ToolRig.Cancellation);
-    }
-
-    private static async Task WaitForFirstStepAsync(LlmRig rig, JsonElement answer)
-    {
-        var jobs = rig.Tools.Cluster.Server.Services.GetRequiredService<SafetyKernel>().Jobs;
-        var id = GetAuditIds(answer).Single()!;
-        await rig.WaitForLinesAsync(answer, _ => jobs.Read(id)!.Steps[0].State is not JobStepState.Pending);
     }
 
     private static bool IsCancelledStart(JsonElement line) =>

@@ -51,12 +51,12 @@ public sealed class InterruptedChatTests
         var stoppedAnswer = JsonElement.Parse(await answer.Content.ReadAsStringAsync(ToolRig.Cancellation));
         var lines = await rig.WaitForLinesAsync(stoppedAnswer, l => l.Count == 3);
         Assert.Equal(
-            ["running", "refused"],
+            ["running"],
             lines[1].GetProperty("tools").EnumerateArray().Select(t => t.GetProperty("status").GetString())
         );
         Assert.True(lines[1].GetProperty("details").GetProperty("stopped").GetBoolean());
-        Assert.Equal(
-            "Started spare (105). Verified: spare (105) is running.",
+        Assert.Matches(
+            @"\n1\. Started spare \(105\)\. Verified: spare \(105\) is running\.\n2\. Not run: .*later",
             lines[2].GetProperty("text").GetString()
         );
         // The model does not continue a stopped answer. Its next request includes both calls, so neither is repeated.
@@ -65,8 +65,8 @@ public sealed class InterruptedChatTests
             (await rig.AskAsync("tell me a tale", session, "Claude")).GetProperty("text").GetString()
         );
         var sent = rig.Llm.Requests.Last().Text;
-        Assert.Contains("The call may still be running", sent, StringComparison.Ordinal);
-        Assert.Contains("The call was not run.", sent, StringComparison.Ordinal);
+        Assert.Contains("The call is still running", sent, StringComparison.Ordinal);
+        Assert.Contains("2. Not run: ", sent, StringComparison.Ordinal);
         var world = await rig.Tools.GetGuestStatesAsync();
         Assert.Contains(" running ", world[105], StringComparison.Ordinal);
         Assert.DoesNotContain("later", world[104], StringComparison.Ordinal);
