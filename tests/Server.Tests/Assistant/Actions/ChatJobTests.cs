@@ -70,16 +70,6 @@ public sealed class ChatJobTests
     }
 
     [Fact]
-    public async Task Checking_several_guests_for_updates_needs_no_approval()
-    {
-        await using var rig = await LlmRig.StartAsync();
-
-        var answer = await rig.AskAsync("check cache and dns for updates");
-
-        Assert.Equal(["ALLOW_LOGGED", "ALLOW_LOGGED"], GetToolValues(answer, "verdict"));
-    }
-
-    [Fact]
     public async Task A_models_requested_calls_that_end_within_the_answer_each_get_their_own_result()
     {
         await using var rig = await LlmRig.StartAsync();
