@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Platform.Tools;
@@ -12,12 +13,14 @@ internal sealed record ActionStep(FunctionCallContent Call, ToolAnswer Answer);
 /// Decides whether each action of one answer can start, and how long the answer waits for it. An action that cannot
 /// start is skipped. Only a job, or a model that continues, runs anything after the answer has ended.
 /// </summary>
+/// <param name="isOrdered">The user stated an order.</param>
 /// <param name="singleResponse">The client receives one JSON response and does not see later messages.</param>
 /// <param name="waits">How long to wait for each action.</param>
 /// <param name="time">Measures the waits.</param>
-internal sealed class ActionSequence(bool singleResponse, ActionWaits waits, TimeProvider time)
+internal sealed class ActionSequence(bool isOrdered, bool singleResponse, ActionWaits waits, TimeProvider time)
 {
     public const string SkippedVerdict = "SKIPPED";
+    public const string FailureReason = "An earlier step did not succeed.";
 
     private readonly List<ActionStep> _steps = [];
     private long _responseStartedAt;
@@ -41,7 +44,7 @@ internal sealed class ActionSequence(bool singleResponse, ActionWaits waits, Tim
 
     /// <summary>Returns the result of a call that an earlier step prevents, or null if the call can start.</summary>
     public ToolAnswer? FindSkip(FunctionCallContent call) =>
-        _steps.Find(earlier => Prevents(earlier, call)) is { } obstacle
+        _steps.Where(earlier => Prevents(earlier, call)).MinBy(step => IsOpen(step) || IsSkipped(step)) is { } obstacle
             ? new()
             {
                 Tool = call.Name,
@@ -50,41 +53,57 @@ internal sealed class ActionSequence(bool singleResponse, ActionWaits waits, Tim
                 AuditId = "",
                 Text = IsOpen(obstacle)
                     ? "An earlier step has not finished. Request this one again afterwards."
-                    : "An earlier step did not succeed.",
+                    : FailureReason,
             }
             : null;
 
-    /// <param name="tool">The tool that is called.</param>
-    /// <param name="isLast">Whether no other action of the response follows.</param>
-    public TimeSpan GetWait(string tool, bool isLast)
+    public TimeSpan GetWait(FunctionCallContent call)
     {
-        var facts = ToolFacts.Get(tool);
-        var isSlow = facts.Has(ToolTraits.Slow);
-        if (facts.Has(ToolTraits.Foreground) || !isLast && !isSlow)
+        if (IsForeground(call))
         {
             return waits.Foreground;
         }
 
-        if (singleResponse && !isSlow)
+        var steps = ListSteps(call);
+        if (singleResponse && !steps.Exists(step => ToolFacts.Get(step.Tool).Has(ToolTraits.Slow)))
         {
-            return waits.SingleResponse;
+            return waits.SingleResponse * steps.Count;
         }
 
         var remaining = waits.Interactive - time.GetElapsedTime(_responseStartedAt);
         return remaining > TimeSpan.Zero ? remaining : TimeSpan.Zero;
     }
 
-    private static bool Prevents(ActionStep earlier, FunctionCallContent later)
+    public static bool HaveSameGuest(FunctionCallContent first, FunctionCallContent second) =>
+        ListGuests(first).Intersect(ListGuests(second), StringComparer.Ordinal).Any();
+
+    private bool Prevents(ActionStep earlier, FunctionCallContent later)
     {
-        if (earlier.Answer.Succeeded || IsForeground(earlier.Call) && IsForeground(later))
+        if (earlier.Answer.Succeeded || earlier.Answer.IsNeedless)
         {
             return false;
         }
 
-        // As in a job, a failure stops the rest. Otherwise, one action on several targets is a list of independent steps.
-        var hasFailed = !IsOpen(earlier) && earlier.Answer.Status is not ToolStatus.Refused;
-        var hasSameGuest = GetGuest(later) is { } guest && guest == GetGuest(earlier.Call);
-        return hasFailed || hasSameGuest || earlier.Call.Name != later.Name;
+        // A memory or a standing request changes no guest, so it need not wait.
+        if (IsOpen(earlier) && ToolFacts.Get(later.Name).Has(ToolTraits.Personal))
+        {
+            return false;
+        }
+
+        if (isOrdered)
+        {
+            return true;
+        }
+
+        // A diagnostic command that fails is a finding.
+        if (IsForeground(earlier.Call) && (!IsOpen(earlier) || IsForeground(later)))
+        {
+            return false;
+        }
+
+        // One action on several guests is a list of independent steps.
+        var stopsOtherActions = earlier.Answer.Status is not ToolStatus.Refused;
+        return HaveSameGuest(earlier.Call, later) || stopsOtherActions && earlier.Call.Name != later.Name;
     }
 
     private static bool IsOpen(ActionStep step) =>
@@ -94,6 +113,9 @@ internal sealed class ActionSequence(bool singleResponse, ActionWaits waits, Tim
 
     private static bool IsForeground(FunctionCallContent call) => ToolFacts.Get(call.Name).Has(ToolTraits.Foreground);
 
-    private static string? GetGuest(FunctionCallContent call) =>
-        AgentLoop.GetDisplayArguments(call).ReadString("guest");
+    private static IEnumerable<string> ListGuests(FunctionCallContent call) =>
+        ListSteps(call).Select(step => step.Args.ReadString("guest")).OfType<string>();
+
+    private static List<(string Tool, JsonElement Args)> ListSteps(FunctionCallContent call) =>
+        JobCalls.ListSteps(call.Name, AgentLoop.GetDisplayArguments(call));
 }

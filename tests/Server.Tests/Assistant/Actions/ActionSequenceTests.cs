@@ -12,19 +12,28 @@ public sealed class ActionSequenceTests
     private readonly FakeTimeProvider _time = new();
 
     [Theory]
-    [InlineData("start_vm", false, true, 1.5)]
-    [InlineData("backup_guest", false, true, 1.5)]
-    [InlineData("start_vm", true, true, 15)]
-    [InlineData("backup_guest", true, true, 1.5)]
-    [InlineData("execute_ssh", false, true, 60)]
-    [InlineData("start_vm", false, false, 60)]
-    [InlineData("backup_guest", false, false, 1.5)]
-    public void The_wait_depends_on_the_tool_the_client_and_whether_an_action_follows(
-        string tool,
-        bool singleResponse,
-        bool isLast,
-        double seconds
-    ) => Assert.Equal(seconds, Create(singleResponse).GetWait(tool, isLast).TotalSeconds);
+    [InlineData("start_vm", false, 1.5)]
+    [InlineData("backup_guest", false, 1.5)]
+    [InlineData("start_vm", true, 15)]
+    [InlineData("backup_guest", true, 1.5)]
+    [InlineData("execute_ssh", false, 60)]
+    public void The_wait_depends_on_the_tool_and_the_client(string tool, bool singleResponse, double seconds) =>
+        Assert.Equal(seconds, Create(singleResponse: singleResponse).GetWait(CreateCall(tool)).TotalSeconds);
+
+    [Theory]
+    [InlineData("start_vm", false, 1.5)]
+    [InlineData("start_vm", true, 30)]
+    [InlineData("backup_guest", true, 1.5)]
+    public void The_wait_for_a_job_is_that_of_its_steps(string lastTool, bool singleResponse, double seconds)
+    {
+        var job = RawArguments.CreateCall(
+            "call",
+            "run_job",
+            $$"""{"steps":[{"tool":"start_vm"},{"tool":"{{lastTool}}"}]}"""
+        );
+
+        Assert.Equal(seconds, Create(singleResponse: singleResponse).GetWait(job).TotalSeconds);
+    }
 
     [Fact]
     public void The_actions_of_a_response_share_one_wait()
@@ -33,7 +42,7 @@ public sealed class ActionSequenceTests
         List<double> waits = [];
         for (var i = 0; i < 3; i++)
         {
-            waits.Add(sequence.GetWait("backup_guest", isLast: i == 2).TotalSeconds);
+            waits.Add(sequence.GetWait(CreateCall("start_vm")).TotalSeconds);
             _time.Advance(TimeSpan.FromSeconds(1));
         }
 
@@ -41,21 +50,40 @@ public sealed class ActionSequenceTests
     }
 
     [Theory]
-    [InlineData(ToolStatus.Completed, "restart_vm", 100, false)]
-    [InlineData(ToolStatus.Failed, "restart_vm", 100, true)]
-    [InlineData(ToolStatus.Unknown, "restart_vm", 100, true)]
-    [InlineData(ToolStatus.Refused, "restart_vm", 100, true)]
-    [InlineData(ToolStatus.Running, "restart_vm", 100, true)]
-    [InlineData(ToolStatus.AwaitingApproval, "restart_vm", 100, true)]
-    [InlineData(ToolStatus.AwaitingApproval, "restart_vm", 101, true)]
-    [InlineData(ToolStatus.AwaitingApproval, "create_snapshot", 100, true)]
-    [InlineData(ToolStatus.AwaitingApproval, "create_snapshot", 101, false)]
-    [InlineData(ToolStatus.Running, "create_snapshot", 101, false)]
-    [InlineData(ToolStatus.Refused, "create_snapshot", 101, false)]
-    [InlineData(ToolStatus.Failed, "create_snapshot", 101, true)]
-    public void A_dependent_step_runs_only_after_success(ToolStatus first, string tool, int guest, bool isSkipped)
+    [InlineData("snapshot a and restart it", ToolStatus.Completed, "restart_vm", 100, false)]
+    [InlineData("snapshot a and restart it", ToolStatus.Failed, "restart_vm", 100, true)]
+    [InlineData("snapshot a and restart it", ToolStatus.Unknown, "restart_vm", 100, true)]
+    [InlineData("snapshot a and restart it", ToolStatus.Refused, "restart_vm", 100, true)]
+    [InlineData("snapshot a and restart it", ToolStatus.Running, "restart_vm", 100, true)]
+    [InlineData("snapshot a and restart it", ToolStatus.AwaitingApproval, "restart_vm", 100, true)]
+    [InlineData("snapshot a and restart b", ToolStatus.AwaitingApproval, "restart_vm", 101, true)]
+    [InlineData("snapshot a and restart b", ToolStatus.Failed, "restart_vm", 101, true)]
+    [InlineData("snapshot a and restart b", ToolStatus.Refused, "restart_vm", 101, false)]
+    [InlineData("snapshot a, then restart b", ToolStatus.Refused, "restart_vm", 101, true)]
+    [InlineData("snapshot a, then restart it", ToolStatus.Completed, "restart_vm", 100, false)]
+    [InlineData("snapshot a twice", ToolStatus.AwaitingApproval, "create_snapshot", 100, true)]
+    [InlineData("snapshot a and b", ToolStatus.AwaitingApproval, "create_snapshot", 101, false)]
+    [InlineData("snapshot a and b", ToolStatus.Running, "create_snapshot", 101, false)]
+    [InlineData("snapshot a and b", ToolStatus.Refused, "create_snapshot", 101, false)]
+    [InlineData("snapshot a and b", ToolStatus.Failed, "create_snapshot", 101, false)]
+    [InlineData("snapshot a and b at once", ToolStatus.Failed, "create_snapshot", 101, false)]
+    [InlineData("snapshot a and b as before-upgrade", ToolStatus.Failed, "create_snapshot", 101, false)]
+    [InlineData("snapshot b once a has one", ToolStatus.Failed, "create_snapshot", 101, true)]
+    [InlineData("snapshot a, then b", ToolStatus.Failed, "create_snapshot", 101, true)]
+    [InlineData("snapshot a, then b", ToolStatus.Refused, "create_snapshot", 101, true)]
+    [InlineData("snapshot a, then b", ToolStatus.Running, "create_snapshot", 101, true)]
+    [InlineData("snapshot a, then b", ToolStatus.AwaitingApproval, "create_snapshot", 101, true)]
+    [InlineData("snapshot a and note why", ToolStatus.AwaitingApproval, "remember", 100, false)]
+    [InlineData("snapshot a, then watch it", ToolStatus.AwaitingApproval, "set_standing_request", 100, false)]
+    public void A_dependent_step_runs_only_after_success(
+        string request,
+        ToolStatus first,
+        string tool,
+        int guest,
+        bool isSkipped
+    )
     {
-        var sequence = Create();
+        var sequence = Create(request);
         Add(sequence, "create_snapshot", first);
 
         Assert.Equal(isSkipped, sequence.FindSkip(CreateCall(tool, guest)) is not null);
@@ -75,15 +103,21 @@ public sealed class ActionSequenceTests
         Assert.True(sequence.MustWait);
     }
 
-    [Fact]
-    public void A_command_with_a_non_zero_exit_code_stops_the_changes_after_it_but_no_other_command()
+    [Theory]
+    [InlineData("check the config, then restart the service", "restart_service", true)]
+    [InlineData("fix the service", "restart_service", false)]
+    [InlineData("fix the service", "inspect_guest", false)]
+    public void A_command_with_a_non_zero_exit_code_stops_later_steps_only_in_a_stated_order(
+        string request,
+        string tool,
+        bool isSkipped
+    )
     {
-        var sequence = Create();
+        var sequence = Create(request);
         var result = JsonElement.Parse("""{"exitCode":1,"output":"","errors":"syntax error"}""");
         Add(sequence, "execute_ssh", ToolStatus.Completed, result);
 
-        Assert.Equal(ActionSequence.SkippedVerdict, sequence.FindSkip(CreateCall("restart_service"))?.Verdict);
-        Assert.Null(sequence.FindSkip(CreateCall("inspect_guest")));
+        Assert.Equal(isSkipped, sequence.FindSkip(CreateCall(tool)) is not null);
     }
 
     [Fact]
@@ -113,9 +147,9 @@ public sealed class ActionSequenceTests
             }
         );
 
-    private ActionSequence Create(bool singleResponse = false)
+    private ActionSequence Create(string request = "do it", bool singleResponse = false)
     {
-        var sequence = new ActionSequence(singleResponse, new ActionWaits(), _time);
+        var sequence = new ActionSequence(StatedOrder.IsIn(request), singleResponse, new ActionWaits(), _time);
         sequence.BeginResponse();
         return sequence;
     }
