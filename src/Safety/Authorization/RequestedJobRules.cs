@@ -10,8 +10,12 @@ internal static class RequestedJobRules
         && job.Steps.Count > 0
         && job.Steps.All(step => step.Tier <= Tier.Yellow && evaluate(step).Allows)
         && job.Steps.All(step => step.RequestedByUser || !step.IsDeferred)
-        && job.BudgetLeft >= GetBudgetUnits(job);
+        && job.BudgetLeft >= GetBudgetUnits(job)
+        && !job.Steps.Any(MayBeInjected);
 
     /// <summary>Each step counts, because no user approves it.</summary>
     public static int GetBudgetUnits(GateInput job) => job.Steps.Sum(step => step.BudgetUnits);
+
+    /// <summary>Even a step that only waits reserves its guest, which the same call alone would not.</summary>
+    private static bool MayBeInjected(GateInput step) => step.Tainted && !step.RequestedByUser;
 }

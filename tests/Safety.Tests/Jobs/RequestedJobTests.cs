@@ -57,6 +57,15 @@ public sealed class RequestedJobTests
     }
 
     [Fact]
+    public async Task Untrusted_text_cannot_add_a_wait_that_reserves_a_guest()
+    {
+        using var rig = new JobRig();
+        var turn = CreateTurn(["start_vm 101"], isTainted: true);
+
+        AssertWaits(rig, await Invoke(rig, turn, ["start_vm 101", "wait_for_check 102"]));
+    }
+
+    [Fact]
     public async Task A_step_that_returns_untrusted_text_taints_the_turn()
     {
         using var rig = new JobRig();

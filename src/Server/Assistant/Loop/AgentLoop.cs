@@ -5,6 +5,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Prompting;
+using Jarvis.Server.Automation.Jobs;
 using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.LanguageModels.Requests;
 using Jarvis.Server.LanguageModels.Selection;
@@ -163,7 +164,7 @@ internal sealed class AgentLoop(
                 }
 
                 // Stopping the answer skips the steps that have not started.
-                if (write.StartsAtOnce && cancellationToken.IsCancellationRequested)
+                if (write.Call.Name is JobTools.RunTool && cancellationToken.IsCancellationRequested)
                 {
                     kernel.Jobs.Withdraw(result.AuditId, turn.Caller);
                 }

@@ -56,7 +56,9 @@ internal sealed class JobTools(JobReporter reporter, LongRunTracker runs, LiveCl
         [Length(1, MaxTitleLength)] string title,
         [Length(1, JobLimits.MaxSteps)] IReadOnlyList<JobStepCall> steps,
         ToolRun run,
-        [Description("default: true; false also runs the steps on other targets after a failure")]
+        [Description(
+            "default: true; false, if all steps use one tool, also runs those on other targets after a failure"
+        )]
             bool? stopAtFailure = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
@@ -87,16 +89,31 @@ internal sealed class JobTools(JobReporter reporter, LongRunTracker runs, LiveCl
         [Length(1, 64), Description("the audit ID of the job; default: the newest job")] string? id = null
     ) => reporter.Find(id, run.Caller)?.Report ?? throw new WrongStateException("The job was not found.", "id");
 
-    private static Plan PlanJob(string title, IReadOnlyList<JobStepCall> steps, bool? stopAtFailure) =>
-        string.IsNullOrWhiteSpace(PlainText.Stripped(title))
-            ? throw new WrongStateException("The title is blank. Give the job a name.", "title")
-            : new()
-            {
-                Summary = $"Run the job “{title}”, which has {Plural.Format(steps.Count, "step")}.",
-                WarningDetails = stopAtFailure is false
-                    ? [PlanWarning.Note("If a step fails, the job continues, unless a later step has the same target.")]
-                    : [],
-            };
+    private static Plan PlanJob(string title, IReadOnlyList<JobStepCall> steps, bool? stopAtFailure)
+    {
+        if (string.IsNullOrWhiteSpace(PlainText.Stripped(title)))
+        {
+            throw new WrongStateException("The title is blank. Give the job a name.", "title");
+        }
+
+        var plan = new Plan { Summary = $"Run the job “{title}”, which has {Plural.Format(steps.Count, "step")}." };
+        if (stopAtFailure is not false)
+        {
+            return plan;
+        }
+
+        // A step with another tool can depend on an earlier one, as a deletion does on a copy.
+        if (steps.Any(step => step.Tool != steps[0].Tool))
+        {
+            throw new WrongStateException(
+                "A job can continue after a failure only if all of its steps use the same tool.",
+                "stop_at_failure"
+            );
+        }
+
+        const string note = "If a step fails, the job continues, unless a later step has the same target.";
+        return plan with { WarningDetails = [PlanWarning.Note(note)], Binds = [note] };
+    }
 
     private async Task WaitForClustersAsync(Job job, CancellationToken cancellationToken)
     {

@@ -160,6 +160,28 @@ public sealed class JobReportTests
     }
 
     [Fact]
+    public async Task Different_actions_cannot_continue_after_a_failure()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var steps = new[]
+        {
+            new { tool = "backup_guest", args = new { guest = 104 } },
+            new { tool = "start_vm", args = new { guest = 105 } },
+        };
+
+        await rig.AssertRefusedAsync(
+            Tool,
+            new
+            {
+                title = "Two",
+                steps,
+                stop_at_failure = false,
+            },
+            "use the same tool"
+        );
+    }
+
+    [Fact]
     public async Task A_blank_title_is_refused()
     {
         await using var rig = await ToolRig.StartAsync();
