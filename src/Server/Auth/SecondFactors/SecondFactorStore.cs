@@ -192,8 +192,9 @@ public sealed class SecondFactorStore(AppDb db)
         var result = OfflineAppDb.Write(folder, context =>
             context.HasTable<SecondFactorEntity>() ? Reset(context, user) : ResetFactorsResult.NoFactors
         );
-        if (result is ResetFactorsResult.Reset && folderLock is null)
+        if (result is ResetFactorsResult.Reset)
         {
+            // A stopped server reads this at its next start, and then ends what a lost phone can still use.
             PasswordReset.TryNotifyServer(folder, user + PasswordReset.SecondFactorsSuffix);
         }
 

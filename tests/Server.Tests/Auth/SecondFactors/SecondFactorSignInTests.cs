@@ -1,6 +1,7 @@
 using System.Net;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Auth.SecondFactors;
+using Jarvis.Server.Events;
 using Jarvis.Server.Tests.Cli;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Routing;
@@ -190,6 +191,24 @@ public sealed class SecondFactorSignInTests : IDisposable
         );
 
         Assert.Equal(HttpStatusCode.OK, await GetStatusAsync(server, await server.SignInAsync()));
+    }
+
+    [Fact]
+    public async Task A_reset_while_the_server_is_stopped_is_completed_at_its_next_start()
+    {
+        await using (var stopped = await TestServer.StartAsync(data: _folder.Path))
+        {
+            await new FactorClient(stopped, (await stopped.SignInAsync()).Access).AddTotpAsync();
+        }
+
+        Assert.Equal(0, (await CliRun.ExecuteAsync("admin", "reset-factors", "--data", _folder.Path)).Code);
+
+        await using var server = await TestServer.StartAsync(data: _folder.Path);
+        var events = server.Services.GetRequiredService<EventLog>();
+        await Polling.UntilAsync("the reset, which also ends chat links", async () =>
+            (await events.ReadAsync(new() { Type = "mfa.reset" }, TestContext.Current.CancellationToken)).Items.Count
+            == 1
+        );
     }
 
     [Fact]
