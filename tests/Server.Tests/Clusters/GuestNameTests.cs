@@ -44,7 +44,7 @@ public sealed class GuestNameTests
 
         Assert.StartsWith(
             "The history of the configuration of spare (105) starts at",
-            ofGuest.GetWarningTexts()[0].GetString(),
+            ofGuest.GetProperty("warnings")[0].GetString(),
             StringComparison.Ordinal
         );
         Assert.Contains(

@@ -80,6 +80,7 @@ internal sealed class TrackerHarness
                     Severity = c.Severity,
                     Summary = c.Summary,
                     Evidence = c.Evidence,
+                    Facts = c.Facts,
                     RaisedAt = _start,
                 }),
             ],

@@ -80,7 +80,7 @@ test('shows the cluster’s nodes and guests with their metrics', {
   }
 
   const cluster = await server.api<{ nodes: unknown[]; guests: { vmid: number; memory: number | null }[] }>(
-    '/api/clusters/lab',
+    '/api/clusters/home',
   )
   expect(cluster.nodes).toHaveLength(nodes.length)
   expect(cluster.guests.map((guest) => guest.vmid).sort()).toEqual(guests.map((guest) => guest.vmid).sort())

@@ -63,8 +63,8 @@ internal static partial class ResultValues
             label += $" on {node}";
         }
 
-        var hasReason = row.TryGetProperty("reason", out var reason) && reason.ValueKind is JsonValueKind.String;
-        return Shorten(hasReason ? $"{label}: {reason.GetString()}" : label);
+        // A source that could not be read says nothing without its reason. Other rows have theirs in the table.
+        return Shorten(title is "source" && row.ReadString("reason") is { } reason ? $"{label}: {reason}" : label);
     }
 
     public static string Shorten(string text) => PlainText.Shown(text, MaxLabelLength);

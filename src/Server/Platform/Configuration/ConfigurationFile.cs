@@ -82,9 +82,9 @@ internal static class ConfigurationFile
         {
             _ = JsonSerializer.Deserialize<JsonNode>(json, UniqueKeys);
         }
-        catch (JsonException e)
+        catch (Exception e) when (e is JsonException or ArgumentException)
         {
-            throw new ConfigurationException($"{path}, line {e.LineNumber + 1}: duplicate key. Remove one of the two.");
+            throw new ConfigurationException($"{path} has a duplicate key. Remove one of the two. {e.Message}");
         }
     }
 

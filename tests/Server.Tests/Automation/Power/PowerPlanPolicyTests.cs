@@ -45,7 +45,9 @@ public sealed class PowerPlanPolicyTests
     [InlineData(UpsState.Online)]
     public void A_UPS_that_is_not_on_battery_starts_no_shutdown_even_after_a_long_cut(UpsState state)
     {
-        var outage = new PowerOutage(Now.AddHours(-1)) { OnBatterySince = Now.AddHours(-1) };
+        var since = Now.AddHours(-1);
+        var cut = new UpsCut(Settings.Ups, since) { Since = since, SilentDueAt = since };
+        var outage = new PowerOutage(since) { OnBatterySince = since, Cuts = [cut] };
 
         Assert.Null(Decide(CreateUps(state, 3600) with { LowBattery = true }, outage, Running));
     }
@@ -54,7 +56,19 @@ public sealed class PowerPlanPolicyTests
     public void A_shutdown_continues_when_the_runtime_grows_or_contact_is_lost()
     {
         var since = Now.AddMinutes(-5);
-        var outage = new PowerOutage(since) { OnBatterySince = since, ShutdownReason = "the battery is at 40%" };
+        const string reason = "the battery is at 40%";
+        var cut = new UpsCut(Settings.Ups, since)
+        {
+            Since = since,
+            SilentDueAt = since,
+            ShutdownReason = reason,
+        };
+        var outage = new PowerOutage(since)
+        {
+            OnBatterySince = since,
+            ShutdownReason = reason,
+            Cuts = [cut],
+        };
         var facts = Running with { Sequence = CreateSequence(PowerSequenceState.ShuttingDown) };
 
         Assert.Equal(PowerPlanStep.ShutDown, Decide(CreateUps(UpsState.OnBattery, 0), outage, facts));

@@ -200,7 +200,7 @@ public sealed class GuestRestoreTests
         var anywhere = (await rig.ReadAsync(Tool, new { start = true })).GetProperty("guests")[0];
         var elsewhere = (await rig.ReadAsync(Tool, new { node = "pve2", start = true })).GetProperty("guests")[0];
 
-        Assert.Empty(anywhere.GetWarningTexts().EnumerateArray());
+        Assert.Empty(anywhere.GetProperty("warnings").EnumerateArray());
         Assert.Contains(
             "not be started: pve2 has no device for the mapping dongle",
             $"{elsewhere}",
@@ -235,7 +235,7 @@ public sealed class GuestRestoreTests
         Assert.Equal(vmids[..^1], GetIds(plan, "guests"));
         Assert.Equal([vmids[^1]], GetIds(plan, "remaining"));
         Assert.Collection(
-            plan.GetWarningTexts().EnumerateArray(),
+            plan.GetProperty("warnings").EnumerateArray(),
             limit => Assert.EndsWith("for the remaining 1 guest.", limit.GetString(), StringComparison.Ordinal),
             space => Assert.Matches("^pve3/local-lvm has only .* can take up to 1[,.]?0[35]", space.GetString())
         );

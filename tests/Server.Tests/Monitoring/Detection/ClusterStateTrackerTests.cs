@@ -513,7 +513,8 @@ public sealed class ClusterStateTrackerTests
                 Severity = AlertSeverity.Critical,
                 Summary = "",
                 RaisedAt = default,
-                Evidence = proof is null ? [] : [new("proof of a crash", proof)],
+                Evidence = [],
+                Facts = AlertFacts.Write(new GuestStopFacts(proof, null, null)),
             }
         );
         harness.Set(101, GuestStatus.Stopped);

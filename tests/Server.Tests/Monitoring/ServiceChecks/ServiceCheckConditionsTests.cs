@@ -137,6 +137,7 @@ public sealed class ServiceCheckConditionsTests
                 Summary = kind,
                 RaisedAt = _now,
                 Evidence = [new("Web", Failure.Message)],
+                Facts = AlertFacts.Write(new ServiceCheckFacts([new("Web", Failure.Message, null)])),
                 Cause = cause,
             }
         );

@@ -294,7 +294,8 @@ public sealed class ConfigurationLoaderTests : IDisposable
 
     [Theory]
     [InlineData("""{ "a": 1, "A": 2 }""", "duplicate key 'A'")]
-    [InlineData("""{ "Safety": { "ProtectedGuests": "100", "protectedguests": [] } }""", "line 1: duplicate key")]
+    [InlineData("""{ "Safety": { "ProtectedGuests": "100", "protectedguests": [] } }""", "protectedguests")]
+    [InlineData("""{ "Safety": { "ProtectedGuests": "100", "ProtectedGuests": [] } }""", "duplicate key")]
     [InlineData("[]", "must be an object")]
     [InlineData("""{ "a": thesecret, "b": "thesecret" }""", "unexpected character")]
     public void An_invalid_file_is_reported_without_its_values(string json, string cause)
