@@ -7623,6 +7623,44 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/api/incidents": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Lists the diagnoses and fixes of the latest problems. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: {
+                    readonly cluster?: string | null;
+                };
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["IncidentList"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/api/incidents/{id}": {
         readonly parameters: {
             readonly query?: never;
@@ -14018,6 +14056,10 @@ export interface components {
             readonly incident: components["schemas"]["Incident"];
             readonly events: readonly components["schemas"]["EventView"][];
         };
+        /** @description The latest incidents, newest first. */
+        readonly IncidentList: {
+            readonly items: readonly components["schemas"]["Incident"][];
+        };
         /** @enum {string} */
         readonly IncidentState: "open" | "diagnosing" | "proposed" | "acting" | "verifying" | "resolved" | "escalated";
         /** @description The result of a real request to an external service. A failed test is returned as an error with its cause. */
@@ -18575,6 +18617,7 @@ export type HostConfigVersion = components['schemas']['HostConfigVersion'];
 export type HostKey = components['schemas']['HostKey'];
 export type Incident = components['schemas']['Incident'];
 export type IncidentDetails = components['schemas']['IncidentDetails'];
+export type IncidentList = components['schemas']['IncidentList'];
 export type IncidentState = components['schemas']['IncidentState'];
 export type IntegrationTestResult = components['schemas']['IntegrationTestResult'];
 export type InvestigationClaim = components['schemas']['InvestigationClaim'];
