@@ -72,7 +72,8 @@ internal static class SpeechProcess
         {
             var process = Process.Start(startInfo)!;
             // Discard stderr. An interrupted program prints several lines that would only clutter the server log.
-            process.BeginErrorReadLine();
+            // BeginErrorReadLine can leave a spinning thread if the process is disposed right after its start.
+            _ = process.StandardError.BaseStream.CopyToAsync(Stream.Null);
             return process;
         }
         catch (Win32Exception)

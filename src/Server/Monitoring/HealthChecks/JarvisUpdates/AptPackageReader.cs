@@ -113,7 +113,8 @@ internal sealed partial class AptPackageReader(string root, string programFolder
         using var process = Start(program, arguments);
         try
         {
-            process.BeginErrorReadLine();
+            // BeginErrorReadLine starts on another thread, which spins forever if the process is disposed at that moment.
+            _ = process.StandardError.BaseStream.CopyToAsync(Stream.Null, CancellationToken.None);
             var output = new char[MaxOutputLength];
             var length = await process.StandardOutput.ReadBlockAsync(output, timeout.Token);
             if (length == MaxOutputLength)
