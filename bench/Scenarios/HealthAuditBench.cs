@@ -41,7 +41,7 @@ internal static class HealthAuditBench
             throw new InvalidDataException($"The audit was incomplete: {notChecked.ToJsonString()}");
         }
 
-        return [new("audit-500", seconds, $"{page["items"]!.AsArray().Count} findings")];
+        return [new("audit-500", seconds, $"{page["items"]!.AsArray().Count} recommendations")];
     }
 
     private static async Task<JsonNode> WaitAsync(

@@ -71,8 +71,8 @@ read_refresh_time() {
   stat -c %z "$root"/var/lib/apt/lists/127.0.0.1*_InRelease
 }
 
-# has_findings SUMMARIES: the findings about Jarvis's updates are this JSON array.
-has_findings() {
+# has_recommendations SUMMARIES: the recommendations about Jarvis's updates are this JSON array.
+has_recommendations() {
   api_matches "[.items[] | select(.kind | startswith(\"jarvis-update\")) | select(.state != \"fixed\") | .summary] == $1" \
     GET '/api/findings?cluster=demo'
 }
@@ -80,7 +80,7 @@ has_findings() {
 health_check_finds() {
   api POST /api/findings/round >/dev/null || true
   sleep 2
-  has_findings "$1"
+  has_recommendations "$1"
 }
 
 check_repository() {
@@ -130,6 +130,6 @@ check_repository() {
   expect "the new version is installed" prints '\+1$' in_root "$root" dpkg-query -W jarvis
   start_service
   expect_data_kept
-  expect "the recommendation is gone" eventually has_findings '[]'
+  expect "the recommendation is gone" eventually has_recommendations '[]'
   stop_service
 }
