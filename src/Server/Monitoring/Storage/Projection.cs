@@ -61,7 +61,17 @@ internal sealed record Projection<T>(string Family, JsonTypeInfo<T> TypeInfo)
     {
         foreach (var row in rows)
         {
-            if (row.Event.Data?.GetRawText() is { } data && TryParse(data) is { } entry)
+            if (row.Event.Data?.GetRawText() is not { } data || TryParse(data) is not { } entry)
+            {
+                continue;
+            }
+
+            // A conversion is not a change, so a closed record still expires with its last change.
+            if (row.Event.Type == MigratedType && !entry.IsOpen)
+            {
+                ProjectionTable.ReplaceData(context, Family, entry.Id, data);
+            }
+            else
             {
                 Save(context, row.Id, entry, data);
             }

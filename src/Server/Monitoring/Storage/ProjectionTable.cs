@@ -36,6 +36,10 @@ internal static class ProjectionTable
         SetCursor(context, family, eventId);
     }
 
+    /// <summary>Keeps the record's event, which determines its expiry. Does nothing if the record has expired.</summary>
+    public static void ReplaceData(AppDbContext context, string family, string id, string data) =>
+        Records(context, family).Where(e => e.Id == id).ExecuteUpdate(s => s.SetProperty(e => e.Json, data));
+
     public static void SetCursor(AppDbContext context, string family, long eventId) =>
         context.Upsert(new ProjectionCursorEntity { Family = family, EventId = eventId });
 

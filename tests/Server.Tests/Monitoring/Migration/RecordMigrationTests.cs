@@ -4,6 +4,8 @@ using Jarvis.Server.Events;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Problems;
+using Jarvis.Server.Monitoring.Storage;
+using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Tests.Cli;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -83,6 +85,32 @@ public sealed class RecordMigrationTests : IDisposable
         var page = await server.Services.GetRequiredService<EventLog>().ReadAsync(query, Cancellation);
         Assert.Contains(page.Items, row => row.Event.Type is "incident.resolved");
         Assert.DoesNotContain(page.Items, row => row.Event.Type is "incident.converted");
+    }
+
+    [Fact]
+    public async Task A_converted_record_that_is_closed_expires_with_its_last_change_and_is_not_rebuilt()
+    {
+        var oldIncident = OldRecordConverterTests.CreateIncident();
+        oldIncident["resolvedAt"] = oldIncident["openedAt"]!.DeepClone();
+        await using (var old = await StartAsync())
+        {
+            await LoadAsync(old);
+            await AppendAsync(old, "incident.resolved", oldIncident);
+        }
+
+        await using var server = await StartAsync();
+        await LoadAsync(server);
+        var db = server.Services.GetRequiredService<AppDb>();
+        var incidents = server.Services.GetRequiredService<IncidentStore>().Entries;
+        var rows = await server.Services.GetRequiredService<EventLog>().ReadAfterAsync(0, "incident", 10, Cancellation);
+        var conversion = Assert.Single(rows, row => row.Event.Type is "incident.converted");
+        Assert.NotNull(await incidents.FindAsync("i", Cancellation));
+
+        await db.WriteAsync(context => ProjectionTable.DeleteExpired(context, "incident", conversion.Id), Cancellation);
+        Assert.Null(await incidents.FindAsync("i", Cancellation));
+
+        await db.WriteAsync(context => IncidentStore.Projection.Apply(context, [conversion]), Cancellation);
+        Assert.Null(await incidents.FindAsync("i", Cancellation));
     }
 
     private Task<TestServer> StartAsync() => TestServer.StartAsync(data: _folder.File("data"));
