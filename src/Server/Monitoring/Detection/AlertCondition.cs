@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Migration;
 
 namespace Jarvis.Server.Monitoring.Detection;
 
@@ -63,8 +64,17 @@ internal sealed record AlertCondition(
             Facts = alert.Facts,
         };
 
-    public bool AddsCauseTo(Alert alert) =>
-        CauseKeys is not null && alert.CauseKeys is not null && CauseKeys.Except(alert.CauseKeys).Any();
+    public bool AddsCauseTo(Alert alert)
+    {
+        if (CauseKeys is null)
+        {
+            return false;
+        }
+
+        return alert.CauseKeys is null
+            ? OldAlertCauses.HasFurtherCause(alert, Evidence)
+            : CauseKeys.Except(alert.CauseKeys).Any();
+    }
 
     public TFacts? GetFacts<TFacts>()
         where TFacts : class => AlertFacts.Read<TFacts>(Facts);

@@ -44,6 +44,36 @@ public sealed class OldRecordConverterTests
         Assert.False((AlertCondition.From(alert) with { CauseKeys = ["nic-hang/eno1"] }).AddsCauseTo(alert));
     }
 
+    [Theory]
+    [InlineData("disk", "/var used: 96%", "/var used: 97%", false)]
+    [InlineData("disk", "/var used: 96%", "/var used: 97%|/srv used: 95%", true)]
+    [InlineData("pool-health", "rpool: DEGRADED", "rpool: DEGRADED|cause: A disk has failed.", false)]
+    [InlineData("pool-health", "rpool: DEGRADED", "rpool: DEGRADED|tank: DEGRADED", true)]
+    [InlineData("disk-health", "/dev/sda: FAILED", "/dev/sda (WD Red): FAILED", false)]
+    [InlineData("disk-health", "/dev/sda: FAILED", "/dev/sdb (WD Red): FAILED", true)]
+    [InlineData("journal-error", "other error: sda fails. Replace it.|cause: eno1 hangs.", "cause: sda fails.", false)]
+    [InlineData("journal-error", "cause: eno1 hangs.", "other error: sda fails. Replace it.|cause: eno1 hangs.", true)]
+    [InlineData("task-failed", "log: a|cause: nas is full.", "log: b|cause: nas is full.", false)]
+    [InlineData("task-failed", "cause: nas is full.", "cause: nas is offline.", true)]
+    [InlineData("task-failed", "log: a", "log: a|cause: nas is full.", false)]
+    public void A_cause_that_appears_during_the_upgrade_is_a_further_cause(
+        string kind,
+        string before,
+        string after,
+        bool expected
+    )
+    {
+        var alert = Convert(kind, Parse(before));
+        var evidence = Convert(kind, Parse(after)).Evidence;
+
+        var condition = AlertCondition.From(alert) with { Evidence = evidence, CauseKeys = ["key"] };
+
+        Assert.Equal(expected, condition.AddsCauseTo(alert));
+
+        static Evidence[] Parse(string text) =>
+            [.. text.Split('|').Select(item => item.Split(": ")).Select(parts => new Evidence(parts[0], parts[1]))];
+    }
+
     [Fact]
     public void Facts_are_derived_from_the_evidence()
     {
