@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.Data.Sqlite;
 
@@ -267,13 +266,15 @@ internal sealed class EventReader(SqliteFile file)
         var rows = new List<EventRow>();
         while (reader.Read())
         {
+            var type = reader.GetString(2);
+            var summary = GetNullableString(reader, 10);
             rows.Add(
                 new EventRow(
                     reader.GetInt64(0),
                     DateTimeOffset.FromUnixTimeMilliseconds(reader.GetInt64(1)),
                     new NewEvent
                     {
-                        Type = reader.GetString(2),
+                        Type = type,
                         Severity = (Severity)reader.GetInt32(3),
                         Source = (Source)reader.GetInt32(4),
                         Actor = GetNullableString(reader, 5),
@@ -281,10 +282,8 @@ internal sealed class EventReader(SqliteFile file)
                         Node = GetNullableString(reader, 7),
                         Target = GetNullableString(reader, 8),
                         Correlation = GetNullableString(reader, 9),
-                        Summary = GetNullableString(reader, 10) ?? "(text deleted)",
-                        Data = GetNullableString(reader, 11) is { } data
-                            ? JsonElement.Parse(EventDataUpgrade.Apply(reader.GetString(2), data))
-                            : null,
+                        Summary = summary ?? "(text deleted)",
+                        Data = EventDataUpgrade.Read(type, summary, GetNullableString(reader, 11)),
                     }
                 )
             );

@@ -9,7 +9,7 @@ namespace Jarvis.Server.Clusters.Polling;
 /// <param name="WasAlreadyRunning">Whether Proxmox refused to start a guest that was running.</param>
 internal sealed record TaskEventData(string TaskName, string? GuestName, bool WasAlreadyRunning)
 {
-    /// <summary>Returns null for any other event, and for one of data formats 1 to 3.</summary>
+    /// <summary>Returns null for any other event.</summary>
     public static TaskEventData? Read(NewEvent change) =>
         change.Type.StartsWith("task.", StringComparison.Ordinal)
             ? change.Data?.Deserialize<TaskEventData>(JsonSerializerOptions.Web)

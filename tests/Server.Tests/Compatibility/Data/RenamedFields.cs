@@ -16,6 +16,12 @@ internal static class RenamedFields
         }
         else if (node is JsonObject fields)
         {
+            // A task event that was stored without data now has the names from its summary.
+            if ($"{fields["type"]}".StartsWith("task.", StringComparison.Ordinal) && fields["data"] is null)
+            {
+                AddTaskName(fields);
+            }
+
             foreach (var (oldName, value) in fields.ToList())
             {
                 var name = GetCurrentName(parent, oldName, value);
@@ -25,6 +31,18 @@ internal static class RenamedFields
                 fields.TryAdd(name, GetCurrentValue(oldName, name, value));
                 Apply(value, name);
             }
+        }
+    }
+
+    private static void AddTaskName(JsonObject taskEvent)
+    {
+        var parts = $"{taskEvent["summary"]}".Split(
+            [" started on ", " finished on ", " failed on "],
+            StringSplitOptions.None
+        );
+        if (taskEvent.ContainsKey("data") && parts.Length > 1)
+        {
+            taskEvent["data"] = new JsonObject { ["taskName"] = parts[0] };
         }
     }
 
