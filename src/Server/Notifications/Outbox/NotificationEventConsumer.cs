@@ -117,7 +117,7 @@ internal sealed partial class NotificationEventConsumer(
         List<Notification> notifications = [];
         foreach (var row in rows.Where(r => time.GetUtcNow() - r.At < MaxEventAge))
         {
-            if (await TryCreateNotificationAsync(row, cancellationToken) is { } notification)
+            foreach (var notification in await CreateNotificationsAsync(row, cancellationToken))
             {
                 notifications.Add(AddOrigin(notification, row.Event));
             }
@@ -141,17 +141,25 @@ internal sealed partial class NotificationEventConsumer(
         _lastReadId = last;
     }
 
-    private async Task<Notification?> TryCreateNotificationAsync(EventRow row, CancellationToken cancellationToken)
+    /// <summary>
+    /// An event can concern two threads, such as that of an incident and that of its regrouped alert. Within one thread,
+    /// <see cref="ThreadParts"/> keeps the incident's notification, so that comes first.
+    /// </summary>
+    private async Task<IEnumerable<Notification>> CreateNotificationsAsync(
+        EventRow row,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
             var fromRecords = recordNotifier is null ? null : await recordNotifier.CreateAsync(row, cancellationToken);
-            return fromRecords ?? NotificationFactory.FromEvent(row);
+            Notification?[] notifications = [fromRecords, NotificationFactory.FromEvent(row)];
+            return notifications.OfType<Notification>();
         }
         catch (JsonException e)
         {
             LogInvalidEvent(row.Id, row.Event.Type, e.Message);
-            return null;
+            return [];
         }
     }
 

@@ -72,9 +72,23 @@ public sealed class IncidentNotifierTests
             () => lab.Hook.Requests.Any(request => IsReminder($"{request.Body!["title"]}")),
             Minute
         );
-
-        static bool IsReminder(string title) => title.StartsWith("Still open", StringComparison.Ordinal);
     }
+
+    [Fact]
+    public async Task A_silence_also_stops_the_reminders_of_an_alert_that_has_joined_another_problem()
+    {
+        await using var lab = await Lab.StartAsync();
+        await lab.OpenAsync(silencedUntil: null);
+        await lab.Alerts.ChangeAsync(AlertId, a => a with { ProblemId = "p2", CauseKeys = null }, null, Cancellation);
+        await lab.Rig.WaitUntilAsync(() => lab.Hook.Requests.Any(request => $"{request.Body!["thread"]}" is "p2"));
+
+        Assert.True(await lab.Actions.SilenceAsync(IncidentId, lab.Now.AddDays(3), "anna", null, Cancellation));
+        await lab.Rig.AdvanceAsync(TimeSpan.FromDays(2));
+
+        Assert.DoesNotContain(lab.Hook.Requests, request => IsReminder($"{request.Body!["title"]}"));
+    }
+
+    private static bool IsReminder(string title) => title.StartsWith("Still open", StringComparison.Ordinal);
 
     private sealed record Lab(NotificationRig Rig, FakeWebhookServer Hook) : IAsyncDisposable
     {
