@@ -60,7 +60,14 @@ internal sealed class StandingRequestChecker(
             using var scope = AmbientScope.Enter(owner is null ? AccessScope.Nothing : owner.Access);
             foreach (var request in ownRequests)
             {
-                request.PendingReport = request.Condition is null ? AdvanceSchedule(request, now) : Check(request, now);
+                if (request.Condition is null)
+                {
+                    AdvanceSchedule(request, now);
+                }
+                else
+                {
+                    Check(request, now);
+                }
             }
         }
 
@@ -100,36 +107,41 @@ internal sealed class StandingRequestChecker(
 
     private static bool IsReminder(StandingRequestEntity request) => request.Kind is StandingRequestKind.Reminder;
 
-    /// <summary>Runs that were missed while the server was stopped become one report.</summary>
-    private static string AdvanceSchedule(StandingRequestEntity request, DateTimeOffset now)
+    /// <summary>Sets the report and the next run. Runs that were missed while the server was stopped become one report.</summary>
+    private static void AdvanceSchedule(StandingRequestEntity request, DateTimeOffset now)
     {
         var timing = GetTiming(request);
         var limit = request.NextRunAt!.Value + StandingRequestFactory.MinInterval - TimeSpan.FromSeconds(1);
         request.NextRunAt =
             timing.GetNext(now > limit ? now : limit) is { } next && next <= request.ExpiresAt ? next : null;
         var ending = timing.IsRecurring && request.NextRunAt is null ? " The request ends with this report." : "";
-        return $"Scheduled report: {DisplayFormat.Capitalize(request.Question!).TrimEnd('.', '?')}.{ending}";
+        request.PendingReport =
+            $"Scheduled report: {DisplayFormat.Capitalize(request.Question!).TrimEnd('.', '?')}.{ending}";
     }
 
-    /// <summary>Returns the report, or null if the request goes on.</summary>
-    private string? Check(StandingRequestEntity request, DateTimeOffset now)
+    /// <summary>Sets the report if the condition is met or the request has ended.</summary>
+    private void Check(StandingRequestEntity request, DateTimeOffset now)
     {
         var isLate = now > request.ExpiresAt + MaxDelay;
         var check = ConditionCheck.Create(request, clusters, isLate ? request.ExpiresAt : now);
         if (check.IsTargetGone)
         {
-            return End(request, "Its target no longer exists, or is outside your access.");
+            EndUnmet(request, "Its target no longer exists, or is outside your access.");
+            return;
         }
 
-        var report = isLate ? null : check.Run().Report;
+        request.PendingReport = isLate ? null : check.Run().Report;
         request.ObservationsJson = check.Seen.ToJson();
-        return report is null && now >= request.ExpiresAt ? End(request, check.Summarize()) : report;
+        if (request.PendingReport is null && now >= request.ExpiresAt)
+        {
+            EndUnmet(request, check.Summarize());
+        }
     }
 
-    private static string End(StandingRequestEntity request, string reason)
+    /// <summary>Sets the last report, and drops the question, which was meant for a condition that is met.</summary>
+    private static void EndUnmet(StandingRequestEntity request, string reason)
     {
-        // The question was meant for a condition that is met.
         request.Question = null;
-        return $"The request “{request.Description}” has ended. {reason}";
+        request.PendingReport = $"The request “{request.Description}” has ended. {reason}";
     }
 }
