@@ -38,6 +38,21 @@ public sealed class MalformedResponseTests
         Assert.Equal(body, failure.Excerpt);
     }
 
+    [Theory]
+    [InlineData("", "the response is empty, probably because the node's journal reader failed.")]
+    [InlineData("{\"data\":[\"a", "the response is incomplete or has an unexpected format, probably because")]
+    [InlineData("<html>", "the response is a web page")]
+    public async Task An_unreadable_journal_is_explained_without_the_parser_s_message(string body, string expected)
+    {
+        await using var server = ScriptedServer.Responding(body);
+        using var client = Clients.Create(server);
+
+        var failure = await Assert.ThrowsAsync<ProxmoxException>(() => client.GetJournalAsync("pve1", 1, Cancellation));
+
+        Assert.StartsWith(expected, failure.Message, StringComparison.Ordinal);
+        Assert.DoesNotContain("LineNumber", failure.Message, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task An_excerpt_ends_after_500_characters_and_hides_the_secret()
     {

@@ -128,7 +128,8 @@ public sealed partial class ProxmoxClient
                 invalid,
                 status,
                 null,
-                response?.GetPrefix()
+                response?.GetPrefix(),
+                description: ProxmoxExceptionFactory.DescribeInvalidJson(requestContext.Path, response?.GetPrefix())
             ),
             InvalidDataException invalid => requestContext.CreateException(
                 ProxmoxFailure.BadAnswer,

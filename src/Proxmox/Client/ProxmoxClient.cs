@@ -391,10 +391,11 @@ public sealed partial class ProxmoxClient : IDisposable
         }
         catch (JsonException invalid)
         {
-            var message = $"the response is not a valid Proxmox API response ({invalid.Message}).";
+            var message = $"{ProxmoxExceptionFactory.DescribeInvalidJson(path, null)}.";
             throw new ProxmoxException(ProxmoxFailure.BadAnswer, message, invalid)
             {
-                Diagnostic = $"{method} {path.Value}: {message}",
+                Diagnostic =
+                    $"{method} {path.Value}: the response is not a valid Proxmox API response ({invalid.Message}).",
                 Method = method.Method,
                 Path = path.Value,
             };

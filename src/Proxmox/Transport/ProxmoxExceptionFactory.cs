@@ -21,6 +21,23 @@ internal static class ProxmoxExceptionFactory
             _ => ProxmoxFailure.BadAnswer,
         };
 
+    /// <summary>Names the cause for a user. The parser's own message belongs in the diagnostic.</summary>
+    /// <param name="path">The request's path.</param>
+    /// <param name="prefix">The beginning of the response, or null if it is not available.</param>
+    public static string DescribeInvalidJson(ApiPath path, string? prefix)
+    {
+        var cause = prefix?.Trim() switch
+        {
+            "" => "the response is empty",
+            ['<', ..] => "the response is a web page, probably from a proxy or a sign-in portal",
+            _ => "the response is incomplete or has an unexpected format",
+        };
+        // Proxmox passes this program's output on, and reports success even if the program fails.
+        return path.Template is "/nodes/{node}/journal" && prefix?.TrimStart() is not ['<', ..]
+            ? $"{cause}, probably because the node's journal reader failed. Run mini-journalreader -n 1 on the node to see its error"
+            : cause;
+    }
+
     public static ProxmoxException FromStatus(
         RequestContext requestContext,
         int status,
