@@ -227,7 +227,7 @@ public sealed class SafetyKernel : IDisposable
                 result.State is RunState.Failed && run.Text is { Length: > 0 } reason && !wasInterrupted
                     ? $"{reason} "
                     : "";
-            var text = PlainText.Shown(prefix + _context.Rules.Output.Clean(result.Text), 2000);
+            var text = PlainText.Joined(prefix + _context.Rules.Output.Clean(result.Text), 2000);
             var verification = result.State is RunState.Completed ? GetReconciledVerification(run.Tool) : null;
             FinishRun(run, result.State, AuditPart.Reconciled, text, ApprovalState.Consumed, verification);
             var summary = $"{ToolExecutor.DescribeEnd(run.Tool, result.State, verification)} {text}";

@@ -72,6 +72,10 @@ public sealed class EdgeCaseTests
     [Fact]
     public void Tabs_and_line_breaks_are_escaped() => Assert.Equal("a\\tb\\nc\\rd", PlainText.Shown("a\tb\nc\rd", 60));
 
+    [Fact]
+    public void The_lines_of_a_message_are_joined() =>
+        Assert.Equal("E: one two \\u{1B}", PlainText.Joined("E: one\r\n\n\t two \e\n", 60));
+
     [Theory]
     [InlineData("a\u009dtitle\u009cb")]
     [InlineData("a\u0090data\u009cb")]

@@ -268,7 +268,7 @@ internal sealed class CallAuthorizer(KernelContext context)
     }
 
     private string Sanitize(string stateError) =>
-        PlainText.Shown(context.Rules.Output.Clean(stateError), MaxStateErrorLength);
+        PlainText.Joined(context.Rules.Output.Clean(stateError), MaxStateErrorLength);
 
     public StoredRun CreateRun(
         PreparedToolCall call,

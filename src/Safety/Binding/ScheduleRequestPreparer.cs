@@ -123,7 +123,7 @@ internal sealed class ScheduleRequestPreparer(
 
             // The state of a target can change before the first run. An invalid argument stays invalid.
             return call is { StateError: { } error, StateErrorArgument: not null }
-                ? throw new InvalidArgumentsException(PlainText.Shown(error, 500), VerdictCode.DenyState)
+                ? throw new InvalidArgumentsException(PlainText.Joined(error, 500), VerdictCode.DenyState)
                 {
                     Cause = call.StateErrorCause,
                 }

@@ -62,7 +62,7 @@ internal sealed class ToolCallPreparer(
         var reason =
             error is OperationCanceledException
                 ? "it did not respond in time. It may be busy with another task. Nothing was changed; try again in a minute."
-                : PlainText.Shown(output.Clean(error.Message), 1000);
+                : PlainText.Joined(output.Clean(error.Message), 1000);
         return new(VerdictCode.DenyState, $"Cannot check the target's current state: {reason}")
         {
             Cause = (error as IHasCause)?.Cause ?? CauseCode.TargetUnreadable,

@@ -24,7 +24,7 @@ internal sealed class RunVerifier(Tool tool, OutputPolicy output, TimeProvider t
 
     public Verification Report(Verification result)
     {
-        var detail = PlainText.Shown(output.Clean(result.Detail), MaxDetailLength).TrimEnd('.');
+        var detail = PlainText.Joined(output.Clean(result.Detail), MaxDetailLength).TrimEnd('.');
         var sanitized = result with { Detail = detail };
         _results.Enqueue(sanitized);
         return sanitized;

@@ -542,7 +542,7 @@ internal sealed class ToolExecutor(KernelContext context)
 
     private void ReportProgress(ActiveRun activeRun, Turn turn, RunProgress progress)
     {
-        var text = PlainText.Shown(context.Rules.Output.Clean(progress.Text), 300);
+        var text = PlainText.Joined(context.Rules.Output.Clean(progress.Text), 300);
         activeRun.Progress = progress with { Text = text, Step = progress.Step?.IfEqualTo(text) };
         turn.Progress?.Invoke(activeRun.Progress.Text, progress.Share);
     }
@@ -568,5 +568,5 @@ internal sealed class ToolExecutor(KernelContext context)
                 Ending = (outcome.Ending ?? new(null, null)) with { Step = step },
             };
 
-    private string Sanitize(string message) => PlainText.Shown(context.Rules.Output.Clean(message), MaxTextLength);
+    private string Sanitize(string message) => PlainText.Joined(context.Rules.Output.Clean(message), MaxTextLength);
 }

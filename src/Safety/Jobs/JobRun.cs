@@ -109,7 +109,7 @@ public sealed class JobRun
 
     private Task<StoredJob> StopAsync(string reason)
     {
-        var text = PlainText.Shown(_context.Rules.Output.Clean(reason), MaxReasonLength);
+        var text = PlainText.Joined(_context.Rules.Output.Clean(reason), MaxReasonLength);
         return _context.JobSteps.UpdateAsync(_activeRun.Id, job =>
             job with
             {

@@ -350,5 +350,5 @@ internal sealed class JobStepRunner
         return stops && !isIndependent ? result.Detail ?? result.Verification!.Describe() : null;
     }
 
-    private string Sanitize(string text) => PlainText.Shown(_context.Rules.Output.Clean(text), MaxDetailLength);
+    private string Sanitize(string text) => PlainText.Joined(_context.Rules.Output.Clean(text), MaxDetailLength);
 }

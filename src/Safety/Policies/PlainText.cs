@@ -49,6 +49,16 @@ public static partial class PlainText
         return builder.ToString();
     }
 
+    /// <summary>Like <see cref="Shown"/>, for a message that can quote a program's output: its lines are joined by spaces.</summary>
+    public static string Joined(string text, int maxLength)
+    {
+        var parts = text.Split(
+            ['\r', '\n', '\t'],
+            StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries
+        );
+        return Shown(string.Join(' ', parts), maxLength);
+    }
+
     /// <summary>
     /// Removes terminal escape sequences, invisible characters, and control characters other than line feeds and tabs.
     /// </summary>
