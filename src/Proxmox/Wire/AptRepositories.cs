@@ -33,6 +33,9 @@ public sealed record AptSourceEntry
     [JsonPropertyName("URIs")]
     public IReadOnlyList<string>? Uris { get; init; }
 
+    [JsonPropertyName("Suites")]
+    public IReadOnlyList<string>? Suites { get; init; }
+
     [JsonPropertyName("Components")]
     public IReadOnlyList<string>? Components { get; init; }
 
@@ -51,7 +54,4 @@ public sealed record AptStandardRepository
 {
     /// <summary>Such as <c>no-subscription</c> or <c>ceph-squid-enterprise</c>.</summary>
     public required string Handle { get; init; }
-
-    /// <summary>Whether the repository is enabled. Null if it is not configured.</summary>
-    public bool? Status { get; init; }
 }

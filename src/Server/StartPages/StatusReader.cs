@@ -4,7 +4,6 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Gate;
 using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Monitoring.HealthChecks.Audit;
 using Jarvis.Server.Monitoring.Problems;
 using Jarvis.Server.Operations.Packages;
 using Jarvis.Server.Ups;
@@ -78,7 +77,6 @@ internal sealed class StatusReader(
             var recommendation = recommendations[(HealthScan.UpdatesKind, node.Ref)].FirstOrDefault();
             var isKnown = recommendation is null
                 ? healthScans.WasCheckedForUpdates(cluster, node.Ref)
-                    && !recommendations.Contains((NodeChecks.NoRepositoryKind, node.Ref))
                 : recommendation.State is not RecommendationState.Dismissed;
             if (isKnown)
             {

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using Jarvis.Server.Clusters.Rules;
 
 namespace Jarvis.Server.Cli.Reports;
 
@@ -28,8 +29,15 @@ internal sealed partial class HealthCheckFieldRules(ReportPseudonyms names)
             ("/storage", "vgname" or "thinpool") => names.Device,
             ("/storage", "monhost") => Hide,
             ("/nodes/{node}/apt/repositories", "Components") => Component,
+            ("/nodes/{node}/apt/repositories", "Types") => type => type is "deb" or "deb-src" ? type : Placeholder,
+            ("/nodes/{node}/apt/repositories", "URIs") => RepositoryUrl,
+            ("/nodes/{node}/apt/repositories", "Suites") => suite =>
+                ProxmoxRepository.FindMajorVersion(suite) is null ? names.Get("suite", suite) : suite,
+            ("/nodes/{node}/apt/repositories", "handle") => handle =>
+                ProxmoxRepository.FromHandle(handle, null) is null ? Placeholder : handle,
             ("/nodes/{node}/apt/repositories", "path") => names.FilePath,
-            ("/nodes/{node}/apt/versions", "Package") when IsKernel(parent) => text => text,
+            ("/nodes/{node}/apt/versions", "Package") when IsKernel(parent) || DecidesRepositories(parent) => text =>
+                text,
             ("/nodes/{node}/dns", "dns1" or "dns2" or "dns3") => Hide,
             ("/nodes/{node}/time", "timezone") => zone => names.Get("zone", zone),
             ("/nodes/{node}/network", "iface" or "slaves" or "bridge_ports") => text => RedactList(text, names.Device),
@@ -61,6 +69,9 @@ internal sealed partial class HealthCheckFieldRules(ReportPseudonyms names)
 
     private static bool IsKernel(JsonElement package) => Matches(package, "Package", KernelPackage);
 
+    private static bool DecidesRepositories(JsonElement package) =>
+        NodeRepositories.IsRelevantPackage($"{package.GetProperty("Package")}");
+
     private static bool Matches(JsonElement parent, string key, Regex pattern) =>
         parent.GetProperty(key) is { ValueKind: JsonValueKind.String } value && pattern.IsMatch(value.GetString()!);
 
@@ -79,15 +90,18 @@ internal sealed partial class HealthCheckFieldRules(ReportPseudonyms names)
             : names.FilePath(path);
     }
 
-    private string Component(string name)
-    {
-        if (name is "main" or "contrib" or "pve-enterprise" or "pve-no-subscription" or "pve-test" or "pvetest")
-        {
-            return name;
-        }
+    private string Component(string name) => StandardComponent.IsMatch(name) ? name : names.Get("component", name);
 
-        return names.Get(name.StartsWith("pve", StringComparison.Ordinal) ? "pve-component" : "component", name);
+    /// <summary>Keeps the product, and the host if it is one of Proxmox's own.</summary>
+    private string RepositoryUrl(string url)
+    {
+        var host = ProxmoxRepository.GetHost(url);
+        var shown = ProxmoxRepository.IsProxmoxHost(host) ? host : names.Get("mirror", host);
+        return $"http://{shown}/{ProxmoxRepository.FindProduct(url)}";
     }
+
+    [GeneratedRegex(@"\A(main|contrib|pvetest|(pve-)?(enterprise|no-subscription|test))\z")]
+    private static partial Regex StandardComponent { get; }
 
     [GeneratedRegex("[^,; ]+")]
     private static partial Regex ListEntry { get; }

@@ -1,14 +1,14 @@
 using System.Text.RegularExpressions;
 using Jarvis.Proxmox;
-using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Rules;
 
 namespace Jarvis.Server.Clusters.Tools;
 
 /// <summary>Reads the available updates of a node, and the age of its package lists.</summary>
 internal static partial class NodeUpdateQuery
 {
-    public const int Calls = 3;
+    public const int Calls = 5;
 
     private const int MaxRefreshTasks = 30;
 
@@ -37,44 +37,10 @@ internal static partial class NodeUpdateQuery
         {
             CheckedAt = await FindLastRefreshAsync(client, target.Node),
             UnknownBecause =
-                rows.Count == 0 ? await FindRepositoryProblemAsync(client, target.Node, CancellationToken.None) : null,
+                rows.Count == 0
+                    ? await NodeRepositories.FindProblemAsync(client, target.Node, CancellationToken.None)
+                    : null,
         };
-    }
-
-    /// <summary>The component identifies a repository of Proxmox VE, also on a mirror.</summary>
-    public static bool IsProxmoxComponent(string component) => component.StartsWith("pve", StringComparison.Ordinal);
-
-    /// <summary>Without its repository, Proxmox VE has no updates however old its packages are.</summary>
-    public static async Task<string?> FindRepositoryProblemAsync(
-        ProxmoxClient client,
-        string node,
-        CancellationToken cancellationToken
-    )
-    {
-        AptRepositories repositories;
-        try
-        {
-            repositories = await client.GetRepositoriesNowAsync(node, cancellationToken);
-        }
-        catch (ProxmoxException)
-        {
-            return "The node's repositories cannot be read. Check that the token has Sys.Audit, or try again later.";
-        }
-
-        if (repositories.Errors is [_, ..])
-        {
-            return "A repository file is invalid. Run apt update on the node, and correct the line that it names.";
-        }
-
-        var components =
-            from file in repositories.Files ?? []
-            from entry in file.Repositories ?? []
-            where entry.Enabled is true
-            from component in entry.Components ?? []
-            select component;
-        return components.Any(IsProxmoxComponent)
-            ? null
-            : "No Proxmox VE repository is enabled. Enable one, and refresh the package lists.";
     }
 
     private static async Task<DateTimeOffset?> FindLastRefreshAsync(ProxmoxClient client, string node)

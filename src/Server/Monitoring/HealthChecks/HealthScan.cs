@@ -28,6 +28,9 @@ internal sealed class HealthScan(LiveCluster cluster, MetricHistory history, Tim
     /// <summary>The checks that could be run. Existing recommendations of other checks stay unchanged.</summary>
     public HashSet<(string Kind, string Target)> Checked { get; } = [];
 
+    /// <summary>The nodes whose repositories are known to supply all updates.</summary>
+    public HashSet<string> SuppliedNodes { get; } = [];
+
     public List<UnreadAuditData> Unread { get; } = [];
 
     /// <summary>Whether the token sees every guest. Otherwise a guest that is not listed may still exist.</summary>

@@ -42,7 +42,10 @@ internal sealed class HealthScanWorker(
 
     public EventSourcedStore<Recommendation> Recommendations { get; } = new(Projection, db, events);
 
-    /// <summary>Whether the cluster's last health check since the server started could read the updates of a node.</summary>
+    /// <summary>
+    /// Whether the cluster's last health check since the server started could read the updates of a node, and found that
+    /// its repositories supply them.
+    /// </summary>
     public bool WasCheckedForUpdates(LiveCluster cluster, string target) =>
         _checkedForUpdates.TryGetValue(cluster, out var targets) && targets.Contains(target);
 
@@ -224,7 +227,7 @@ internal sealed class HealthScanWorker(
 
         _checkedForUpdates.AddOrUpdate(
             cluster,
-            [.. scan.Checked.Where(check => check.Kind is HealthScan.UpdatesKind).Select(check => check.Target)]
+            [.. scan.SuppliedNodes.Where(node => scan.Checked.Contains((HealthScan.UpdatesKind, node)))]
         );
         if (!writesReport)
         {

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Hosts.Commands;
 
 namespace Jarvis.Server.Operations.Packages;
@@ -6,7 +7,6 @@ namespace Jarvis.Server.Operations.Packages;
 /// <summary>Finds the repositories that a refresh could not read, and decides whether an upgrade can do without them.</summary>
 internal static partial class FailedRepositories
 {
-    private const string EnterpriseHost = "enterprise.proxmox.com";
     private static readonly string[] OfficialDomains = ["debian.org", "ubuntu.com", "proxmox.com"];
 
     /// <summary>Older versions of apt exit with 0 and only warn.</summary>
@@ -37,13 +37,17 @@ internal static partial class FailedRepositories
     /// not matter while another Proxmox repository is in use.
     /// </summary>
     public static bool IsUnusedEnterprise(AptSource source, IReadOnlyList<AptRepository> repositories) =>
-        GetHost(source) == EnterpriseHost
+        ProxmoxRepository.IsOnEnterpriseHost(source.Url)
         && repositories.All(r => r.Source != source)
-        && repositories.Any(r => r.Origin is "Proxmox" && r.Source.Url.EndsWith("/pve", StringComparison.Ordinal));
+        && repositories.Any(r =>
+            r.Origin is "Proxmox" && ProxmoxRepository.FindProduct(r.Source.Url) is ProxmoxRepository.Pve
+        );
 
     /// <summary>A mirror is recognized by the origin of its last package list.</summary>
     public static bool IsThirdParty(AptSource source, IReadOnlyList<AptRepository> repositories) =>
-        !OfficialDomains.Any(domain => $".{GetHost(source)}".EndsWith($".{domain}", StringComparison.Ordinal))
+        !OfficialDomains.Any(domain =>
+            $".{ProxmoxRepository.GetHost(source.Url)}".EndsWith($".{domain}", StringComparison.Ordinal)
+        )
         && !repositories.Any(r => r.IsOfficial && r.Source.Url == source.Url)
         && repositories.Any(r => r.IsOfficial);
 
@@ -52,9 +56,6 @@ internal static partial class FailedRepositories
 
     private static bool Mentions(string message, AptSource source) =>
         message.Contains(source.Url, StringComparison.Ordinal);
-
-    private static string GetHost(AptSource source) =>
-        Uri.TryCreate(source.Url, UriKind.Absolute, out var uri) ? uri.Host : "";
 
     [GeneratedRegex(@"^(?:Err:[0-9]+ |E: Repository ')(?<url>\S{1,300}) (?<suite>\S*) ", RegexOptions.Multiline)]
     private static partial Regex SourcePattern();

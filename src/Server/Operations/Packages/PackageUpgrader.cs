@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Tools;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
@@ -310,8 +310,7 @@ internal sealed class PackageUpgrader(
         }
 
         var client = resolver.GetClient(host.Shell.Cluster);
-        return
-            await NodeUpdateQuery.FindRepositoryProblemAsync(client, host.Shell.Node, cancellationToken) is { } problem
+        return await NodeRepositories.FindProblemAsync(client, host.Shell.Node, cancellationToken) is { } problem
             ? $"{host.TargetName} may not get the updates of Proxmox VE. {problem}"
             : null;
     }

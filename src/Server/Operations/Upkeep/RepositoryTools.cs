@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Tools;
 
@@ -65,7 +66,7 @@ internal sealed class RepositoryTools(TargetResolver resolver, ProxmoxTaskRunner
         await ApplyAsync(client, view.Name, change, cancellationToken);
         await run.RequireAsync(async token =>
         {
-            var enabled = (await ReadAsync(client, view.Name, token)).Enabled.ToList();
+            var enabled = (await NodeRepositories.ReadAsync(client, view.Name, token)).EnabledHandles.ToList();
             var isApplied = change.Enable.TrueForAll(enabled.Contains) && !change.Disable.Exists(enabled.Contains);
             return Verification.FromRead(
                 isApplied,
@@ -93,12 +94,6 @@ internal sealed class RepositoryTools(TargetResolver resolver, ProxmoxTaskRunner
 
     private static StepOutline OutlineSwitchRepository() => new() { Undo = "restore the previous repositories" };
 
-    private static async Task<NodeRepositories> ReadAsync(
-        ProxmoxClient client,
-        string node,
-        CancellationToken cancellationToken
-    ) => new(await client.GetRepositoriesNowAsync(node, cancellationToken));
-
     /// <exception cref="WrongStateException">The change is not possible, or not needed.</exception>
     private static async Task<RepositoryChange> FindChangeAsync(
         ProxmoxClient client,
@@ -108,75 +103,10 @@ internal sealed class RepositoryTools(TargetResolver resolver, ProxmoxTaskRunner
         CancellationToken cancellationToken
     )
     {
-        var repositories = await ReadAsync(client, node, cancellationToken);
-        if (repositories.InvalidFile is { } file)
-        {
-            throw new WrongStateException(
-                $"Cannot change the repositories of {node}: {PlainText.Shown(file, 200)} is invalid. Correct that file first."
-            );
-        }
-
-        if (enable is null && disable is null)
-        {
-            (enable, disable) = await SelectNoSubscriptionAsync(client, node, repositories, cancellationToken);
-        }
-
-        List<string> named = [.. enable ?? [], .. disable ?? []];
-        if (named.Except(repositories.Known).FirstOrDefault() is { } unknown)
-        {
-            throw StateErrors.Permanent(
-                $"{node} has no repository {PlainText.Shown(unknown, 60)}. Available: {PlanText.FormatList(repositories.Known)}."
-            );
-        }
-
-        if ((enable ?? []).Intersect(disable ?? []).FirstOrDefault() is { } both)
-        {
-            throw StateErrors.Permanent($"Cannot both enable and disable {both}.", "disable");
-        }
-
-        var change = new RepositoryChange(
-            [.. (enable ?? []).Except(repositories.Enabled)],
-            [.. (disable ?? []).Intersect(repositories.Enabled)],
-            repositories
-                .Enabled.Concat(enable ?? [])
-                .Except(disable ?? [])
-                .All(handle => handle.StartsWith("ceph-", StringComparison.Ordinal))
-        );
-        return change.Enable.Count + change.Disable.Count > 0
-            ? change
-            : throw StateErrors.AlreadyDone($"{node} already uses these repositories.");
-    }
-
-    private static async Task<(List<string> Enable, List<string> Disable)> SelectNoSubscriptionAsync(
-        ProxmoxClient client,
-        string node,
-        NodeRepositories repositories,
-        CancellationToken cancellationToken
-    )
-    {
+        // The subscription may be new.
         client.Forget();
-        if ((await client.GetSubscriptionAsync(node, cancellationToken)).Status is "active")
-        {
-            throw StateErrors.Permanent(
-                $"{node} has an active subscription, so it should keep the enterprise repository."
-            );
-        }
-
-        var packages = await client.GetPackageVersionsAsync(node, cancellationToken);
-        var hasCeph = packages.Any(package => package is { Package: "ceph", CurrentState: "Installed" });
-        List<string> enterprise =
-        [
-            .. repositories.Enabled.Where(handle =>
-                handle.EndsWith(NodeRepositories.Enterprise, StringComparison.Ordinal)
-            ),
-        ];
-        // A node with Ceph must stay on its Ceph release.
-        var replacements = enterprise
-            .Where(_ => hasCeph)
-            .Select(handle =>
-                handle.Replace(NodeRepositories.Enterprise, NodeRepositories.NoSubscription, StringComparison.Ordinal)
-            );
-        return ([.. replacements.Prepend(NodeRepositories.NoSubscription).Distinct()], enterprise);
+        var repositories = await NodeRepositories.ReadAsync(client, node, cancellationToken);
+        return RepositoryChange.Create(node, repositories, enable, disable);
     }
 
     /// <summary>Enables first, so that an interrupted change leaves the node with a repository. Each write changes the digest.</summary>
@@ -190,10 +120,9 @@ internal sealed class RepositoryTools(TargetResolver resolver, ProxmoxTaskRunner
         foreach (var handle in change.Enable)
         {
             // Proxmox VE 8 adds a duplicate if it is asked to add a repository that has a disabled entry.
-            var current = await ReadAsync(client, node, cancellationToken);
+            var current = await NodeRepositories.ReadAsync(client, node, cancellationToken);
             await (
-                !current.NeedsEntry(handle)
-                && current.Entries.LastOrDefault(entry => entry.Handle == handle) is { } entry
+                current.FindEntryToEnable(handle) is { } entry
                     ? client.SetRepositoryEnabledAsync(
                         node,
                         entry.Path,
@@ -208,8 +137,8 @@ internal sealed class RepositoryTools(TargetResolver resolver, ProxmoxTaskRunner
 
         for (var writes = 0; writes < MaxWrites; writes++)
         {
-            var current = await ReadAsync(client, node, cancellationToken);
-            if (current.Entries.FirstOrDefault(e => e.IsEnabled && change.Disable.Contains(e.Handle)) is not { } entry)
+            var current = await NodeRepositories.ReadAsync(client, node, cancellationToken);
+            if (current.Enabled.FirstOrDefault(e => change.Disable.Contains(e.Handle)) is not { } entry)
             {
                 return;
             }
@@ -270,9 +199,16 @@ internal sealed class RepositoryTools(TargetResolver resolver, ProxmoxTaskRunner
         List<PlanWarning> warnings = isSwitch
             ? ["Packages in this repository have had less testing than those for subscribers."]
             : [];
-        if (change.LeavesNone)
+        if (change.After.LacksPveUpdates)
         {
-            warnings.Add($"{view.Name} then has no Proxmox VE repository, and gets no updates of Proxmox VE.");
+            warnings.Add(
+                $"{view.Name} then has no Proxmox VE repository that it can use, and gets no updates of Proxmox VE."
+            );
+        }
+
+        if (change.After.LacksCephUpdates)
+        {
+            warnings.Add($"{view.Name} then has no Ceph repository that it can use, and gets no updates of Ceph.");
         }
 
         if (live.Current.View.Nodes.Count > 1)
@@ -294,6 +230,4 @@ internal sealed class RepositoryTools(TargetResolver resolver, ProxmoxTaskRunner
             Undo = OutlineSwitchRepository().Undo,
         };
     }
-
-    private sealed record RepositoryChange(List<string> Enable, List<string> Disable, bool LeavesNone);
 }

@@ -26,7 +26,7 @@ internal static class RepositoriesApi
             json.WriteStartObject();
             json.WriteStringArray("Types"u8, ["deb"]);
             json.WriteStringArray("URIs"u8, [repository.Uri]);
-            json.WriteStringArray("Suites"u8, [node.PveVersion.StartsWith('8') ? "bookworm" : "trixie"]);
+            json.WriteStringArray("Suites"u8, [GetSuite(node)]);
             json.WriteStringArray("Components"u8, [repository.Component]);
             json.WriteString("FileType"u8, "sources");
             json.WriteFlag("Enabled"u8, repository.IsEnabled);
@@ -88,6 +88,15 @@ internal static class RepositoriesApi
         call.GetOptional("digest") is { } digest && digest != GetDigest(call.LiveNode)
             ? throw PveException.Failed("detected modified configuration - file changed by other user? Try again.")
             : call.LiveNode.Repositories;
+
+    private static string GetSuite(VirtualNode node) =>
+        node.PveVersion.Split('.')[0] switch
+        {
+            "7" => "bullseye",
+            "8" => "bookworm",
+            "10" => "forky",
+            _ => "trixie",
+        };
 
     private static string GetDigest(VirtualNode node) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', node.Repositories))));

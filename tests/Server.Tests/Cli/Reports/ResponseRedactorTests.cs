@@ -68,8 +68,8 @@ public sealed class ResponseRedactorTests
     )]
     [InlineData(
         "/nodes/{node}/apt/repositories",
-        """{"files":[{"path":"/etc/apt/acme.list","repositories":[{"URIs":["https://ann:pw@acme.org"],"Components":["acme","pvetest"],"Enabled":1,"Comment":"x"}]}]}""",
-        """{"files":[{"path":"/path-1","repositories":[{"Components":["component-1","pvetest"],"Enabled":1}]}]}"""
+        """{"files":[{"path":"/etc/apt/acme.list","repositories":[{"URIs":["https://ann:pw@acme.org","https://ann:pw@enterprise.proxmox.com/debian/pve"],"Suites":["acme","trixie"],"Components":["acme","pvetest"],"Enabled":1,"Comment":"x"}]}]}""",
+        """{"files":[{"path":"/path-1","repositories":[{"URIs":["http://mirror-1/","http://enterprise.proxmox.com/pve"],"Suites":["suite-1","trixie"],"Components":["component-1","pvetest"],"Enabled":1}]}]}"""
     )]
     [InlineData(
         "/nodes/{node}/subscription",

@@ -213,8 +213,8 @@ internal static class AuditCases
         (
             "repository-needs-subscription",
             "node/pve1",
-            "'/nodes/pve1/apt/repositories':{'standard-repos':[{'handle':'enterprise','status':1}]}",
-            "'/nodes/pve1/apt/repositories':{'standard-repos':[{'handle':'enterprise','status':1}]},'/nodes/pve1/subscription':{'status':'active'}"
+            AuditFixture.WithEnterpriseRepository(),
+            AuditFixture.WithEnterpriseRepository() + ",'/nodes/pve1/subscription':{'status':'active'}"
         ),
         (
             "repository-missing",
@@ -223,9 +223,22 @@ internal static class AuditCases
             "'/nodes/pve1/apt/repositories':{'standard-repos':[]}"
         ),
         (
+            "repository-missing",
+            "node/pve1",
+            AuditFixture.WithRepository("http://download.proxmox.com/debian/pve", "bookworm", "pve-no-subscription"),
+            AuditFixture.WithRepository("https://mirror.example.org/pve", "trixie", "pve-no-subscription")
+        ),
+        (
+            "repository-missing-ceph",
+            "node/pve1",
+            "'/nodes/pve1/apt/versions':[{'Package':'ceph','CurrentState':'Installed','OldVersion':'19.2.3-pve2'}]",
+            "'/nodes/pve1/apt/versions':[{'Package':'ceph','CurrentState':'Installed','OldVersion':'19.2.3-pve2'}],"
+                + AuditFixture.WithRepository("https://mirror.example.org/ceph-squid", "trixie", "no-subscription")
+        ),
+        (
             "repository-test",
             "node/pve1",
-            "'/nodes/pve1/apt/repositories':{'standard-repos':[{'handle':'test','status':1}]}",
+            AuditFixture.WithRepository("https://mirror.example.org/pve", "trixie", "pve-test"),
             "'/nodes/pve1/apt/repositories':{'standard-repos':[{'handle':'test','status':0}]}"
         ),
         (

@@ -129,18 +129,39 @@ public sealed class AuditCheckTests
         Assert.InRange(RecommendationKind.All.Count, 60, int.MaxValue);
     }
 
+    [Theory]
+    [InlineData("notfound", "Use the no-subscription repository")]
+    [InlineData("active", "Use the enterprise repository")]
+    public void The_fix_for_a_missing_repository_follows_the_subscription(string status, string expected)
+    {
+        var facts = AuditFixture.Create(
+            $"'/nodes/pve1/apt/repositories':{{'files':[]}},'/nodes/pve1/subscription':{{'status':'{status}'}}"
+        );
+
+        var missing = AuditEvaluator.Evaluate(facts).Recommendations.Single(r => r.Kind is "repository-missing");
+
+        Assert.Equal(expected, missing.Proposal?.Description);
+    }
+
+    [Fact]
+    public void A_node_whose_repositories_fail_or_are_unknown_does_not_count_as_supplied()
+    {
+        var facts = AuditFixture.Create(AuditFixture.WithEnterpriseRepository(), "'/nodes/pve2/apt/versions':null");
+
+        Assert.Equal(["node/pve3"], RepositoryChecks.FindSuppliedNodes(facts));
+    }
+
     [Fact]
     public void A_well_configured_cluster_has_no_recommendations() => Assert.Empty(Evaluate().Recommendations);
 
     [Fact]
     public void A_stock_install_with_many_default_VMs_has_six_recommendations_and_one_per_node()
     {
-        const string Enterprise = "{'standard-repos':[{'handle':'enterprise','status':1}]}";
         var facts = AuditFixture.Create(
             "'/cluster/backup':[],'/access/tfa':[],'/cluster/firewall/options':{'enable':null}",
             string.Join(
                 ',',
-                Enumerable.Range(1, 3).Select(node => $"'/nodes/pve{node}/apt/repositories':{Enterprise}")
+                Enumerable.Range(1, 3).Select(node => AuditFixture.WithEnterpriseRepository($"pve{node}"))
             ),
             "'guest/100':{'agent':null,'onboot':null,'scsi0':'local-lvm:vm-100-disk-0,iothread=1','net0':'virtio,bridge=vmbr0'}"
         );

@@ -54,9 +54,12 @@ internal static class AuditFixture
             'pveversion':'pve-manager/9.1.1/42db4a6c','cpuinfo':{'cpus':8,'hvm':'1'},'current-kernel':{'machine':'x86_64'},
             'memory':{'total':34359738368},'swap':{'total':8589934592,'used':0},'rootfs':{'avail':53687091200}},
           'apt/repositories': {
-            'errors':[],'files':[{'repositories':[{'Enabled':1,'Components':['pve-no-subscription']}]}],
+            'errors':[],'files':[{'repositories':[{
+              'Enabled':1,'Types':['deb'],'URIs':['http://download.proxmox.com/debian/pve'],'Suites':['trixie'],
+              'Components':['pve-no-subscription']}]}],
             'standard-repos':[{'handle':'enterprise','status':0},{'handle':'no-subscription','status':1},{'handle':'test'}]},
-          'apt/versions': [{'Package':'proxmox-ve','CurrentState':'Installed','RunningKernel':'6.17.2-1-pve'}],
+          'apt/versions': [{'Package':'proxmox-ve','CurrentState':'Installed','RunningKernel':'6.17.2-1-pve'},
+            {'Package':'pve-manager','CurrentState':'Installed','OldVersion':'9.1.1'}],
           'subscription': {'status':'notfound'},
           'services': [
             {'service':'chrony','active-state':'active','unit-state':'enabled'},
@@ -101,6 +104,14 @@ internal static class AuditFixture
         );
         return new(view with { Guests = [.. guests] }, Now, values) { SeesAllGuests = true };
     }
+
+    /// <summary>Returns a patch that gives a node one enabled repository.</summary>
+    public static string WithRepository(string url, string suite, string component, string node = "pve1") =>
+        $"'/nodes/{node}/apt/repositories':{{'files':[{{'repositories':[{{'Enabled':1,'Types':['deb'],"
+        + $"'URIs':['{url}'],'Suites':['{suite}'],'Components':['{component}']}}]}}]}}";
+
+    public static string WithEnterpriseRepository(string node = "pve1") =>
+        WithRepository("https://enterprise.proxmox.com/debian/pve", "trixie", "pve-enterprise", node);
 
     public static ApiValue Parse(string json) => new(JsonElement.Parse(json.Replace('\'', '"')));
 

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Clusters.Tools;
 using Jarvis.Server.Monitoring.Alerts;
 using static Jarvis.Server.Monitoring.HealthChecks.Audit.AuditCheck;
 
@@ -10,8 +9,6 @@ namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
 /// <summary>Checks of a node's packages, services, resources and network.</summary>
 internal sealed partial class NodeChecks : IAuditCheckSet
 {
-    public const string NoRepositoryKind = "repository-missing";
-
     private const double Gib = 1L << 30;
     private const double MinRootSpace = 5 * Gib;
     private const double MaxMemoryAllocation = 1.2;
@@ -21,18 +18,6 @@ internal sealed partial class NodeChecks : IAuditCheckSet
 
     public IReadOnlyList<AuditCheck> All =>
         [
-            ForNodes("repository-needs-subscription", c =>
-                When(HasRepository(c, "enterprise") && GetSubscription(c) is "notfound", "subscription", "none")
-            ),
-            ForNodes(NoRepositoryKind, c => When(!HasProxmoxRepository(c), "Proxmox VE repositories", "none enabled")),
-            ForNodes("repository-test", c => When(HasRepository(c, "test"), "test repository", "enabled")),
-            ForNodes("repository-errors", c =>
-                c.Read(AuditSource.Repositories)["errors"]
-                    .Items.Select(e => new Evidence(e["path"].Text, "cannot be parsed"))
-            ),
-            ForNodes("subscription-invalid", c =>
-                When(GetSubscription(c) is "invalid" or "expired" or "suspended", "status", GetSubscription(c))
-            ),
             ForNodes("end-of-life", FindEndOfLife),
             ForNodes("kernel-reboot", FindNewerKernel),
             ForNodes("time-sync-stopped", FindStoppedTimeSync),
@@ -79,23 +64,6 @@ internal sealed partial class NodeChecks : IAuditCheckSet
     /// <summary>Returns the major and minor version from a status such as <c>pve-manager/9.1.1/42db4a6c</c>.</summary>
     public static Version? GetRelease(ApiValue status) =>
         Version.TryParse(Release().Match(status["pveversion"].Text).Value, out var release) ? release : null;
-
-    private static string GetSubscription(AuditContext context) =>
-        context.Read(AuditSource.Subscription)["status"].Text;
-
-    private static bool HasRepository(AuditContext context, string handle) =>
-        context
-            .Read(AuditSource.Repositories)["standard-repos"]
-            .Items.Any(r => r["handle"].Text == handle && r["status"].IsOn);
-
-    /// <summary>Looks at the components, because a mirror does not count as a standard repository.</summary>
-    private static bool HasProxmoxRepository(AuditContext context) =>
-        context
-            .Read(AuditSource.Repositories)["files"]
-            .Items.SelectMany(file => file["repositories"].Items)
-            .Where(repository => repository["Enabled"].IsOn)
-            .SelectMany(repository => repository["Components"].Items)
-            .Any(component => NodeUpdateQuery.IsProxmoxComponent(component.Text));
 
     private static IEnumerable<Evidence> FindEndOfLife(AuditContext context)
     {

@@ -16,6 +16,7 @@ internal sealed class AuditScan(HealthDataReader healthData, ExpectedStorageStat
         var outcome = AuditEvaluator.Evaluate(facts);
         scan.Recommendations.AddRange(outcome.Recommendations);
         scan.Checked.UnionWith(outcome.Checked);
+        scan.SuppliedNodes.UnionWith(RepositoryChecks.FindSuppliedNodes(facts));
         scan.Unread.AddRange(facts.Unread);
         scan.SeesAllGuests = facts.SeesAllGuests;
     }
