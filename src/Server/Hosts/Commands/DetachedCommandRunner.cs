@@ -17,23 +17,26 @@ internal sealed class DetachedCommandRunner(SshCommandRunner commands, TimeProvi
 
     /// <summary>
     /// Starts the command in its own session, so that a disconnect does not affect it. The exit code is appended to the
-    /// log.
+    /// log. Prints the process ID, and the log's path if the home folder is too full for it.
     /// </summary>
     private const string StartScript =
-        """umask 077; log=$HOME/$0; : > "$log" || exit; """
-        + """setsid sh -c '"$@" >> "$0" 2>&1; printf "\001%s" $? >> "$0"' "$log" "$@" < /dev/null > /dev/null 2>&1 & echo $!""";
+        """umask 077; cd "$HOME" || exit; log=$0; other=; """
+        + """df -Pk . | { read -r _; read -r _ _ _ free _; [ "$free" -lt 10240 ]; } 2> /dev/null """
+        + """&& other=$(mktemp "/dev/shm/$0.XXXXXX") && log=$other; : > "$log" || exit; """
+        + """setsid sh -c '"$@" >> "$0" 2>&1; printf "\001%s" $? >> "$0"' "$log" "$@" < /dev/null > /dev/null 2>&1 & """
+        + """echo $! $other""";
 
     /// <summary>
     /// Checks whether the process is alive before reading the log, so that a process that exits in between has already
     /// written its exit code.
     /// </summary>
     private const string StatusScript =
-        """runs=1; kill -0 "$1" 2> /dev/null || runs=0; tail -c 2000 "$HOME/$0" && printf '\001%s' $runs""";
+        """runs=1; kill -0 "$1" 2> /dev/null || runs=0; cd "$HOME" && tail -c 2000 "$0" && printf '\001%s' $runs""";
 
-    private const string ReadLogScript = """cat "$HOME/$0" """;
+    private const string ReadLogScript = """cd "$HOME" && cat "$0" """;
 
     /// <summary>Separate from reading the log, because the read is retried if the connection drops.</summary>
-    private const string DeleteLogScript = """rm -f "$HOME/$0" """;
+    private const string DeleteLogScript = """cd "$HOME" && rm -f "$0" """;
 
     /// <param name="host">The host to run on.</param>
     /// <param name="name">A unique name for the log file.</param>
@@ -82,7 +85,10 @@ internal sealed class DetachedCommandRunner(SshCommandRunner commands, TimeProvi
             );
         }
 
-        var processId = started.Output.Trim();
+        var words = started.Output.Trim().Split(' ', 2);
+        var processId = words[0];
+        file = words.ElementAtOrDefault(1) ?? file;
+        var shownPath = words.Length > 1 ? file : $"~{host.User}/{file}";
         try
         {
             while (true)
@@ -175,7 +181,7 @@ internal sealed class DetachedCommandRunner(SshCommandRunner commands, TimeProvi
             new(
                 SshErrorKind.Lost,
                 $"The command started on {host.Node} and runs to completion there, but {reason}. "
-                    + $"Its output is in ~{host.User}/{file}."
+                    + $"Its output is in {shownPath}."
             );
     }
 }

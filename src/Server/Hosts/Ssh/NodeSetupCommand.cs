@@ -38,6 +38,7 @@ internal static partial class NodeSetupCommand
         "/usr/bin/systemctl disable *",
         "/usr/bin/apt-get update",
         "/usr/bin/apt-get -y *",
+        "/usr/bin/dpkg --purge *",
         $"/usr/bin/{string.Join(' ', ListDeletedMappings)}",
         "/usr/sbin/pct exec *",
         $"{ExecEachProgram.Path} *",

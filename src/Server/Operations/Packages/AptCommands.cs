@@ -49,6 +49,9 @@ internal static class AptCommands
     /// <summary>By default apt only warns about an unreachable repository, and the system would look up to date.</summary>
     public static IReadOnlyList<string> RefreshArguments { get; } = ["-o", "APT::Update::Error-Mode=any", "update"];
 
+    /// <summary>Installs the packages that an interrupted upgrade still lacks, and configures the rest.</summary>
+    public static IReadOnlyList<string> FinishArguments { get; } = ["--no-remove", "--fix-broken", "install"];
+
     /// <summary>Lists the repository indexes of apt, apk and dnf that are recent. Fails for each folder that a system lacks.</summary>
     public static IReadOnlyList<string> FindRecentLists { get; } =
     [
@@ -82,16 +85,9 @@ internal static class AptCommands
         bool usesSudo,
         TimeSpan limit,
         TimeSpan dpkgLockWait
-    )
-    {
-        string[] limiter = usesSudo ? ["bash", "-c", SudoScript, "sudo-apt"] : ["timeout", "--kill-after=30"];
-        return
+    ) =>
         [
-            "env",
-            "LC_ALL=C",
-            .. NodeSetupCommand.AptEnvironment.Select(variable => $"{variable.Name}={variable.Value}"),
-            .. limiter,
-            FormatSeconds(limit),
+            .. GetLimiter(usesSudo, limit),
             // The sudo rule of every release allows apt-get with -y as its first argument.
             "apt-get",
             "-y",
@@ -105,6 +101,22 @@ internal static class AptCommands
             "-o",
             "Dpkg::Options::=--force-confold",
             .. arguments,
+        ];
+
+    /// <summary>Like <see cref="Change"/>, for dpkg. It removes nothing else, and no package that another one needs.</summary>
+    public static IReadOnlyList<string> PurgeWithDpkg(IReadOnlyList<string> packages, bool usesSudo, TimeSpan limit) =>
+        [.. GetLimiter(usesSudo, limit), "dpkg", "--purge", .. packages];
+
+    private static string[] GetLimiter(bool usesSudo, TimeSpan limit)
+    {
+        string[] limiter = usesSudo ? ["bash", "-c", SudoScript, "sudo-apt"] : ["timeout", "--kill-after=30"];
+        return
+        [
+            "env",
+            "LC_ALL=C",
+            .. NodeSetupCommand.AptEnvironment.Select(variable => $"{variable.Name}={variable.Value}"),
+            .. limiter,
+            FormatSeconds(limit),
         ];
     }
 

@@ -41,7 +41,7 @@ internal static partial class AptOutput
     public static IReadOnlyList<string> ParseUnfinishedPackages(string states) =>
         [.. UnfinishedPattern().Matches(states).Select(m => m.Groups["name"].Value)];
 
-    /// <summary>Whether apt gave up before it changed anything. A package's script can print the same error.</summary>
+    /// <summary>Whether apt or dpkg gave up before it changed anything. A package's script can print the same error.</summary>
     public static bool IsLocked(CommandResult result)
     {
         var text = result.Output + result.Errors;
@@ -52,7 +52,9 @@ internal static partial class AptOutput
 
     public static string Tail(CommandResult result) => NodeShellService.Tail((result.Output + result.Errors).Trim());
 
-    [GeneratedRegex(@"E: (?:Could not get lock|Unable to .{1,200}, is another process using it\?)")]
+    [GeneratedRegex(
+        @"E: (?:Could not get lock|Unable to .{1,200}, is another process using it\?)|dpkg: error: .{1,100} (?:is|was) locked by another process"
+    )]
     private static partial Regex LockPattern();
 
     [GeneratedRegex(

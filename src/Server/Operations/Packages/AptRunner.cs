@@ -179,6 +179,46 @@ internal sealed class AptRunner(AptLimits limits, TimeProvider time)
         return new(output, failure is null ? null : $"{failure}{state} Output: {output}");
     }
 
+    /// <summary>Deletes the downloaded packages and apt's caches. This works on a file system without any free space.</summary>
+    /// <exception cref="ShellFailedException">apt failed.</exception>
+    public async Task ClearCacheAsync(AptHost host, ToolRun run, CancellationToken cancellationToken)
+    {
+        var command = AptCommands.Change(["clean"], host.UsesSudo, limits.Refresh, limits.DpkgLockWait);
+        var result = await RetryWhileLockedAsync(
+            host,
+            () => host.RunAsync(command, limits.Refresh + GracePeriod, cancellationToken),
+            run,
+            cancellationToken
+        );
+        if (result.ExitCode is not 0)
+        {
+            throw new ShellFailedException(
+                $"Cannot clear the package cache of {host.DisplayName}.{GetSudoAdvice(host, result)} Output: {AptOutput.Tail(result)}"
+            );
+        }
+    }
+
+    /// <summary>Removes packages in a state in which apt refuses to. Returns the error, or null.</summary>
+    /// <exception cref="OutcomeUnknownException">dpkg may still be running.</exception>
+    public async Task<string?> PurgeWithDpkgAsync(
+        AptHost host,
+        IReadOnlyList<string> packages,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var command = AptCommands.PurgeWithDpkg(packages, host.UsesSudo, limits.Install);
+        var result = await RetryWhileLockedAsync(
+            host,
+            () => host.RunDetachedAsync(command, limits.Install + GracePeriod, run, cancellationToken),
+            run,
+            cancellationToken
+        );
+        return result.ExitCode is 0
+            ? null
+            : $"dpkg failed on {host.DisplayName}.{GetSudoAdvice(host, result)} Output: {AptOutput.Tail(result)}";
+    }
+
     /// <summary>Waits for an upgrade whose end Jarvis did not see.</summary>
     /// <exception cref="WrongStateException">apt is still running.</exception>
     public async Task WaitForEarlierUpgradeAsync(AptHost host, ToolRun run, CancellationToken cancellationToken)
@@ -272,7 +312,8 @@ internal sealed class AptRunner(AptLimits limits, TimeProvider time)
         return Task.Delay(PollInterval, time, cancellationToken);
     }
 
-    private static async Task<IReadOnlyList<string>> ReadUnfinishedAsync(
+    /// <exception cref="WrongStateException">The state of the packages cannot be read.</exception>
+    public static async Task<IReadOnlyList<string>> ReadUnfinishedAsync(
         AptHost host,
         CancellationToken cancellationToken
     )

@@ -25,6 +25,15 @@ internal sealed partial record InstalledKernels(
     [Limit("Newest kernels that are never removed")]
     private const int NewestToKeep = 2;
 
+    /// <summary>dpkg writes copies of its database, and apt its caches.</summary>
+    private const long MinFreeKib = 200 * 1024;
+
+    /// <summary>Whether dpkg was ended in the middle of a change.</summary>
+    public bool WasInterrupted { get; init; }
+
+    /// <summary>Whether the file system of the package database may be too full to record a removal.</summary>
+    public bool IsRootFull { get; init; }
+
     public IEnumerable<KernelPackage> Old => Packages.Where(package => package.KeptBecause is null);
 
     public IEnumerable<KernelPackage> Kept => Packages.Where(package => package.KeptBecause is not null);
@@ -57,7 +66,12 @@ internal sealed partial record InstalledKernels(
             packages.ConvertAll(package => package with { KeptBecause = FindReason(package) }),
             [.. records["file"]],
             records["unreadable"].FirstOrDefault()
-        );
+        )
+        {
+            WasInterrupted = records.Contains("journal"),
+            IsRootFull = records["free"]
+                .Any(text => long.TryParse(text, CultureInfo.InvariantCulture, out var kib) && kib < MinFreeKib),
+        };
 
         string? FindReason(KernelPackage package) =>
             package.Release switch

@@ -19,6 +19,8 @@ public sealed record KernelRemovalReport(
 /// <summary>The tool that removes a node's old kernels.</summary>
 internal sealed class KernelTools(NodeShellService shellService, AptRunner apt)
 {
+    private const string FinishBind = "finish the interrupted upgrade";
+
     private static readonly string Script = EmbeddedText.Read(typeof(KernelTools), "list-kernels.sh");
 
     [Tool(
@@ -50,30 +52,57 @@ internal sealed class KernelTools(NodeShellService shellService, AptRunner apt)
     )
     {
         var shell = shellService.GetShell(node, cluster);
-        var before = await ReadRemovableAsync(shell, cancellationToken);
-        List<string> names = [.. before.Old.Select(package => package.Name)];
-        if (!names.SequenceEqual(run.Plan?.Binds ?? []))
+        var removal = await FindRemovalAsync(shell, cancellationToken);
+        if (removal.Binds.Except(run.Plan?.Binds ?? []).Any())
         {
             throw new WrongStateException(
-                $"The kernels of {shell.Node} have changed since the plan. Nothing was removed."
+                $"The packages of {shell.Node} have changed since the plan. Nothing was removed."
             );
         }
 
-        // Half-configured packages are no obstacle: a full boot partition causes them, and apt configures them afterwards.
-        var result = await apt.InstallAsync(
-            new SshAptHost(shellService, shell),
-            GetArguments(names),
-            run,
-            cancellationToken
-        );
-        if (result.Error is not null)
+        if (await RemoveAsync(new SshAptHost(shellService, shell), removal, run, cancellationToken) is { } error)
         {
-            throw new ShellFailedException($"Do not reboot {shell.Node} yet. {result.Error}");
+            var advice = error.Contains("No space left on device", StringComparison.Ordinal)
+                ? " A file system is still full. Free space on / and /boot, and try again."
+                : "";
+            throw new ShellFailedException($"Do not reboot {shell.Node} yet.{advice} {error}");
         }
 
+        var before = removal.Kernels;
         await run.VerifyAsync(async token => CheckRemoved(shell.Node, before, await ReadAsync(shell, token)));
         await shellService.RefreshAsync(shell);
-        return new(shell.Cluster.Key, shell.Node, names, [.. before.Kept.Select(package => package.Release)]);
+        return new(shell.Cluster.Key, shell.Node, removal.Names, [.. before.Kept.Select(package => package.Release)]);
+    }
+
+    /// <summary>Returns the error, or null.</summary>
+    private async Task<string?> RemoveAsync(
+        SshAptHost host,
+        KernelRemoval removal,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        if (removal.Kernels.IsRootFull)
+        {
+            await apt.ClearCacheAsync(host, run, cancellationToken);
+        }
+
+        // apt configures the unfinished packages after the removal.
+        if (!removal.NeedsDpkg)
+        {
+            return (await apt.InstallAsync(host, GetArguments(removal.Names), run, cancellationToken)).Error;
+        }
+
+        var error = await apt.PurgeWithDpkgAsync(host, removal.Names, run, cancellationToken);
+        if (error is not null || removal.Unfinished.Count == 0)
+        {
+            return error;
+        }
+
+        var finished = await apt.InstallAsync(host, AptCommands.FinishArguments, run, cancellationToken);
+        return finished.Error is null
+            ? null
+            : $"The old kernels were removed, but the upgrade is unfinished. {finished.Error}";
     }
 
     private static string[] GetArguments(IEnumerable<string> names) =>
@@ -107,7 +136,7 @@ internal sealed class KernelTools(NodeShellService shellService, AptRunner apt)
     }
 
     /// <exception cref="WrongStateException">No kernel can be removed, or apt would change more than the old kernels.</exception>
-    private async Task<InstalledKernels> ReadRemovableAsync(NodeShell shell, CancellationToken cancellationToken)
+    private async Task<KernelRemoval> FindRemovalAsync(NodeShell shell, CancellationToken cancellationToken)
     {
         var kernels = await ReadAsync(shell, cancellationToken);
         if (kernels.UnreadableFile is { } file)
@@ -123,15 +152,16 @@ internal sealed class KernelTools(NodeShellService shellService, AptRunner apt)
             throw StateErrors.AlreadyDone($"{shell.Node} has no old kernels. {DescribeKept(kernels)}");
         }
 
-        var simulation = await new SshAptHost(shellService, shell).QueryAsync(
-            AptCommands.Simulate(GetArguments(names)),
-            cancellationToken
-        );
-        if (simulation.ExitCode != 0)
+        var host = new SshAptHost(shellService, shell);
+        var simulating = host.QueryAsync(AptCommands.Simulate(GetArguments(names)), cancellationToken);
+        var readingStates = AptRunner.ReadUnfinishedAsync(host, cancellationToken);
+        await Task.WhenAll(simulating, readingStates);
+        var simulation = await simulating;
+        var needsDpkg = simulation.ExitCode != 0 || kernels.WasInterrupted;
+        var removal = new KernelRemoval(kernels, names, [.. (await readingStates).Except(names)], needsDpkg);
+        if (needsDpkg)
         {
-            throw new WrongStateException(
-                $"apt cannot remove the old kernels of {shell.Node}: {AptOutput.Tail(simulation)}"
-            );
+            return removal;
         }
 
         var others = AptOutput
@@ -140,7 +170,7 @@ internal sealed class KernelTools(NodeShellService shellService, AptRunner apt)
             .Except(names)
             .ToList();
         return others.Count == 0
-            ? kernels
+            ? removal
             : throw new WrongStateException(
                 $"Cannot remove the old kernels of {shell.Node}: apt would also change {PlanText.FormatList(others)}."
             );
@@ -158,15 +188,45 @@ internal sealed class KernelTools(NodeShellService shellService, AptRunner apt)
     )
     {
         var shell = shellService.GetShell(node, cluster);
-        var kernels = await ReadRemovableAsync(shell, cancellationToken);
-        var old = kernels.Old.ToList();
+        var removal = await FindRemovalAsync(shell, cancellationToken);
+        var old = removal.Kernels.Old.ToList();
+        List<PlanWarning> warnings = [];
+        if (removal.Unfinished.Count > 0)
+        {
+            warnings.Add(
+                $"An interrupted upgrade left {Plural.Format(removal.Unfinished.Count, "package")} unfinished. "
+                    + "It will be finished after the removal, which can install missing packages and restart services."
+            );
+        }
+
+        if (removal.Kernels.IsRootFull)
+        {
+            warnings.Add(
+                PlanWarning.Note("The root file system is full, so apt's downloaded packages will be deleted first.")
+            );
+        }
+
         return new()
         {
             Summary =
                 $"Remove {Plural.Format(old.Count, "old kernel")} from {shell.Node}, which frees about {Sizes.Format(old.Sum(package => package.Bytes))}.",
             Changes = [.. old.Select(package => new Change(package.Name, Sizes.Format(package.Bytes), "removed"))],
-            WarningDetails = [PlanWarning.Note(DescribeKept(kernels))],
-            Binds = [.. old.Select(package => package.Name)],
+            WarningDetails = [.. warnings, PlanWarning.Note(DescribeKept(removal.Kernels))],
+            Binds = removal.Binds,
         };
+    }
+
+    /// <param name="Kernels">The installed kernels.</param>
+    /// <param name="Names">The packages to remove.</param>
+    /// <param name="Unfinished">The other packages that an interrupted upgrade has left unconfigured.</param>
+    /// <param name="NeedsDpkg">Whether apt refuses every removal, as it does while a dependency is unmet.</param>
+    private sealed record KernelRemoval(
+        InstalledKernels Kernels,
+        List<string> Names,
+        List<string> Unfinished,
+        bool NeedsDpkg
+    )
+    {
+        public List<string> Binds => Unfinished.Count == 0 ? Names : [.. Names, FinishBind];
     }
 }

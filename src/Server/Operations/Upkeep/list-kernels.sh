@@ -21,6 +21,13 @@ for file in /boot/vmlinuz-* /boot/initrd.img-*; do
   [ ! -s "$file" ] || echo "file ${file#/boot/}"
 done
 
+# apt refuses to run while dpkg has changes in its journal.
+for file in /var/lib/dpkg/updates/[0-9]*; do
+  [ ! -e "$file" ] || echo "journal ${file##*/}"
+done
+
+df -Pk /var/lib/dpkg | { read -r _ && read -r _ _ _ free _ && echo "free $free"; } || :
+
 # shellcheck disable=SC2016 # dpkg-query expands these.
 packages=$(dpkg-query --show --showformat='package ${db:Status-Abbrev}|${Package}|${Installed-Size}|${Depends},${Pre-Depends}\n')
 printf '%s\n' "$packages" | grep -e '-kernel-' || :

@@ -206,7 +206,7 @@ internal sealed class DebianRootRig(HostRig rig, TestFolder folder) : IAsyncDisp
     /// Jarvis's deadline before apt reaches its own limit. The option also matches the programs that wrap apt.
     /// </summary>
     private async Task WaitForAptAsync() =>
-        await RunAsync("while pgrep -f '[D]Pkg::Lock::Timeout' >/dev/null; do sleep 0.1; done");
+        await RunAsync("while pgrep -f '[D]Pkg::Lock::Timeout|[d]pkg --purge' >/dev/null; do sleep 0.1; done");
 
     private async Task BootAsync(string template, string port)
     {

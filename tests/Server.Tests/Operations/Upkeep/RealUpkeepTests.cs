@@ -12,6 +12,12 @@ public sealed class RealUpkeepTests(SharedServers shared) : IClassFixture<Shared
     private const string ListKernels =
         "dpkg-query -W -f '${Package}\\n' 'proxmox-*' | sed 's/proxmox-//' | LC_ALL=C sort | xargs";
 
+    private const string FillHomeFolders = """
+        mkdir -p /dev/shm && chmod 1777 /dev/shm && cp -a /home /run/home
+        mount -t tmpfs -o size=1m,mode=755 none /home && cp -a /run/home/. /home
+        cat /dev/zero > /home/full || :
+        """;
+
     [Fact]
     public async Task Old_kernels_are_removed_but_never_the_running_one_a_pinned_one_or_a_meta_package()
     {
@@ -37,6 +43,38 @@ public sealed class RealUpkeepTests(SharedServers shared) : IClassFixture<Shared
             "kernel-6.2 kernel-6.2.16-20-pve kernel-6.5.13-6-pve kernel-6.8.12-11-pve kernel-6.8.12-13-pve kernel-6.8.12-4-pve kernel-6.8.4-2-pve ve",
             (await rig.RunAsync(ListKernels)).Trim()
         );
+    }
+
+    [Theory]
+    [InlineData("unpacked", "dpkg --purge --force-depends alpha")]
+    [InlineData("unpacked", "")]
+    [InlineData("half-configured", ": > /var/lib/dpkg/updates/0000")]
+    [InlineData("half-configured", FillHomeFolders)]
+    public async Task Old_kernels_are_removed_in_the_middle_of_an_upgrade_which_is_then_finished(
+        string state,
+        string fault
+    )
+    {
+        var rig = await GetRigAsync();
+        await rig.PublishAsync("alpha");
+        await rig.RunAsync(
+            $"""
+            rm -f /etc/kernel/proxmox-boot-pin
+            for release in 6.8.12-13 6.8.12-11 6.8.12-9; do fixture kernel $release-pve; done
+            # dpkg forgets a package that has no file of its own.
+            fixture meta proxmox-ve alpha /boot/proxmox-ve
+            sed -i '/^Package: proxmox-ve$/,/^$/s/ ok installed/ ok {state}/' /var/lib/dpkg/status
+            {fault}
+            """
+        );
+
+        var (plan, outcome, text) = await rig.ApproveAsync("remove_old_kernels", new { node = "pve1" });
+        await rig.RunAsync("! mountpoint -q /home || umount -l /home");
+
+        Assert.True(outcome is "completed", text);
+        Assert.Contains("An interrupted upgrade left 1 package unfinished", plan, StringComparison.Ordinal);
+        Assert.Equal("kernel-6.8.12-11-pve kernel-6.8.12-13-pve ve", (await rig.RunAsync(ListKernels)).Trim());
+        Assert.Equal("1 installed", await rig.GetStateAsync("proxmox-ve"));
     }
 
     [Fact]

@@ -29,6 +29,17 @@ public sealed class UpkeepOutputTests
             string.Join(' ', InstalledKernels.Parse($"{Kernels}\n{record}\nend\n")!.Old.Select(p => p.Release))
         );
 
+    [Theory]
+    [InlineData("free 9000000", false, false)]
+    [InlineData("free 0", false, true)]
+    [InlineData("journal 0001", true, false)]
+    public void The_list_shows_what_would_stop_apt(string record, bool wasInterrupted, bool isRootFull)
+    {
+        var kernels = InstalledKernels.Parse($"{Kernels}\n{record}\nend\n")!;
+
+        Assert.Equal((wasInterrupted, isRootFull), (kernels.WasInterrupted, kernels.IsRootFull));
+    }
+
     [Fact]
     public void A_list_of_kernels_that_was_cut_off_is_not_used() => Assert.Null(InstalledKernels.Parse(Kernels));
 
