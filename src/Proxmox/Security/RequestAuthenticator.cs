@@ -78,7 +78,7 @@ internal sealed class RequestAuthenticator(ProxmoxCredential credential, TimePro
         {
             throw new ProxmoxException(
                 ProxmoxFailure.Unauthorized,
-                $"Cannot read the credential: {failure.Message}",
+                $"Cannot read the credential. {failure.Message}",
                 failure
             );
         }

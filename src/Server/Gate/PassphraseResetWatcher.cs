@@ -59,6 +59,6 @@ internal sealed partial class PassphraseResetWatcher(
     )]
     private partial void LogCleared();
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Could not clear the approval passphrase: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Could not clear the approval passphrase. {Reason}")]
     private partial void LogClearFailed(string reason);
 }

@@ -187,7 +187,7 @@ internal sealed class WaitTools(TargetResolver resolver, IGuestServiceChecks che
         }
 
         return results.FirstOrDefault(result => result.Status is not ServiceCheckStatus.Passing) is { } failing
-            ? $"The check “{failing.Name}” does not pass: {failing.Message}"
+            ? $"The check “{failing.Name}” is failing: {failing.Message}"
             : null;
     }
 

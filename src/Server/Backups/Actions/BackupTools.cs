@@ -416,7 +416,7 @@ internal sealed class BackupTools(
         var dropped = RootOnly.FindSettingsLostInRestore(keys);
         return dropped.Count == 0
             ? null
-            : $"The restored container will lack {string.Join(", ", dropped)}: "
+            : $"The restored container will lack {string.Join(", ", dropped)}, because "
                 + $"only root@pam may restore lxc.* settings. To keep them, use pct restore on the node.";
     }
 

@@ -82,7 +82,7 @@ internal sealed partial class PbsConnectionService(PbsRegistry registry, PbsConn
         }
         catch (SecretUnavailableException e)
         {
-            return ApiError.Unavailable("SECRET_UNAVAILABLE", $"Cannot store the API token: {e.Message}");
+            return ApiError.Unavailable("SECRET_UNAVAILABLE", $"Cannot store the API token. {e.Message}");
         }
     }
 

@@ -141,7 +141,7 @@ public sealed class JobReportTests
         GuestUpdateRig.AssertContainsAll(
             stopped.GetProperty("why").GetString()!,
             "timed out after 10 seconds",
-            "“Web” does not pass"
+            "“Web” is failing"
         );
     }
 

@@ -1,3 +1,4 @@
+using Jarvis.Safety;
 using Jarvis.Server.Backups.Actions;
 
 namespace Jarvis.Server.Tests.Backups.Actions;
@@ -9,8 +10,10 @@ public sealed class RestoreWarningTests
     {
         Assert.Null(BackupTools.DescribeDroppedSettings(["hostname", "rootfs"]));
         Assert.Contains(
-            "will lack lxc.idmap, lxc.mount.entry:",
-            BackupTools.DescribeDroppedSettings(["lxc.mount.entry", "rootfs", "lxc.idmap"]),
+            "will lack lxc.idmap, lxc.mount.entry, because",
+            SecretRedactor.Default.Redact(
+                BackupTools.DescribeDroppedSettings(["lxc.mount.entry", "rootfs", "lxc.idmap"])!
+            ),
             StringComparison.Ordinal
         );
     }

@@ -163,7 +163,7 @@ public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             throw new BackupException(
-                $"cannot use the recovery key: {e.Message.TrimEnd('.')}. 'jarvis backup --encrypt' works without it."
+                $"cannot use the recovery key ({e.Message.TrimEnd('.')}). 'jarvis backup --encrypt' works without it."
             );
         }
     }
