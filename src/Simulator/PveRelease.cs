@@ -28,6 +28,15 @@ internal static partial class PveRelease
         return scenario with { Version = version.Length == 1 ? newest : version, Kernel = kernel };
     }
 
+    /// <summary>The version of pve-qemu-kvm that a release is simulated with.</summary>
+    public static string GetQemuVersion(string version) =>
+        Parse(version).Major switch
+        {
+            7 => "7.2.10-1",
+            8 => "9.2.0-7",
+            _ => "10.1.2-1",
+        };
+
     /// <summary>The first two numbers of a version: 7.4 for 7.4-20.</summary>
     public static Version Parse(string version) => Version.Parse(string.Join('.', version.Split('.', '-').Take(2)));
 

@@ -98,6 +98,9 @@ public sealed record NetworkInterface
     [JsonPropertyName("bridge_vlan_aware")]
     public bool? BridgeVlanAware { get; init; }
 
+    [JsonPropertyName("vlanaware")]
+    public bool? VnetVlanAware { get; init; }
+
     public string? Slaves { get; init; }
 
     [JsonPropertyName("bond_mode")]

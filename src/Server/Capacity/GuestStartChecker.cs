@@ -1,6 +1,6 @@
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
-using GuestType = Jarvis.Server.Clusters.State.GuestType;
+using Jarvis.Server.Operations.Placement;
 
 namespace Jarvis.Server.Capacity;
 
@@ -17,56 +17,51 @@ internal sealed class GuestStartChecker(NodeLossInput input)
     /// <summary>Returns every obstacle and caveat, the worst first.</summary>
     public IEnumerable<StartCheck> CheckAll(GuestView guest, string node)
     {
-        if (!input.Configs.TryGetValue(guest.Vmid, out var config))
+        if (input.GetNeeds(guest) is not { } needs)
         {
             return [new(RecoveryOutcome.Unknown, "the configuration could not be read")];
         }
 
         // The outcomes are declared from worst to best.
-        return CheckDisks(guest, node, config)
-            .Concat(CheckHost(guest, node, config))
+        return CheckDisks(guest, node, needs)
+            .Concat(FindUnmet(needs, node).Select(unmet => ToCheck(unmet, needs)))
             .Where(result => result.Reason is not null)
             .Distinct()
             .OrderBy(result => result.Outcome);
     }
 
     /// <summary>A relocation is an offline migration, which fails if a disk is missing on the source node.</summary>
-    public bool CanRelocateFrom(GuestView guest, string node) =>
-        CheckDisks(guest, node, input.Configs[guest.Vmid]).All(result => result.Outcome is not RecoveryOutcome.Down);
+    public bool CanRelocateFrom(GuestView guest, string node)
+    {
+        var needs = input.GetNeeds(guest)!;
+        return CheckDisks(guest, node, needs).All(result => result.Outcome is not RecoveryOutcome.Down)
+            && !FindUnmet(needs, node).Any(unmet => unmet.IsCertain && GuestVolume.IsSlot(unmet.Key));
+    }
 
-    private IEnumerable<StartCheck> CheckDisks(
-        GuestView guest,
-        string node,
-        IReadOnlyDictionary<string, string> config
-    ) => GuestVolume.From(config).Where(disk => !disk.IsUnused).Select(disk => CheckDisk(guest, node, disk));
+    private IReadOnlyList<UnmetRequirement> FindUnmet(GuestNeeds needs, string node) =>
+        GuestRequirements.Check(needs, input.GetFacts(node), input.GetFacts(input.Node));
 
+    private StartCheck ToCheck(UnmetRequirement unmet, GuestNeeds needs)
+    {
+        if (!unmet.IsCertain)
+        {
+            return new(RecoveryOutcome.Unknown, unmet.Reason);
+        }
+
+        var disk = needs.Volumes.FirstOrDefault(volume => volume.IsDisk && volume.Slot == unmet.Key);
+        var isLocalDisk = input.View.Storages.Any(storage => !storage.Shared && storage.Name == disk?.Storage);
+        return new(RecoveryOutcome.Down, unmet.Reason, isLocalDisk ? RecoveryFix.MoveDisk : null);
+    }
+
+    private IEnumerable<StartCheck> CheckDisks(GuestView guest, string node, GuestNeeds needs) =>
+        needs.Volumes.Select(disk => CheckDisk(guest, node, disk));
+
+    /// <summary>Checks that a volume on an available storage survives the failure.</summary>
     private StartCheck CheckDisk(GuestView guest, string node, GuestVolume disk)
     {
-        var key = disk.Slot;
-        if (disk.IsBoundToNode)
-        {
-            return new(RecoveryOutcome.Unknown, $"{key} uses a host path that must also exist on {node}");
-        }
-
-        if (disk.Storage is not { } name)
+        if (disk.Storage is not { } name || input.GetFacts(node).FindStorage(name) is not { } storage)
         {
             return new(RecoveryOutcome.Restarts, null);
-        }
-
-        var storages = input.View.Storages.Where(s => !s.Missing && s.Name == name).ToList();
-        if (storages.Count == 0)
-        {
-            return new(RecoveryOutcome.Unknown, $"the storage of {key} is not visible");
-        }
-
-        var storage = storages.Find(s => s.StatusOn(node) is StorageStatus.Available);
-        if (storage is null)
-        {
-            return new(
-                RecoveryOutcome.Down,
-                $"the storage {name} is not available on {node}",
-                storages[0].Shared || !disk.IsDisk ? null : RecoveryFix.MoveDisk
-            );
         }
 
         if (input.ServedStorages?.FirstOrDefault(served => served.Name == name)?.Server is { } server)
@@ -78,14 +73,9 @@ internal sealed class GuestStartChecker(NodeLossInput input)
         }
 
         // Proxmox creates a missing cloud-init drive when the VM starts.
-        if (storage.Shared || disk.IsCloudInit)
+        if (storage.Shared || !disk.IsDisk)
         {
             return new(RecoveryOutcome.Restarts, null);
-        }
-
-        if (disk.IsCdrom)
-        {
-            return new(RecoveryOutcome.Unknown, $"the ISO image in {key} must also exist on {node}");
         }
 
         var isReplicable = disk.CanBeReplicated(storage);
@@ -106,23 +96,6 @@ internal sealed class GuestStartChecker(NodeLossInput input)
             (_, null) => RecoveryFix.CreateReplicationJob,
             _ => RecoveryFix.RunReplication,
         };
-        return new(RecoveryOutcome.Down, $"{key} is on the local storage {name}, with no replica on {node}", fix);
-    }
-
-    private IEnumerable<StartCheck> CheckHost(GuestView guest, string node, IReadOnlyDictionary<string, string> config)
-    {
-        var cpus = input.View.Nodes.First(n => n.Name == node).MaxCpu;
-        if (guest.Type is GuestType.Vm && guest.MaxCpu > cpus)
-        {
-            yield return new(RecoveryOutcome.Down, $"more vCPUs than the {cpus} CPUs of {node}");
-        }
-
-        foreach (var device in GuestDevice.From(config))
-        {
-            yield return new(
-                RecoveryOutcome.Unknown,
-                $"{device.Key} passes through a device that must also exist on {node}"
-            );
-        }
+        return new(RecoveryOutcome.Down, $"{disk.Slot} is on the local storage {name}, with no replica on {node}", fix);
     }
 }

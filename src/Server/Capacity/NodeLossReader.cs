@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text.Json;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
@@ -6,7 +7,9 @@ using Jarvis.Server.Clusters.Dependencies;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Placement;
 using Jarvis.Server.Platform.Tools;
+using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
 namespace Jarvis.Server.Capacity;
 
@@ -44,6 +47,23 @@ internal sealed record NodeLossInput(
 
     /// <summary>The storages that stop with the node, because one of its guests provides them. Null if unknown.</summary>
     public IReadOnlyList<ServedStorage>? ServedStorages { get; init; } = [];
+
+    /// <summary>The facts of the nodes that have been read.</summary>
+    public IReadOnlyDictionary<string, NodeFacts> Facts { get; init; } = new Dictionary<string, NodeFacts>();
+
+    public NodeFacts GetFacts(string node) => Facts.GetValueOrDefault(node) ?? new(View, node);
+
+    /// <summary>Null if the guest's configuration could not be read. A start does not need the unused disks.</summary>
+    public GuestNeeds? GetNeeds(GuestView guest)
+    {
+        if (!Configs.TryGetValue(guest.Vmid, out var config))
+        {
+            return null;
+        }
+
+        var needs = new GuestNeeds(guest.Type is GuestType.Vm, config) { Home = Node };
+        return needs.Without(needs.Volumes.Where(volume => volume.IsUnused).Select(volume => volume.Slot));
+    }
 }
 
 /// <summary>Reads the input of a node loss prediction from Proxmox.</summary>
@@ -51,6 +71,10 @@ internal static class NodeLossReader
 {
     [Limit("Guest configurations that the prediction of a node failure reads")]
     private const int MaxConfigs = 200;
+
+    [Limit("Nodes whose bridges, CPU and files the prediction of a node failure reads")]
+    private const int MaxCheckedNodes = 32;
+    private const int MaxParallelReads = 4;
     private const int HaCalls = 5;
     private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(5);
 
@@ -101,7 +125,8 @@ internal static class NodeLossReader
         var served = view.Storages.Any(storage => storage is { Shared: true, Type: not ("rbd" or "cephfs" or "pbs") })
             ? (await dependencies.ListServedStoragesAsync(cluster, node, cancellationToken)).Value
             : [];
-        return new(view, node, votes, ha, configs, replication) { ServedStorages = served };
+        var input = new NodeLossInput(view, node, votes, ha, configs, replication) { ServedStorages = served };
+        return await AddNodeFactsAsync(input, new(cluster, resolver.GetClient(cluster)), cancellationToken);
 
         static async Task<T?> TryAsync<T>(Task<T> query)
             where T : class
@@ -115,6 +140,34 @@ internal static class NodeLossReader
                 return null;
             }
         }
+    }
+
+    /// <summary>Reads what the guests with a configuration need of the nodes, first of those that HA would choose.</summary>
+    public static async Task<NodeLossInput> AddNodeFactsAsync(
+        NodeLossInput input,
+        NodeFactsReader reader,
+        CancellationToken cancellationToken
+    )
+    {
+        var guests = input.View.Guests.Select(input.GetNeeds).OfType<GuestNeeds>().ToList();
+        if (guests.Count == 0)
+        {
+            return input;
+        }
+
+        var targets = NodeLossPredictor
+            .Predict(input)
+            .Guests.Where(guest => input.Configs.ContainsKey(guest.Vmid))
+            .Select(guest => guest.Target)
+            .OfType<string>();
+        string[] nodes = [input.Node, .. targets, .. input.View.Nodes.Where(n => !n.Missing).Select(n => n.Name)];
+        var facts = new ConcurrentDictionary<string, NodeFacts>(StringComparer.Ordinal);
+        await Parallel.ForEachAsync(
+            nodes.Distinct().Take(MaxCheckedNodes),
+            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelReads, CancellationToken = cancellationToken },
+            async (node, token) => facts[node] = await reader.ReadAsync(node, guests, token)
+        );
+        return input with { Facts = facts };
     }
 
     public static Task<HaConfiguration> ReadHaAsync(

@@ -1,5 +1,7 @@
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations;
+using Jarvis.Server.Operations.Placement;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
@@ -49,10 +51,15 @@ internal static class PlacementCalculator
             problems.Add($"only {headroom.Describe()}");
         }
 
-        if (size.Cores > node.MaxCpu)
-        {
-            problems.Add($"only {node.MaxCpu} CPUs");
-        }
+        // Only the size of the guest is known, so the other requirements do not apply yet.
+        var settings = new Dictionary<string, string> { ["cores"] = PlanText.FormatNumber(size.Cores ?? 1) };
+        var guest = new GuestNeeds(!size.IsContainer, settings);
+        problems.AddRange(
+            GuestRequirements
+                .Check(guest, new(view, node.Name))
+                .Where(unmet => unmet.IsCertain)
+                .Select(unmet => unmet.Reason)
+        );
 
         var storage = size.DiskBytes is null ? null : FindLargestStorage(view, node, size.IsContainer);
         var hasSpace = size.DiskBytes <= storage?.Total - storage?.Used;
@@ -92,6 +99,11 @@ internal static class PlacementCalculator
         {
             yield return $"memory would be overcommitted, with {Sizes.Format(allocated + size.MemoryBytes)} allocated of "
                 + Sizes.Format(node.MaxMemory);
+        }
+
+        if (size.IsContainer && size.Cores > node.MaxCpu)
+        {
+            yield return $"the container gets only the node's {node.MaxCpu} CPUs";
         }
 
         if (headroom.IsEstimate)

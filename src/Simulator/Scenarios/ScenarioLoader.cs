@@ -212,7 +212,8 @@ internal sealed class ScenarioLoader(VirtualCluster cluster, Scenario scenario)
             config["boot"] = "order=scsi0;net0";
             config["cores"] = spec.Cores.ToString(CultureInfo.InvariantCulture);
             config["cpu"] = windows ? "host" : "x86-64-v2-AES";
-            config["machine"] = windows ? "pc-q35-9.2+pve1" : null;
+            var machine = cluster.Release.Major < 8 ? "pc-q35-7.2" : "pc-q35-9.2+pve1";
+            config["machine"] = windows ? machine : null;
             config["memory"] = spec.MemoryMib.ToString(CultureInfo.InvariantCulture);
             config["meta"] =
                 "creation-qemu=10.1.2,ctime="

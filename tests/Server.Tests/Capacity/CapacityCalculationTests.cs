@@ -51,7 +51,7 @@ public sealed class CapacityCalculationTests
     [Theory]
     [InlineData(16, 8, 100, false, null)]
     [InlineData(17, 8, 100, false, "only 17 GiB of memory available, of which the node needs 1 GiB")]
-    [InlineData(16, 9, 100, false, "only 8 CPUs")]
+    [InlineData(16, 9, 100, false, "it has more vCPUs than the 8 CPUs of pve1")]
     [InlineData(16, 8, 101, false, "no storage with 101 GiB free")]
     [InlineData(16, 8, 1, true, "no storage with 1 GiB free")]
     public void A_guest_fits_if_memory_CPUs_and_storage_suffice(

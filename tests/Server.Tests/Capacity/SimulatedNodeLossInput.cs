@@ -2,7 +2,9 @@ using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Capacity;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Placement;
 using Jarvis.Simulator.Engine;
+using Jarvis.Simulator.Engine.Nodes;
 using GuestKind = Jarvis.Simulator.Engine.Guests.GuestKind;
 using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
@@ -27,8 +29,7 @@ internal static class SimulatedNodeLossInput
             CreateHa(cluster),
             cluster.Guests.Values.ToDictionary(
                 g => g.VmId,
-                IReadOnlyDictionary<string, string> (g) =>
-                    g.Config.Disks().ToDictionary(d => d.Slot, d => d.PropertyString)
+                IReadOnlyDictionary<string, string> (g) => g.Config.Values.ToDictionary()
             ),
             [
                 .. cluster.Replication.All.Values.Select(j => new ReplicationJob
@@ -39,8 +40,27 @@ internal static class SimulatedNodeLossInput
                     LastSync = j.LastSync?.ToUnixTimeSeconds(),
                 }),
             ]
-        );
+        )
+        {
+            Facts = cluster.Nodes.Values.ToDictionary(n => n.Name, n => CreateFacts(view, n)),
+        };
     }
+
+    private static NodeFacts CreateFacts(ClusterView view, VirtualNode node) =>
+        new(view, node.Name)
+        {
+            Cpu = new() { Flags = string.Join(' ', node.CpuFlags) },
+            Qemu = VersionText.Parse(node.QemuVersion),
+            Bridges =
+            [
+                .. node.Interfaces.Select(i => new NetworkInterface
+                {
+                    Iface = i.Name,
+                    Type = i.Type,
+                    Active = i.Active,
+                }),
+            ],
+        };
 
     private static HaConfiguration CreateHa(VirtualCluster cluster) =>
         new(

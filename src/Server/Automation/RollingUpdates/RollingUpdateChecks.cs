@@ -110,6 +110,7 @@ internal sealed class RollingUpdateChecks(
             .OfType<GuestView>()
             .Where(g => g.Node != node.Name && !g.Missing)
             .ToList();
+        var facts = evacuations.CreateFactsReader(cluster);
         var results = new Result<PreparedMigration, UnmovableGuest>[guests.Count];
         await Parallel.ForAsync(
             0,
@@ -130,7 +131,7 @@ internal sealed class RollingUpdateChecks(
         {
             try
             {
-                return await evacuations.TryPrepareAsync(cluster, guest, node.Name, policy, token);
+                return await evacuations.TryPrepareAsync(cluster, guest, node.Name, policy, facts, token);
             }
             catch (Proxmox.ProxmoxException e)
             {

@@ -333,6 +333,7 @@ internal sealed class BackupTools(
                 : ChooseVmStorage(liveCluster, node, storage, volumes);
         var kind = backup.Type is GuestType.Container ? "Container" : "VM";
         var vmid = await GuestIds.ChooseAsync(liveCluster, client, newVmid?.Value, cancellationToken);
+        IReadOnlyList<PlanWarning> startWarnings = [];
         if (config is not null)
         {
             var isContainer = backup.Type is GuestType.Container;
@@ -341,6 +342,13 @@ internal sealed class BackupTools(
                 new(volume.Value, isContainer, node.Value, vmid, targetStorage),
                 config,
                 version
+            );
+            startWarnings = await RestorePreflight.CheckStartAsync(
+                new(liveCluster, client),
+                RestorePreflight.GetNeeds(config, isContainer),
+                node.Value,
+                start,
+                cancellationToken
             );
         }
 
@@ -374,6 +382,7 @@ internal sealed class BackupTools(
                 .. config is null
                     ? (string[])["Could not read the configuration in the backup, so its disks were not checked."]
                     : [],
+                .. startWarnings,
                 .. NodeStorages.DescribeSpace(liveCluster, node.Value, volumes.Where(v => v.IsBackedUp), targetStorage),
             ],
             Undo = "delete the new guest",

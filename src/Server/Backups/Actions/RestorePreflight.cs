@@ -2,15 +2,47 @@ using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Operations;
+using Jarvis.Server.Operations.Placement;
 
 namespace Jarvis.Server.Backups.Actions;
 
 /// <summary>A restore of a backup as a new guest. Without a storage, each disk returns to its own.</summary>
 internal sealed record PlannedRestore(string Volume, bool IsContainer, string Node, int Vmid, string? Storage);
 
-/// <summary>Refuses the restores that Proxmox refuses to an API token.</summary>
+/// <summary>Checks what Proxmox would refuse in a restore, or at the start after it.</summary>
 internal static class RestorePreflight
 {
+    /// <summary>Returns what the restored guest needs of its node. The restore itself places the disks.</summary>
+    public static GuestNeeds GetNeeds(GuestConfig config, bool isContainer)
+    {
+        var guest = new GuestNeeds(!isContainer, config.Settings);
+        return guest.WithPlacedVolumes(
+            guest.Volumes.Where(v => v.Storage is not null && (v.IsCloudInit || !v.IsCdrom))
+        );
+    }
+
+    /// <summary>Returns the warnings about the start of the restored guest.</summary>
+    /// <exception cref="WrongStateException">The guest is to start, and cannot.</exception>
+    public static async Task<IReadOnlyList<PlanWarning>> CheckStartAsync(
+        NodeFactsReader nodes,
+        GuestNeeds guest,
+        string node,
+        bool start,
+        CancellationToken cancellationToken
+    )
+    {
+        var unmet = await nodes.CheckAsync(guest, node, cancellationToken);
+        if (start && unmet.FirstOrDefault(item => item.IsCertain) is { } obstacle)
+        {
+            throw new WrongStateException(
+                $"The restored guest cannot start on {node}: {obstacle.Reason}. Choose another node, or restore it without a start.",
+                "start"
+            );
+        }
+
+        return [.. unmet.Select(item => item.Describe("The restored guest", node))];
+    }
+
     /// <exception cref="WrongStateException">Only root may restore the backup. The message has the command.</exception>
     public static void RequireAllowedForToken(PlannedRestore restore, GuestConfig config, string? nodeVersion)
     {

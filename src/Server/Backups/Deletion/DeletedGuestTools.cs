@@ -281,6 +281,16 @@ internal sealed class DeletedGuestTools(
             restore.Warnings.Add(dropped);
         }
 
+        var needs = RestorePreflight.GetNeeds(config, isContainer);
+        restore.Warnings.AddRange(
+            await RestorePreflight.CheckStartAsync(
+                new(cluster, client),
+                needs,
+                nodeName,
+                start: false,
+                cancellationToken
+            )
+        );
         var restored = GuestVolume.From(config).Where(disk => disk.IsBackedUp);
         restore.Warnings.AddRange(NodeStorages.DescribeSpace(cluster, nodeName, restored, disks));
         await AvoidDuplicateAddressesAsync(restore, client, cancellationToken);

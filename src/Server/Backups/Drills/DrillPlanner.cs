@@ -1,10 +1,12 @@
 using Jarvis.Proxmox;
 using Jarvis.Safety;
+using Jarvis.Server.Backups.Actions;
 using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations;
+using Jarvis.Server.Operations.Placement;
 using Jarvis.Server.Platform.Formatting;
 using GuestType = Jarvis.Proxmox.GuestType;
 
@@ -75,6 +77,7 @@ internal sealed class DrillPlanner(BackupVolumeReader backups)
             throw Refuse(source, "the backup has no disks, or a disk without a size.", "volume");
         }
 
+        await RequireStartableAsync(source, config, node, cancellationToken);
         await RequireMemoryAsync(source, config, nodeView, cancellationToken);
         var spec = new DrillSpec(
             source,
@@ -136,6 +139,25 @@ internal sealed class DrillPlanner(BackupVolumeReader backups)
                 $"{requested} cannot hold its disks on {node}. Available: {PlanText.FormatList(available)}.",
                 "storage"
             );
+    }
+
+    /// <summary>A start that fails because of the node says nothing about the backup.</summary>
+    private static async Task RequireStartableAsync(
+        GuestHandle source,
+        GuestConfig config,
+        string node,
+        CancellationToken cancellationToken
+    )
+    {
+        var isolated = RestorePreflight
+            .GetNeeds(config, source.Type is GuestType.Lxc)
+            .With(GuestEditChecker.ToChanges(DrillIsolation.GetChanges(config)));
+        var nodes = new NodeFactsReader(source.Cluster, source.Client);
+        var unmet = await nodes.CheckAsync(isolated with { Home = source.Guest.Node }, node, cancellationToken);
+        if (unmet.FirstOrDefault(item => item.IsCertain) is { } obstacle)
+        {
+            throw Refuse(source, obstacle.Explanation, "node", obstacle.Cause);
+        }
     }
 
     // A container's memory setting is only a limit, whereas a VM can claim all of its memory while it boots.

@@ -6,7 +6,7 @@ using Jarvis.Server.Backups.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations;
-using Jarvis.Server.Operations.Hardware;
+using Jarvis.Server.Operations.Placement;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
@@ -26,6 +26,7 @@ internal sealed class GuestRestorePlanner(
 {
     private readonly HashSet<int> _vmidsWithBackups = [.. vmidsWithBackups];
     private readonly List<Placement> _placements = [];
+    private readonly NodeFactsReader _nodes = new(cluster, client);
 
     /// <param name="candidates">If two have one VMID, the first keeps it.</param>
     /// <param name="leftOut">The guests that are no candidates. The list is extended.</param>
@@ -111,6 +112,12 @@ internal sealed class GuestRestorePlanner(
         {
             warnings.Add($"It will not be started: {obstacle}.");
         }
+
+        warnings.AddRange(
+            placement
+                .Unmet.Where(unmet => unmet.Reason != placement.StartObstacle)
+                .Select(unmet => unmet.Describe("It", node))
+        );
 
         return new(
             candidate.Vmid,
@@ -205,21 +212,18 @@ internal sealed class GuestRestorePlanner(
             .OrderBy(node => CountMissingStorages(candidate, node))
             .ThenByDescending(GetFreeMemory);
         string? firstObstacle = null;
-        Placement? withoutDevice = null;
+        Placement? withoutStart = null;
         foreach (var node in nodes)
         {
             try
             {
                 var placement = await PlaceOnAsync(candidate, vmid, node, cancellationToken);
-                if (await FindMissingMappingAsync(candidate.Config, node.Name, cancellationToken) is not { } mapping)
+                if (!placement.Unmet.Any(unmet => unmet.IsCertain))
                 {
                     return placement;
                 }
 
-                withoutDevice ??= placement with
-                {
-                    StartObstacle = $"{node.Name} has no device for the mapping {mapping}",
-                };
+                withoutStart ??= placement;
             }
             catch (WrongStateException e)
             {
@@ -227,36 +231,11 @@ internal sealed class GuestRestorePlanner(
             }
         }
 
-        return withoutDevice
+        return withoutStart
             ?? throw new WrongStateException(
                 firstObstacle
                     ?? $"Its backup is on {candidate.Storage.Id}, which {request.Node?.Value ?? "the online nodes"} cannot read."
             );
-    }
-
-    private async Task<string?> FindMissingMappingAsync(
-        GuestConfig config,
-        string node,
-        CancellationToken cancellationToken
-    )
-    {
-        foreach (var (key, value) in config.Settings)
-        {
-            var kind = GuestDevice.GetKind(key);
-            if (kind is not ("usb" or "hostpci") || PropertyString.Parse(value, "host")["mapping"] is not { } name)
-            {
-                continue;
-            }
-
-            var type = kind is "usb" ? PassthroughType.Usb : PassthroughType.Pci;
-            var mappings = await PassthroughChanges.ReadMappingsAsync(client, type, cancellationToken);
-            if (!mappings.Any(mapping => mapping.Id == name && PassthroughChanges.IsOnNode(mapping, node)))
-            {
-                return name;
-            }
-        }
-
-        return null;
     }
 
     /// <summary>A container whose storage is missing would get another one, so a node that has its own is better.</summary>
@@ -300,62 +279,23 @@ internal sealed class GuestRestorePlanner(
             node.Version
         );
 
-        var bridges = (await client.GetBridgesAsync(node.Name, cancellationToken)).Select(bridge => bridge.Iface);
-        var missing = config
-            .Networks.Values.Select(network => network["bridge"])
-            .OfType<string>()
-            .Except(bridges)
-            .ToList();
-        if (missing.Count > 0)
+        var needs = RestorePreflight.GetNeeds(config, candidate.IsContainer);
+        var unmet = await _nodes.CheckAsync(needs, node.Name, cancellationToken);
+        if (unmet.FirstOrDefault(item => item.IsCertain && item.Requirement is Requirement.Bridge) is { } bridge)
         {
-            throw new WrongStateException(
-                $"{node.Name} has no bridge {PlanText.FormatList(missing)}. Create it in Proxmox first."
-            );
+            throw new WrongStateException(bridge.Explanation);
         }
 
-        var placement = new Placement(candidate, vmid, node.Name, storage);
+        var placement = new Placement(candidate, vmid, node.Name, storage) { Unmet = unmet };
         foreach (var disks in _placements.Append(placement).SelectMany(GetDisks).GroupBy(disk => disk.Storage.Id))
         {
             // Throws if a storage that allocates whole disks has no room for all of them.
             StorageSpace.DescribeDisks(disks.First().Storage, disks.Sum(disk => disk.Bytes));
         }
 
-        return request.Start
-            ? placement with
-            {
-                StartObstacle = await FindStartObstacleAsync(config, node.Name, cancellationToken),
-            }
-            : placement;
-    }
-
-    /// <summary>A start that fails would stop the job before the other guests are restored.</summary>
-    private async Task<string?> FindStartObstacleAsync(
-        GuestConfig config,
-        string node,
-        CancellationToken cancellationToken
-    )
-    {
-        if (config.Template)
-        {
-            return "it is a template";
-        }
-
-        foreach (
-            var drive in GuestVolume
-                .From(config)
-                .Where(v => v is { IsCdrom: true, IsCloudInit: false, Storage: not null })
-        )
-        {
-            var images = NodeStorages.Find(cluster, node, drive.Storage!)?.CanStore(node, "iso") is true
-                ? await client.GetStorageContentAsync(node, drive.Storage!, "iso", null, cancellationToken)
-                : [];
-            if (images.All(image => image.VolId != drive.Source))
-            {
-                return $"{node} lacks the ISO image {drive.Source} in {drive.Slot}";
-            }
-        }
-
-        return null;
+        // A start that fails would stop the job before the other guests are restored.
+        var obstacle = config.Template ? "it is a template" : unmet.FirstOrDefault(item => item.IsCertain)?.Reason;
+        return request.Start ? placement with { StartObstacle = obstacle } : placement;
     }
 
     private IEnumerable<(StorageView Storage, long Bytes)> GetDisks(Placement placement) =>
@@ -369,5 +309,7 @@ internal sealed class GuestRestorePlanner(
     private sealed record Placement(RestoreCandidate Candidate, int Vmid, string Node, string? Storage)
     {
         public string? StartObstacle { get; init; }
+
+        public IReadOnlyList<UnmetRequirement> Unmet { get; init; } = [];
     }
 }

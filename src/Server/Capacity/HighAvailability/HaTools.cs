@@ -234,6 +234,7 @@ internal sealed class HaTools(TargetResolver resolver, DependencyService depende
             Ha = haGroup is null ? input.Ha : input.Ha with { Groups = [.. input.Ha.Groups, haGroup] },
             Configs = new Dictionary<int, IReadOnlyDictionary<string, string>> { [handle.Vmid] = config.Settings },
         };
+        input = await NodeLossReader.AddNodeFactsAsync(input, new(handle.Cluster, handle.Client), cancellationToken);
 
         List<PlanWarning> warnings = [.. FailoverWarnings.Find(input, handle.Guest, haGroup?.Group)];
         if (input.View.Nodes.Count > 1)

@@ -1,6 +1,7 @@
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Operations.Placement;
 using Jarvis.Server.Operations.Provisioning;
 
 namespace Jarvis.Server.Operations.Hardware;
@@ -11,7 +12,7 @@ internal sealed class DeviceChangeRunner(TargetResolver resolver, ConfigEditRunn
     public Task<EditedGuest> ReadAsync(GuestRef guest, ClusterKey? cluster, CancellationToken cancellationToken) =>
         EditedGuest.ReadAsync(resolver.GetGuest(guest, cluster), cancellationToken);
 
-    /// <exception cref="WrongStateException">Only root@pam may make the change. The message has the command.</exception>
+    /// <exception cref="WrongStateException">The change contradicts another setting, or only root@pam may make it.</exception>
     public static Plan GetPlan(EditedGuest guest, DeviceChange change)
     {
         var deleted = change.Settings.GetValueOrDefault("delete")?.Split(',') ?? [];
@@ -19,7 +20,13 @@ internal sealed class DeviceChangeRunner(TargetResolver resolver, ConfigEditRunn
             .Settings.Select(setting => FindRestriction(setting.Key, setting.Value))
             .Concat(deleted.Select(key => FindRestriction(key, null)))
             .FirstOrDefault(text => text is not null);
-        return action is null ? change.Plan : throw RefuseAsRootOnly(guest, action, change.Settings);
+        if (action is not null)
+        {
+            throw RefuseAsRootOnly(guest, action, change.Settings);
+        }
+
+        var conflicts = SettingConflicts.Check(guest.Needs, GuestEditChecker.ToChanges(change.Settings));
+        return change.Plan with { WarningDetails = [.. change.Plan.WarningDetails, .. conflicts] };
 
         string? FindRestriction(string key, string? value) =>
             RootOnly.FindRestrictedChange(guest.IsVm, guest.Config.Settings, key, value);

@@ -1,6 +1,7 @@
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Operations.Placement;
 using GuestConfig = Jarvis.Proxmox.GuestConfig;
 using GuestType = Jarvis.Proxmox.GuestType;
 
@@ -17,6 +18,8 @@ internal sealed record EditedGuest(GuestHandle Handle, GuestConfig Config, bool 
 
     public IReadOnlyList<GuestVolume> Volumes => GuestVolume.From(Config);
 
+    public GuestNeeds Needs => new(IsVm, Config.Settings);
+
     public bool HasOtherNodes => Handle.Cluster.Current.View.Nodes.Count(node => !node.Missing) > 1;
 
     /// <exception cref="WrongStateException">The guest is locked.</exception>
@@ -25,6 +28,12 @@ internal sealed record EditedGuest(GuestHandle Handle, GuestConfig Config, bool 
         var status = await TargetResolver.RequireUnlockedAsync(handle, cancellationToken);
         return new(handle, await handle.ReadConfigAsync(cancellationToken), status.Status == "running");
     }
+
+    /// <inheritdoc cref="GuestEditChecker.CheckAsync"/>
+    public Task<IReadOnlyList<PlanWarning>> CheckEditAsync(
+        IReadOnlyDictionary<string, string?> changes,
+        CancellationToken cancellationToken
+    ) => GuestEditChecker.CheckAsync(new(Handle.Cluster, Handle.Client), Node, Needs, changes, cancellationToken);
 
     /// <summary>Returns the warning for a change that a running guest cannot apply.</summary>
     public IReadOnlyList<PlanWarning> WarnOfNextStart() =>

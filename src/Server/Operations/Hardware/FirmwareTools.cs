@@ -63,14 +63,11 @@ internal sealed class FirmwareTools(DeviceChangeRunner runner)
         StorageId? storage,
         ClusterKey? cluster,
         CancellationToken cancellationToken
-    ) =>
-        CreateChange(
-            await runner.ReadAsync(guest, cluster, cancellationToken),
-            firmware,
-            tpm,
-            secureBoot,
-            storage
-        ).Plan;
+    )
+    {
+        var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
+        return DeviceChangeRunner.GetPlan(edited, CreateChange(edited, firmware, tpm, secureBoot, storage));
+    }
 
     /// <exception cref="WrongStateException">The request does not fit the guest, or changes nothing.</exception>
     private static DeviceChange CreateChange(

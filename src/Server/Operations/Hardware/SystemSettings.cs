@@ -94,7 +94,7 @@ internal sealed partial record SystemSettings(
         }
         else if (CpuType is not (null or "host"))
         {
-            yield return $"The VM does not boot if the node's CPU lacks a feature of {CpuType}, or if its system needs a newer type.";
+            yield return $"The VM does not boot if its system needs a newer CPU type than {CpuType}.";
         }
 
         var hasScsiDisk = guest.Volumes.Any(volume => volume.IsDataDisk && GuestDevice.GetKind(volume.Slot) == "scsi");
@@ -117,7 +117,7 @@ internal sealed partial record SystemSettings(
 
         if (Kvm is false)
         {
-            yield return "Without KVM, the VM is many times slower, and does not start with the CPU type host.";
+            yield return "Without KVM, the VM is many times slower.";
         }
 
         if ((StartOrder ?? StartupDelayS ?? ShutdownTimeoutS) is not null && guest.Handle.Guest.HaState is not null)

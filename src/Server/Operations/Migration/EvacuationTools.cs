@@ -7,6 +7,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Placement;
 using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
@@ -283,7 +284,8 @@ internal sealed class EvacuationTools(
             List<string>? deleted = null;
             if (handle.Guest.Node != target)
             {
-                var migration = await PrepareIndependentAsync(handle, target, policy, cancellationToken);
+                var facts = CreateFactsReader(liveCluster);
+                var migration = await PrepareIndependentAsync(handle, target, policy, facts, cancellationToken);
                 wasStarted = true;
                 upid = (await migrator.MigrateAsync(migration, run, cancellationToken)).Upid;
                 deleted = migration.Deletions.Count == 0 ? null : [.. migration.Deletions.Select(d => d.Snapshot.Name)];
@@ -452,6 +454,7 @@ internal sealed class EvacuationTools(
         }
 
         var policy = SnapshotDeletionPolicy.ForPlan(snapshots, deleteSnapshots);
+        var facts = CreateFactsReader(liveCluster);
         List<PreparedMigration> migrations = [];
         foreach (var guest in named)
         {
@@ -460,6 +463,7 @@ internal sealed class EvacuationTools(
                     resolver.CreateHandle(liveCluster, guest),
                     node.Value,
                     policy,
+                    facts,
                     cancellationToken
                 )
             );
@@ -531,7 +535,9 @@ internal sealed class EvacuationTools(
                     ?? 0
         );
         var refusals = guests.ToDictionary(g => g, _ => new Dictionary<string, UnmovableGuest>(StringComparer.Ordinal));
+        var facts = CreateFactsReader(liveCluster);
         Dictionary<GuestView, PreparedMigration> migrations = [];
+        Dictionary<GuestView, PreparedMigration> lastResorts = [];
         while (true)
         {
             List<(GuestView Guest, string Target)> assignments = [];
@@ -574,20 +580,33 @@ internal sealed class EvacuationTools(
                         assignment.Guest,
                         assignment.Target,
                         policy,
+                        facts,
                         token
                     )
             );
             foreach (var (guest, target) in assignments)
             {
-                if (results[guest].Value is { } migration)
+                var migration = results[guest].Value;
+                if (migration is { CannotStart: false })
                 {
                     migrations[guest] = migration;
                     continue;
                 }
 
-                refusals[guest][target] = results[guest].Error!;
+                if (migration is not null)
+                {
+                    lastResorts.TryAdd(guest, migration);
+                }
+
+                refusals[guest][target] = results[guest].Error ?? new(guest, $"It cannot start on {target}.");
                 freeMemory[target] += RequiredMemory(guest);
             }
+        }
+
+        // A guest moves to a node that cannot start it only if no node can. Its plan warns of that.
+        foreach (var (guest, migration) in lastResorts)
+        {
+            migrations.TryAdd(guest, migration);
         }
 
         // Each guest may fit by itself while all of them together rely on a ZFS cache that has yet to shrink.
@@ -625,11 +644,15 @@ internal sealed class EvacuationTools(
         static long RequiredMemory(GuestView guest) => IsActive(guest) ? guest.MaxMemory ?? 0 : 0;
     }
 
+    internal NodeFactsReader CreateFactsReader(LiveCluster liveCluster) =>
+        new(liveCluster, resolver.GetClient(liveCluster));
+
     internal async Task<Result<PreparedMigration, UnmovableGuest>> TryPrepareAsync(
         LiveCluster liveCluster,
         GuestView guest,
         string target,
         SnapshotDeletionPolicy policy,
+        NodeFactsReader facts,
         CancellationToken cancellationToken
     )
     {
@@ -639,6 +662,7 @@ internal sealed class EvacuationTools(
                 resolver.CreateHandle(liveCluster, guest),
                 target,
                 policy,
+                facts,
                 cancellationToken
             );
         }
@@ -653,10 +677,11 @@ internal sealed class EvacuationTools(
         GuestHandle handle,
         string target,
         SnapshotDeletionPolicy policy,
+        NodeFactsReader facts,
         CancellationToken cancellationToken
     )
     {
-        var migration = await GuestMigrator.PrepareAsync(handle, target, null, policy, cancellationToken);
+        var migration = await GuestMigrator.PrepareAsync(handle, target, null, policy, facts, cancellationToken);
         if (migration.Dependents.Count > 0)
         {
             throw new WrongStateException(

@@ -3,6 +3,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Operations.Placement;
 using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
@@ -35,6 +36,9 @@ internal sealed record PreparedMigration(
 
     /// <summary>The disks that are copied, with their storage on the source node.</summary>
     public IReadOnlyList<LocalVolume> LocalDisks { get; init; } = [];
+
+    /// <summary>Whether the guest can move to the target, but not start there.</summary>
+    public bool CannotStart { get; init; }
 }
 
 /// <summary>Checks and runs guest migrations.</summary>
@@ -43,13 +47,14 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, ManagedSnapsho
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan HaStartTimeout = TimeSpan.FromMinutes(5);
 
-    /// <summary>Checks memory, storages, versions and HA rules.</summary>
+    /// <summary>Checks memory, storages, HA rules and the guest's requirements.</summary>
     /// <exception cref="WrongStateException">The guest cannot be migrated to the target.</exception>
     public static async Task<PreparedMigration> PrepareAsync(
         GuestHandle handle,
         string target,
         StorageId? storage,
         SnapshotDeletionPolicy policy,
+        NodeFactsReader nodes,
         CancellationToken cancellationToken
     )
     {
@@ -78,15 +83,16 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, ManagedSnapsho
 
         var isRunning = status.Status == "running";
         var chosenStorage = storage is { } storageId ? TargetStorageRules.Resolve(handle, target, storageId) : null;
-        var (local, dependents, ownDeletions, ruleWarnings) = await MigrationRules.CheckAsync(
+        var (local, dependents, ownDeletions, targetCheck) = await MigrationRules.CheckAsync(
             handle,
             target,
             chosenStorage,
             status,
             policy,
+            nodes,
             cancellationToken
         );
-        List<PlanWarning> warnings = [.. ruleWarnings];
+        List<PlanWarning> warnings = [.. targetCheck.Warnings];
         if (await HaMigrationRules.CheckAsync(handle, target, cancellationToken) is { } haWarning)
         {
             warnings.Add(haWarning);
@@ -95,7 +101,7 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, ManagedSnapsho
         List<SnapshotDeletion> deletions = [.. ownDeletions];
         foreach (var dependent in dependents)
         {
-            deletions.AddRange(await CheckDependentAsync(handle, dependent, target, policy, cancellationToken));
+            deletions.AddRange(await CheckDependentAsync(handle, dependent, target, policy, nodes, cancellationToken));
         }
 
         if (isRunning)
@@ -179,6 +185,7 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, ManagedSnapsho
             Deletions = deletions,
             TargetStorage = chosenStorage?.Name,
             LocalDisks = local,
+            CannotStart = targetCheck.CannotStart,
         };
     }
 
@@ -188,6 +195,7 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, ManagedSnapsho
         HaDependent dependent,
         string target,
         SnapshotDeletionPolicy policy,
+        NodeFactsReader nodes,
         CancellationToken cancellationToken
     )
     {
@@ -206,7 +214,7 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, ManagedSnapsho
             );
             var dependentHandle = handle with { Guest = guest };
             return (
-                await MigrationRules.CheckAsync(dependentHandle, target, null, status, policy, cancellationToken)
+                await MigrationRules.CheckAsync(dependentHandle, target, null, status, policy, nodes, cancellationToken)
             ).Deletions;
         }
         catch (WrongStateException e)

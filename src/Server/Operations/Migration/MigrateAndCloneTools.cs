@@ -61,11 +61,13 @@ internal sealed class MigrateAndCloneTools(
         CancellationToken cancellationToken = default
     )
     {
+        var handle = resolver.GetGuest(guest, cluster);
         var migration = await GuestMigrator.PrepareAsync(
-            resolver.GetGuest(guest, cluster),
+            handle,
             targetNode.Value,
             targetStorage,
             SnapshotDeletionPolicy.ForRun(snapshots, run, deleteSnapshots),
+            new(handle.Cluster, handle.Client),
             cancellationToken
         );
         if (migration.IsRunning && !online)
@@ -165,6 +167,7 @@ internal sealed class MigrateAndCloneTools(
             targetNode.Value,
             targetStorage,
             policy,
+            new(handle.Cluster, handle.Client),
             cancellationToken
         );
         if (migration.IsRunning && !online)

@@ -5,6 +5,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Placement;
 using GuestConfig = Jarvis.Proxmox.GuestConfig;
 using GuestType = Jarvis.Proxmox.GuestType;
 using StorageStatus = Jarvis.Server.Clusters.State.StorageStatus;
@@ -17,19 +18,20 @@ internal sealed record LocalVolume(GuestVolume Volume, StorageView Storage);
 /// <summary>Refuses, before anything is stopped or copied, the migrations that Proxmox would refuse.</summary>
 internal static class MigrationRules
 {
-    /// <summary>Returns the volumes that have to be copied, the guests that HA migrates too, the snapshots to delete, and warnings.</summary>
+    /// <summary>Returns the volumes that have to be copied, the guests that HA migrates too, the snapshots to delete, and the check of the target.</summary>
     /// <exception cref="WrongStateException">Proxmox would refuse the migration.</exception>
     public static async Task<(
         IReadOnlyList<LocalVolume> Local,
         IReadOnlyList<HaDependent> Dependents,
         IReadOnlyList<SnapshotDeletion> Deletions,
-        IReadOnlyList<PlanWarning> Warnings
+        TargetNodeCheck Target
     )> CheckAsync(
         GuestHandle handle,
         string target,
         StorageView? targetStorage,
         Jarvis.Proxmox.Wire.GuestStatus status,
         SnapshotDeletionPolicy policy,
+        NodeFactsReader nodes,
         CancellationToken cancellationToken
     )
     {
@@ -68,24 +70,14 @@ internal static class MigrationRules
             };
         }
 
-        CheckSharedStorages(handle, target, config);
+        var rules = new TargetNodeRules(handle, target, nodes);
+        var targetCheck = await rules.CheckAsync(status, config, local, cancellationToken);
         var deletions = snapshots is null ? [] : await policy.ResolveAsync(handle, snapshots, cancellationToken);
-        List<PlanWarning> warnings =
-        [
-            .. await MigrationVersionRules.CheckAsync(handle, target, status, config, cancellationToken),
-            // Proxmox migrates a container without checking its devices.
-            .. GuestDevice
-                .From(config.Settings)
-                .Where(device => device.Kind is "dev")
-                .Select(device =>
-                    $"{handle.Guest.DisplayName} starts on {target} only if {device.Address} exists there."
-                ),
-        ];
         return (
             local,
             HaDependent.Resolve(handle.Cluster.Current, check?.DependentHaResources ?? [], target),
             deletions,
-            warnings
+            targetCheck
         );
     }
 
@@ -326,28 +318,6 @@ internal static class MigrationRules
         }
 
         return local;
-    }
-
-    /// <summary>Proxmox's precondition check omits storages for containers, and before 8.4 for running VMs.</summary>
-    private static void CheckSharedStorages(GuestHandle handle, string target, GuestConfig config)
-    {
-        foreach (var volume in GuestVolume.From(config))
-        {
-            if (
-                volume.Storage is { } name
-                && NodeStorages.Find(handle.Cluster, handle.Guest.Node, name) is { Shared: true } storage
-                && storage.StatusOn(target) is not StorageStatus.Available
-            )
-            {
-                throw new WrongStateException(
-                    $"Cannot migrate {handle.Guest.DisplayName} to {target}: storage {name} is not available there.",
-                    "target_node"
-                )
-                {
-                    Cause = CauseCode.StorageUnavailable,
-                };
-            }
-        }
     }
 
     /// <summary>Finds the snapshots of disks that Proxmox cannot copy, and those that refer to a node-bound volume.</summary>

@@ -2,6 +2,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Migration;
+using Jarvis.Server.Operations.Placement;
 using Jarvis.Server.Operations.Snapshots;
 
 namespace Jarvis.Server.Operations.Pickers;
@@ -21,6 +22,7 @@ internal static class MigrationTargetReader
     )
     {
         var policy = SnapshotDeletionPolicy.ForPlan(snapshots, deleteSnapshots: true);
+        var facts = new NodeFactsReader(handle.Cluster, handle.Client);
         var nodes = handle
             .Cluster.Current.View.Nodes.Where(n => n.Name != handle.Guest.Node)
             .OrderByDescending(n => n.Status is NodeStatus.Online)
@@ -32,7 +34,7 @@ internal static class MigrationTargetReader
             nodes.Count,
             new ParallelOptions { MaxDegreeOfParallelism = MaxParallelChecks, CancellationToken = cancellationToken },
             async (index, token) =>
-                targets[index] = await CheckAsync(handle, nodes[index], index < MaxCheckedNodes, policy, token)
+                targets[index] = await CheckAsync(handle, nodes[index], index < MaxCheckedNodes, policy, facts, token)
         );
         return new([.. targets.OrderByDescending(t => t.Available).ThenBy(t => t.SuggestedStorage is null)]);
     }
@@ -42,6 +44,7 @@ internal static class MigrationTargetReader
         NodeView node,
         bool askProxmox,
         SnapshotDeletionPolicy policy,
+        NodeFactsReader facts,
         CancellationToken cancellationToken
     )
     {
@@ -69,13 +72,13 @@ internal static class MigrationTargetReader
         {
             return Describe(
                 target,
-                await GuestMigrator.PrepareAsync(handle, node.Name, null, policy, cancellationToken)
+                await GuestMigrator.PrepareAsync(handle, node.Name, null, policy, facts, cancellationToken)
             );
         }
         catch (WrongStateException e) when (e.Argument is TargetStorageRules.Argument)
         {
             var unavailable = target with { Available = false, Reason = e.Message };
-            return await TryStoragesAsync(handle, unavailable, policy, cancellationToken);
+            return await TryStoragesAsync(handle, unavailable, policy, facts, cancellationToken);
         }
         catch (WrongStateException e)
         {
@@ -88,6 +91,7 @@ internal static class MigrationTargetReader
         GuestHandle handle,
         MigrationTarget target,
         SnapshotDeletionPolicy policy,
+        NodeFactsReader facts,
         CancellationToken cancellationToken
     )
     {
@@ -97,7 +101,14 @@ internal static class MigrationTargetReader
             try
             {
                 var id = StorageId.TryParse(storage.Name, out var parsed) ? parsed : default;
-                var migration = await GuestMigrator.PrepareAsync(handle, target.Node, id, policy, cancellationToken);
+                var migration = await GuestMigrator.PrepareAsync(
+                    handle,
+                    target.Node,
+                    id,
+                    policy,
+                    facts,
+                    cancellationToken
+                );
                 return Describe(target, migration) with { SuggestedStorage = storage.Name };
             }
             catch (WrongStateException e) when (e.Argument is TargetStorageRules.Argument)

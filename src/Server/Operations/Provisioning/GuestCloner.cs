@@ -4,6 +4,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Operations.Migration;
+using Jarvis.Server.Operations.Placement;
 using GuestType = Jarvis.Proxmox.GuestType;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 using StorageView = Jarvis.Server.Clusters.State.StorageView;
@@ -15,6 +16,12 @@ internal sealed record CloneOptions(string Name, VmId? NewVmid, NodeName? Target
 {
     /// <summary>Whether the caller gives the clone its own IP address, or its own "Start at boot".</summary>
     public bool KeepsStartAtBoot { get; init; }
+
+    /// <summary>The settings that the caller replaces after cloning, and checks itself.</summary>
+    public IReadOnlyList<string> ReplacedKeys { get; init; } = [];
+
+    /// <summary>Whether the caller starts the clone.</summary>
+    public bool Starts { get; init; }
 }
 
 /// <summary>Plans and creates clones.</summary>
@@ -167,6 +174,7 @@ internal static class GuestCloner
             }
         }
 
+        var nodeWarnings = await CheckTargetNodeAsync(handle, config, options, cancellationToken);
         var targetStorage = GetTargetStorage(handle, options);
         var snapshotWarnings = targetStorage is null
             ? []
@@ -203,12 +211,50 @@ internal static class GuestCloner
                             "The guest is running, so the clone's disks will be in the same state as after a power failure.",
                         ]
                     : [],
+                .. nodeWarnings,
                 .. GuestCopies.WarnOfAddresses(config),
                 .. snapshotWarnings,
                 .. space,
             ],
             Undo = "delete the clone",
         };
+    }
+
+    /// <exception cref="WrongStateException">The node lacks a storage of the guest, or cannot start a clone that is to start.</exception>
+    private static async Task<IReadOnlyList<PlanWarning>> CheckTargetNodeAsync(
+        GuestHandle handle,
+        GuestConfig config,
+        CloneOptions options,
+        CancellationToken cancellationToken
+    )
+    {
+        if (options.TargetNode?.Value is not { } node || node == handle.Guest.Node)
+        {
+            return [];
+        }
+
+        // A clone does not get the unused disks.
+        var guest = new GuestNeeds(handle.Type is GuestType.Qemu, config.Settings) { Home = handle.Guest.Node };
+        var unused = guest.Volumes.Where(volume => volume.IsUnused).Select(volume => volume.Slot);
+        var nodes = new NodeFactsReader(handle.Cluster, handle.Client);
+        var unmet = await nodes.CheckAsync(
+            guest.Without([.. unused, .. options.ReplacedKeys]),
+            node,
+            cancellationToken
+        );
+        var obstacle = unmet.FirstOrDefault(item =>
+            item.IsCertain
+            && (options.Starts || (item.Requirement is Requirement.Storage && GuestVolume.IsSlot(item.Key)))
+        );
+        if (obstacle is not null)
+        {
+            throw new WrongStateException(obstacle.Describe("The clone", node), "target_node")
+            {
+                Cause = obstacle.Cause,
+            };
+        }
+
+        return [.. unmet.Select(item => item.Describe("The clone", node))];
     }
 
     private static bool IsFullClone(GuestHandle handle, bool? full) => full ?? !handle.Guest.Template;

@@ -5,7 +5,6 @@ using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Operations.Hardware;
-using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 using GuestType = Jarvis.Proxmox.GuestType;
 
@@ -262,16 +261,6 @@ internal sealed class GuestConfigTools(TargetResolver resolver, DiskResizer resi
             );
         }
 
-        var balloon = unset?.Contains(GuestSetting.BalloonMib) is true ? null : balloonMib ?? config.BalloonMib;
-        if (balloon > (memoryMib ?? config.MemoryMib))
-        {
-            throw new WrongStateException(
-                $"The minimum memory ({Sizes.FormatMib(balloon.Value)}) cannot exceed the memory "
-                    + $"({Sizes.FormatMib(memoryMib ?? config.MemoryMib ?? 0)}).",
-                balloonMib is null ? "memory_mib" : "balloon_mib"
-            );
-        }
-
         var settings = new SettingChanges(
             handle,
             config,
@@ -307,6 +296,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, DiskResizer resi
             );
         }
 
+        warnings = [.. warnings, .. await edited.CheckEditAsync(settings.NewValues, cancellationToken)];
         return new()
         {
             Summary = $"Change the settings of {handle.DisplayName}: {settings.Summary}.",

@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Operations.Hardware;
+using Jarvis.Server.Operations.Placement;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Operations.Provisioning;
@@ -193,8 +194,9 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner)
             MacAddress = macAddress,
             BootPosition = bootPosition,
         };
-        var plan = DeviceChanges.SetInterface(edited.Handle, edited.Config, request).Plan;
-        return plan with { WarningDetails = [.. plan.WarningDetails, .. warnings] };
+        var (_, settings, plan) = DeviceChanges.SetInterface(edited.Handle, edited.Config, request);
+        var editWarnings = await edited.CheckEditAsync(GuestEditChecker.ToChanges(settings), cancellationToken);
+        return plan with { WarningDetails = [.. plan.WarningDetails, .. warnings, .. editWarnings] };
     }
 
     private static StepOutline OutlineRemoveNetworkInterface() => new() { Undo = "add the interface again" };

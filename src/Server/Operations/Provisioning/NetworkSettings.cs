@@ -76,14 +76,12 @@ internal sealed record NetworkSettings(string? Bridge, int? Vlan, string? IpAddr
         }
 
         var bridges = await client.GetBridgesAsync(node, cancellationToken);
-        var bridge = bridges.FirstOrDefault(b => b.Iface == Bridge)
-            ?? throw new WrongStateException(
+        return bridges.Any(b => b.Iface == Bridge)
+            ? warnings
+            : throw new WrongStateException(
                 $"{node} has no bridge {Bridge}. Available: {PlanText.FormatList(bridges.Select(b => b.Iface))}.",
                 "bridge"
             );
-        return bridge.Type == "vnet" && Vlan > 0
-            ? [.. warnings, $"{Bridge} is an SDN vnet. A VLAN tag works only if the vnet is VLAN aware."]
-            : warnings;
     }
 
     /// <summary>Applies the bridge and the VLAN tag to a <c>netN</c> value.</summary>

@@ -3,6 +3,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Placement;
 using Jarvis.Server.Operations.Provisioning.OperatingSystems;
 using Jarvis.Server.Platform.Formatting;
 using GuestType = Jarvis.Proxmox.GuestType;
@@ -43,9 +44,9 @@ internal static class NewGuestPlanner
         await RequireSourceAsync(cluster, client, node, source, cancellationToken);
         var storage = NodeStorages.Select(cluster, node.Value, size.Storage, spec.DiskContent);
         var isVm = spec.Type is GuestType.Qemu;
+        var release = isVm ? await NodeRelease.GetAsync(client, node.Value, cancellationToken) : null;
         if (isVm)
         {
-            var release = await NodeRelease.GetAsync(client, node.Value, cancellationToken);
             warnings.InsertRange(0, OperatingSystemPlanner.GetWarnings(spec, storage, release));
         }
 
@@ -59,7 +60,11 @@ internal static class NewGuestPlanner
             warnings.Add($"{node} has only {headroom.Describe()}.");
         }
 
-        warnings.AddRange(GetNodeWarnings(nodeView, spec));
+        // The storages and the source have been checked above.
+        var needs = new GuestNeeds(isVm, spec.ToSettings(storage, release));
+        needs = needs.Without(needs.Volumes.Select(volume => volume.Slot));
+        var unmet = await new NodeFactsReader(cluster, client).CheckAsync(needs, node.Value, cancellationToken);
+        warnings.AddRange(unmet.Select(item => new PlanWarning(item.Describe("The guest", node.Value))));
         if (isInstalledManually)
         {
             warnings.Add(
@@ -103,14 +108,6 @@ internal static class NewGuestPlanner
             { Source.IsCloudImage: true } => ["Without a password or SSH key, nobody can log in to the VM."],
             _ => [],
         };
-
-    private static IEnumerable<PlanWarning> GetNodeWarnings(NodeView node, GuestSpec spec)
-    {
-        if (spec.Type is GuestType.Qemu && node.MaxCpu is { } cpus && spec.Size.Cores > cpus)
-        {
-            yield return $"{node.Name} has only {Plural.Format(cpus, "CPU")}, so the VM cannot start there.";
-        }
-    }
 
     /// <exception cref="WrongStateException">The node has no such file.</exception>
     public static async Task RequireSourceAsync(

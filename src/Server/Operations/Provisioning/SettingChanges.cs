@@ -132,6 +132,15 @@ internal sealed class SettingChanges
     public IReadOnlyDictionary<string, string> SystemValues =>
         _systemValues.Where(setting => setting.Value.Length > 0).ToDictionary();
 
+    /// <summary>The new value of each key that changes. Null removes the key.</summary>
+    public IReadOnlyDictionary<string, string?> NewValues =>
+        ChangedRows
+            .DistinctBy(row => row.Key)
+            .ToDictionary(
+                row => row.Key,
+                row => row.IsSystem ? SystemValues.GetValueOrDefault(row.Key) : row.After?.ToString()
+            );
+
     public IReadOnlyList<Change> Changes => [.. ChangedRows.Select(ToChange)];
 
     /// <summary>The changes in a sentence, such as "memory from 8 to 12 GiB, tags".</summary>

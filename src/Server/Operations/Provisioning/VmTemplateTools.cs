@@ -4,6 +4,7 @@ using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Operations.Placement;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 using GuestConfig = Jarvis.Proxmox.GuestConfig;
@@ -128,27 +129,32 @@ internal sealed class VmTemplateTools(TargetResolver resolver, ProxmoxTaskRunner
         var network = new NetworkSettings(bridge, vlan, ipAddress, gateway);
         var login = new GuestLogin(user, password, sshPublicKeys);
         login.Validate();
+        var config = await handle.ReadConfigAsync(cancellationToken);
+        var overrides = new Overrides(cores, memoryMib, onboot, network, login);
+        var node = targetNode?.Value ?? handle.Guest.Node;
+        var warnings = await network.ValidateAsync(handle.Client, node, cancellationToken);
+        var changes = GuestEditChecker.ToChanges(GetSettings(config, overrides));
         var plan = await GuestCloner.PlanAsync(
             handle,
             new(name, newVmid, targetNode, full, storage)
             {
                 KeepsStartAtBoot = onboot is not null || ipAddress is not null,
+                ReplacedKeys = [.. changes.Keys],
+                Starts = start,
             },
             cancellationToken
         );
-        var warnings = await network.ValidateAsync(
-            handle.Client,
-            targetNode?.Value ?? handle.Guest.Node,
-            cancellationToken
-        );
-        var config = await handle.Client.GetGuestConfigNowAsync(
-            handle.Guest.Node,
-            handle.Type,
-            handle.Vmid,
-            cancellationToken
-        );
-        var overrides = new Overrides(cores, memoryMib, onboot, network, login);
         RequireApplicable(handle, config, overrides);
+        changes["name"] = name;
+        // The new values are checked even where they equal the template's.
+        var guest = new GuestNeeds(IsVm: true, config.Settings).Without(changes.Keys);
+        var editWarnings = await GuestEditChecker.CheckAsync(
+            new(handle.Cluster, handle.Client),
+            node,
+            guest,
+            changes,
+            cancellationToken
+        );
         return plan with
         {
             Summary = start ? $"{plan.Summary} Then start it." : plan.Summary,
@@ -163,7 +169,7 @@ internal sealed class VmTemplateTools(TargetResolver resolver, ProxmoxTaskRunner
                 .. DescribeDisk(config, diskGib),
                 .. login.Describe(),
             ],
-            WarningDetails = [.. plan.WarningDetails, .. warnings],
+            WarningDetails = [.. plan.WarningDetails, .. warnings, .. editWarnings],
         };
     }
 
@@ -184,14 +190,6 @@ internal sealed class VmTemplateTools(TargetResolver resolver, ProxmoxTaskRunner
         )
         {
             throw new WrongStateException("The template has no network interface net0. Choose a bridge.", "bridge");
-        }
-
-        if (config.BalloonMib > overrides.MemoryMib)
-        {
-            throw new WrongStateException(
-                $"The memory cannot be less than the template's balloon size ({config.BalloonMib} MiB).",
-                "memory_mib"
-            );
         }
     }
 

@@ -32,9 +32,10 @@ internal static class HostApi
             "Proxmox Virtual Environment Management Tools",
             ("ManagerVersion", $"{node.PveVersion}/{node.RepoId}")
         );
+        WriteInstalled(json, "pve-qemu-kvm", node.QemuVersion, "Full virtualization on x86 hardware", null);
         foreach (var update in node.Updates)
         {
-            if (update.Package != "pve-manager")
+            if (update.Package is not ("pve-manager" or "pve-qemu-kvm"))
             {
                 WriteInstalled(json, update.Package, update.OldVersion, update.Description, null);
             }

@@ -120,6 +120,11 @@ internal static class NetworkApi
 
         json.WriteOptionalString("gateway"u8, item.Gateway);
         json.WriteOptionalString("comments"u8, item.Comments);
+        if (item.Type == "vnet")
+        {
+            json.WriteNumber("vlanaware"u8, 1);
+        }
+
         if (item.Type == "bridge")
         {
             json.WriteString("bridge_ports"u8, item.BridgePorts ?? "");

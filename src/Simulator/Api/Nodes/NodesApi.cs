@@ -160,7 +160,7 @@ internal static class NodesApi
         json.WriteString("mhz"u8, node.Mhz.ToString("F3", CultureInfo.InvariantCulture));
         json.WriteString("hvm"u8, "1");
         json.WriteNumber("user_hz"u8, 100);
-        json.WriteString("flags"u8, "fpu vme de pse tsc msr pae mce cx8 apic sep mtrr vmx aes avx2");
+        json.WriteString("flags"u8, string.Join(' ', node.CpuFlags));
         json.WriteEndObject();
     }
 

@@ -244,11 +244,7 @@ internal sealed class GuestPowerService(VirtualCluster cluster)
         }
 
         cluster.Volumes.RequireOnGuestNode(guest);
-        if (cluster.Ha.FindManagedResource(guest) is not null)
-        {
-            CheckCpus(guest);
-        }
-
+        RequireStartable(run, guest);
         CheckMemory(guest);
         var wait =
             guest.Kind == GuestKind.Qemu ? cluster.Random.NextDuration(1, 3.5) : cluster.Random.NextDuration(.8, 1.8);
@@ -338,6 +334,7 @@ internal sealed class GuestPowerService(VirtualCluster cluster)
         {
             run.After(delay, () =>
             {
+                RequireStartable(run, guest);
                 PowerOn(guest);
                 run.Complete();
             });
@@ -359,14 +356,19 @@ internal sealed class GuestPowerService(VirtualCluster cluster)
         });
     }
 
-    // HA recovery can choose a node that has fewer CPUs than the VM.
-    private void CheckCpus(VirtualGuest guest)
+    private void RequireStartable(TaskContext run, VirtualGuest guest)
     {
-        var cpus = cluster.GetNode(guest.Node).Cpus;
-        if (guest.Kind == GuestKind.Qemu && guest.Cpus > cpus)
+        if (new GuestStartRules(cluster, guest, cluster.GetNode(guest.Node)).FindStartError() is not { } error)
         {
-            throw PveException.Failed($"MAX {cpus} vcpus allowed per VM on this node");
+            return;
         }
+
+        if (error.LogLine is not null)
+        {
+            run.Log(error.LogLine);
+        }
+
+        throw PveException.Failed(error.Message);
     }
 
     private void CheckMemory(VirtualGuest guest)

@@ -222,6 +222,14 @@ internal sealed class MigrationService(VirtualCluster cluster)
                     );
                 }
 
+                var startRules = new GuestStartRules(cluster, guest, targetNode);
+                if (live && startRules.FindLiveMigrationError() is { } liveError)
+                {
+                    LogLine($"[{targetNode.Name}] {liveError.LogLine ?? liveError.Message}");
+                    LogLine("ERROR: online migrate failure - remote command failed with exit code 255");
+                    throw PveException.Failed("migration problems");
+                }
+
                 guest.Lock = "migrate";
                 var restart = guest.Running && guest.Kind == GuestKind.Lxc;
                 if (restart)
@@ -303,6 +311,15 @@ internal sealed class MigrationService(VirtualCluster cluster)
                     if (restart)
                     {
                         LogLine("start container on target node");
+                        if (startRules.FindStartError() is { } startError)
+                        {
+                            // The container has moved, and stays stopped there.
+                            LogLine(startError.LogLine ?? startError.Message);
+                            run.Fail("migration problems");
+                            onFinished?.Invoke(false);
+                            return;
+                        }
+
                         cluster.Power.PowerOn(guest);
                     }
 

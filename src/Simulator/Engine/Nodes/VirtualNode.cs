@@ -66,6 +66,13 @@ internal sealed class VirtualNode
     public required string Ip { get; init; }
     public required string Domain { get; init; }
     public required string CpuModel { get; init; }
+
+    /// <summary>By default, those of x86-64-v3 with hardware virtualization.</summary>
+    public IReadOnlyList<string> CpuFlags { get; set; } =
+        "fpu vme de pse tsc msr pae mce cx8 apic sep mtrr pni vmx ssse3 fma sse4_1 sse4_2 movbe popcnt aes xsave avx f16c abm bmi1 avx2 bmi2".Split(
+            ' '
+        );
+
     public required int Sockets { get; init; }
 
     /// <summary>Physical cores over all sockets.</summary>
@@ -80,6 +87,11 @@ internal sealed class VirtualNode
     public required long ArcTarget { get; init; }
     public required string Kernel { get; init; }
     public required string PveVersion { get; set; }
+
+    /// <summary>The installed version of pve-qemu-kvm.</summary>
+    public string QemuVersion =>
+        Updates.Find(update => update.Package == "pve-qemu-kvm")?.OldVersion ?? PveRelease.GetQemuVersion(PveVersion);
+
     public required string RepoId { get; init; }
     public required string Mac { get; init; }
     public required GuestLoad Load { get; init; }

@@ -82,7 +82,7 @@ public sealed class HaMigrationTests
         await rig.FaultAsync("storage-offline", "nfs", ("node", "pve2"));
         await rig.AdvanceOneMinuteAsync();
 
-        await rig.AssertRefusedAsync("migrate_guest", toPve2, "storage nfs is not available there");
+        await rig.AssertRefusedAsync("migrate_guest", toPve2, "storage nfs is not available on pve2");
         await rig.AssertRefusedAsync(
             "migrate_guest",
             new { guest = 105, target_node = "pve1" },
