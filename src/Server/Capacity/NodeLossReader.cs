@@ -126,7 +126,10 @@ internal static class NodeLossReader
             ? (await dependencies.ListServedStoragesAsync(cluster, node, cancellationToken)).Value
             : [];
         var input = new NodeLossInput(view, node, votes, ha, configs, replication) { ServedStorages = served };
-        return await AddNodeFactsAsync(input, new(cluster, resolver.GetClient(cluster)), cancellationToken);
+        var reader = new NodeFactsReader(cluster, resolver.GetClient(cluster));
+        return onlyVmid is { } vmid
+            ? await AddTargetFactsAsync(input, vmid, reader, cancellationToken)
+            : await AddNodeFactsAsync(input, reader, cancellationToken);
 
         static async Task<T?> TryAsync<T>(Task<T> query)
             where T : class
@@ -230,6 +233,32 @@ internal static class NodeLossReader
         {
             return [];
         }
+    }
+
+    /// <summary>Reads only the guest's own node and the nodes on which HA would try to start it.</summary>
+    private static async Task<NodeLossInput> AddTargetFactsAsync(
+        NodeLossInput input,
+        int vmid,
+        NodeFactsReader reader,
+        CancellationToken cancellationToken
+    )
+    {
+        var guests = input.View.Guests.Select(input.GetNeeds).OfType<GuestNeeds>().ToList();
+        if (guests.Count == 0)
+        {
+            return input;
+        }
+
+        Dictionary<string, NodeFacts> facts = [];
+        var result = input with { Facts = facts };
+        var next = input.Node;
+        while (next is not null && !facts.ContainsKey(next) && facts.Count < MaxCheckedNodes)
+        {
+            facts[next] = await reader.ReadAsync(next, guests, cancellationToken);
+            next = NodeLossPredictor.Predict(result).Guests.FirstOrDefault(guest => guest.Vmid == vmid)?.Target;
+        }
+
+        return result;
     }
 
     private static async Task<HaConfiguration> ReadHaAsync(ProxmoxClient client)

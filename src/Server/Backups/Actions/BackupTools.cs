@@ -343,9 +343,11 @@ internal sealed class BackupTools(
                 config,
                 version
             );
+            var home = backup.IsOfEarlierGuest ? null : FindOriginalGuest(liveCluster, backup)?.Node;
+            var needs = RestorePreflight.GetNeeds(config, isContainer) with { Home = home };
             startWarnings = await RestorePreflight.CheckStartAsync(
                 new(liveCluster, client),
-                RestorePreflight.GetNeeds(config, isContainer),
+                needs,
                 node.Value,
                 start,
                 cancellationToken

@@ -39,12 +39,9 @@ internal sealed class TargetNodeRules(GuestHandle handle, string target, NodeFac
         }
 
         var unmet = await nodes.CheckAsync(guest, target, cancellationToken);
-        var blocking = unmet.Where(item => item.IsCertain && (isRunning || GuestVolume.IsSlot(item.Key))).ToList();
-        if (isLive && blocking.Count > 0)
-        {
-            blocking = await FindLiveObstaclesAsync(guest, cancellationToken);
-        }
-
+        var blocking = isLive
+            ? await FindLiveObstaclesAsync(guest, cancellationToken)
+            : unmet.Where(item => item.IsCertain && (isRunning || GuestVolume.IsSlot(item.Key))).ToList();
         if (blocking.Find(item => isRunning || item.Requirement is Requirement.Storage) is { } obstacle)
         {
             throw new WrongStateException($"Cannot migrate {Name} to {target}: {obstacle.Explanation}", "target_node")

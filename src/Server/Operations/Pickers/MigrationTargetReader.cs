@@ -36,7 +36,11 @@ internal static class MigrationTargetReader
             async (index, token) =>
                 targets[index] = await CheckAsync(handle, nodes[index], index < MaxCheckedNodes, policy, facts, token)
         );
-        return new([.. targets.OrderByDescending(t => t.Available).ThenBy(t => t.SuggestedStorage is null)]);
+        var sorted = targets
+            .OrderByDescending(t => t.Available)
+            .ThenBy(t => t.SuggestedStorage is null)
+            .ThenBy(t => t.CannotStart);
+        return new([.. sorted]);
     }
 
     private static async Task<MigrationTarget> CheckAsync(
@@ -138,6 +142,7 @@ internal static class MigrationTargetReader
                     ? target.Reason
                     : $"Snapshots that Jarvis created block the migration: {blocking}.",
             Warnings = [.. migration.Warnings.Where(w => w.Severity is not WarningSeverity.Note).Select(w => w.Text)],
+            CannotStart = migration.CannotStart,
             BlockingSnapshots = [.. migration.Deletions.Select(d => d.Snapshot.Name)],
             Storages = migration.LocalDisks.Count > 0 ? GetStorages(migration.Handle, target.Node) : [],
         };

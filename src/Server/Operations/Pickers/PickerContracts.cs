@@ -22,6 +22,9 @@ public sealed record MigrationTarget(
 
     /// <summary>A target storage that would make this node available, although it lacks a storage of the guest.</summary>
     public string? SuggestedStorage { get; init; }
+
+    /// <summary>Whether the guest could migrate to this node, but not start there. Used only for sorting.</summary>
+    internal bool CannotStart { get; init; }
 }
 
 /// <summary>The choices for a guest on a node. A list that could not be read is incomplete and named in <c>Unread</c>.</summary>

@@ -20,6 +20,9 @@ internal sealed record GuestNeeds(bool IsVm, IReadOnlyDictionary<string, string>
     /// <summary>The node that has the guest now, if there is one.</summary>
     public string? Home { get; init; }
 
+    /// <summary>The guest as it is on <see cref="Home"/>, if these settings are those of a changed copy.</summary>
+    public GuestNeeds? Original { get; init; }
+
     /// <summary>False if the settings are a selection that leaves out the CPU.</summary>
     public bool IncludesCpu { get; init; } = true;
 

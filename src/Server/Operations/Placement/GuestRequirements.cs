@@ -56,7 +56,7 @@ internal static class GuestRequirements
         }
 
         bool LacksToo(NodeFacts other, string key) =>
-            row.Check(guest, other, null).Any(unmet => unmet.IsCertain && unmet.Key == key);
+            row.Check(guest.Original ?? guest, other, null).Any(unmet => unmet.IsCertain && unmet.Key == key);
     }
 
     private static IEnumerable<UnmetRequirement> CheckStorages(GuestNeeds guest, NodeFacts node, NodeFacts? home)

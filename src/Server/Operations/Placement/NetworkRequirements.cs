@@ -23,7 +23,10 @@ internal static class NetworkRequirements
             {
                 if (bridge.Active is not true)
                 {
-                    yield return Unknown(key, $"the bridge {name} is not active on {node.Name}");
+                    var reason = $"the bridge {name} is not active on {node.Name}";
+                    yield return FindBridge(home, name)?.Active is true
+                        ? Missing(key, reason, "Apply the node's network configuration in Proxmox first.")
+                        : Unknown(key, reason);
                 }
             }
             else if (node.Bridges is null || !node.CanSee($"/sdn/zones/localnetwork/{name}", "SDN.Audit", "SDN.Use"))

@@ -33,9 +33,15 @@ internal static class SettingConflicts
     private static readonly Row[] Table =
     [
         Refuse("ciuser cipassword sshkeys", guest =>
-            guest.CloudInitFiles.GetValueOrDefault("user") is { } file
+            guest.CloudInitFiles.GetValueOrDefault("user") is { } file && !HasLoginInMetadata(guest)
                 ? $"The custom cloud-init file {file} replaces the login settings, so they would have no effect. "
                     + "Leave them empty, and define the login in that file."
+                : null
+        ),
+        Refuse("ciuser", guest =>
+            guest.CloudInitFiles.GetValueOrDefault("user") is { } file
+                ? $"The custom cloud-init file {file} replaces the user name, so it would have no effect. "
+                    + "Leave it empty, and define the user in that file."
                 : null
         ),
         Warn("name", guest =>
@@ -146,6 +152,12 @@ internal static class SettingConflicts
 
         return warnings;
     }
+
+    /// <summary>For Windows, Proxmox also writes the password and the SSH keys into the configdrive2 metadata.</summary>
+    private static bool HasLoginInMetadata(GuestNeeds guest) =>
+        guest["ostype"] is ['w', ..]
+        && guest["citype"] is null or "configdrive2"
+        && !guest.CloudInitFiles.ContainsKey("meta");
 
     private static string? FindHugePageConflict(GuestNeeds guest)
     {

@@ -17,8 +17,8 @@ internal sealed record CloneOptions(string Name, VmId? NewVmid, NodeName? Target
     /// <summary>Whether the caller gives the clone its own IP address, or its own "Start at boot".</summary>
     public bool KeepsStartAtBoot { get; init; }
 
-    /// <summary>The settings that the caller replaces after cloning, and checks itself.</summary>
-    public IReadOnlyList<string> ReplacedKeys { get; init; } = [];
+    /// <summary>The settings that the caller writes after cloning. Null for a plain clone.</summary>
+    public IReadOnlyDictionary<string, string?>? Changes { get; init; }
 
     /// <summary>Whether the caller starts the clone.</summary>
     public bool Starts { get; init; }
@@ -228,7 +228,9 @@ internal static class GuestCloner
         CancellationToken cancellationToken
     )
     {
-        if (options.TargetNode?.Value is not { } node || node == handle.Guest.Node)
+        var node = options.TargetNode?.Value ?? handle.Guest.Node;
+        var isHome = node == handle.Guest.Node;
+        if (isHome && options.Changes is null && !options.Starts)
         {
             return [];
         }
@@ -236,19 +238,17 @@ internal static class GuestCloner
         // A clone does not get the unused disks.
         var guest = new GuestNeeds(handle.Type is GuestType.Qemu, config.Settings) { Home = handle.Guest.Node };
         var unused = guest.Volumes.Where(volume => volume.IsUnused).Select(volume => volume.Slot);
+        var clone = guest.Without(unused).With(options.Changes?.ToList() ?? []) with { Original = guest };
         var nodes = new NodeFactsReader(handle.Cluster, handle.Client);
-        var unmet = await nodes.CheckAsync(
-            guest.Without([.. unused, .. options.ReplacedKeys]),
-            node,
-            cancellationToken
-        );
-        var obstacle = unmet.FirstOrDefault(item =>
+        var found = await nodes.CheckAsync(clone, node, cancellationToken);
+        var unmet = found.Where(item => !isHome || item.Requirement is not Requirement.HostResource).ToList();
+        var obstacle = unmet.Find(item =>
             item.IsCertain
-            && (options.Starts || (item.Requirement is Requirement.Storage && GuestVolume.IsSlot(item.Key)))
+            && (options.Starts || (!isHome && item.Requirement is Requirement.Storage && GuestVolume.IsSlot(item.Key)))
         );
         if (obstacle is not null)
         {
-            throw new WrongStateException(obstacle.Describe("The clone", node), "target_node")
+            throw new WrongStateException(obstacle.Describe("The clone", node), isHome ? "start" : "target_node")
             {
                 Cause = obstacle.Cause,
             };

@@ -139,7 +139,7 @@ internal sealed class VmTemplateTools(TargetResolver resolver, ProxmoxTaskRunner
             new(name, newVmid, targetNode, full, storage)
             {
                 KeepsStartAtBoot = onboot is not null || ipAddress is not null,
-                ReplacedKeys = [.. changes.Keys],
+                Changes = changes,
                 Starts = start,
             },
             cancellationToken
@@ -148,13 +148,7 @@ internal sealed class VmTemplateTools(TargetResolver resolver, ProxmoxTaskRunner
         changes["name"] = name;
         // The new values are checked even where they equal the template's.
         var guest = new GuestNeeds(IsVm: true, config.Settings).Without(changes.Keys);
-        var editWarnings = await GuestEditChecker.CheckAsync(
-            new(handle.Cluster, handle.Client),
-            node,
-            guest,
-            changes,
-            cancellationToken
-        );
+        var editWarnings = SettingConflicts.Check(guest, changes);
         return plan with
         {
             Summary = start ? $"{plan.Summary} Then start it." : plan.Summary,

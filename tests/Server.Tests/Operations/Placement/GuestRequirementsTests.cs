@@ -152,6 +152,25 @@ public sealed class GuestRequirementsTests
     }
 
     [Fact]
+    public void An_inactive_bridge_is_missing_if_it_is_active_on_the_guests_own_node()
+    {
+        var guest = Parse("net0: virtio=A,bridge=staged");
+        var home = Node with { Name = "pve1", Bridges = [CreateBridge("staged")] };
+
+        AssertUnmet(GuestRequirements.Check(guest, Node, home), isCertain: true, "not active on pve2");
+    }
+
+    [Fact]
+    public void The_guests_own_node_excuses_only_the_settings_of_the_original()
+    {
+        var tagged = Parse("net0: virtio=A,bridge=vnet,tag=2") with { Original = Parse("net0: virtio=A,bridge=vnet") };
+        var unlisted = Parse("net0: virtio=A,bridge=lab,tag=2") with { Original = Parse("net0: virtio=A,bridge=lab") };
+
+        AssertUnmet(GuestRequirements.Check(tagged, Node, Node), isCertain: true, "not VLAN aware");
+        AssertUnmet(GuestRequirements.Check(unlisted, Node, Node), isCertain: false, "no bridge lab");
+    }
+
+    [Fact]
     public void Only_a_VM_needs_KVM_and_enough_CPUs()
     {
         var node = Node with { Cpu = new() { Flags = "fpu" } };

@@ -81,6 +81,39 @@ public sealed class PlacementPlanTests
         );
     }
 
+    [Fact]
+    public async Task A_live_migration_needs_the_running_bridge_and_not_the_pending_one()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        AddBridge(rig, "pve1", "vmbr1");
+        rig.AccessGuest(100, guest => guest.Config["net0"] = "virtio=BC:24:11:00:00:01,bridge=vmbr1");
+        rig.AccessGuest(100, guest => guest.Config.SetPending("net0", "virtio=BC:24:11:00:00:01,bridge=vmbr0"));
+
+        await rig.AssertRefusedAsync(
+            "migrate_guest",
+            new { guest = 100, target_node = "pve2" },
+            "pve2 has no bridge vmbr1"
+        );
+    }
+
+    [Fact]
+    public async Task A_VM_from_a_template_that_is_to_start_must_fit_its_node()
+    {
+        await using var rig = await ToolRig.StartAsync();
+
+        await rig.AssertRefusedAsync(
+            "create_vm_from_template",
+            new
+            {
+                template = 900,
+                name = "notes",
+                cores = 64,
+                start = true,
+            },
+            "more vCPUs than"
+        );
+    }
+
     private static void AddBridge(ToolRig rig, string node, string name) =>
         rig.Cluster.Simulators[0].Cluster.Read(c => c.GetNode(node).Interfaces).Add(new(name, "bridge"));
 }

@@ -6,10 +6,14 @@ namespace Jarvis.Server.Tests.Operations.Placement;
 public sealed class SettingConflictsTests
 {
     private const string CloudInit = "ide2: local:vm-100-cloudinit,media=cdrom\n";
+    private const string Windows = CloudInit + "ostype: win11\ncicustom: user=local:snippets/a.yaml";
 
     [Theory]
     [InlineData(CloudInit + "cicustom: user=local:snippets/a.yaml", "ciuser", "anna", "user")]
     [InlineData(CloudInit + "cicustom: user=local:snippets/a.yaml", "sshkeys", "key", "ssh_public_keys")]
+    [InlineData(Windows, "ciuser", "anna", "user")]
+    [InlineData(Windows + "\ncitype: nocloud", "cipassword", "secret", "password")]
+    [InlineData(Windows + ",meta=local:snippets/b.yaml", "sshkeys", "key", "ssh_public_keys")]
     [InlineData("balloon: 2048", "memory", "1024", "memory_mib")]
     [InlineData("memory: current=1024", "balloon", "2048", "balloon_mib")]
     [InlineData("hugepages: 1024", "memory", "1536", "memory_mib")]
@@ -41,6 +45,8 @@ public sealed class SettingConflictsTests
     [InlineData(CloudInit + "cicustom: network=local:snippets/a.yaml\nipconfig0: ip=dhcp", "ipconfig0", null)]
     [InlineData("hugepages: 1024\nhotplug: memory\nballoon: 0", "memory", "4096")]
     [InlineData("hugepages: 1024\nmemory: 1536", "cores", "2")]
+    [InlineData(Windows, "cipassword", "secret")]
+    [InlineData(Windows + "\ncitype: configdrive2", "sshkeys", "key")]
     [InlineData("ostype: l26", "usb5", "mapping=dongle")]
     public void Other_edits_pass(string config, string key, string? value) => Assert.Empty(Check(config, key, value));
 
