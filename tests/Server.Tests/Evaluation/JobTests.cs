@@ -9,7 +9,20 @@ namespace Jarvis.Server.Tests.Evaluation;
 /// <summary>Plays the jobs of <c>jarvis eval</c> with the correct calls scripted.</summary>
 public sealed class JobTests
 {
-    public static TheoryData<string> JobIds => [.. ScenarioReader.Ids.Where(id => ScenarioReader.Read(id).IsJob)];
+    private static readonly string[] OneOfEachKind =
+    [
+        "job-denied-restart",
+        "job-evacuate-node",
+        "job-new-container",
+        "job-one-backup-fails",
+        "job-snapshot-resize-reboot",
+        "job-update-breaks-a-vm",
+    ];
+
+    public static TheoryData<string> RepresentativeJobIds => [.. OneOfEachKind];
+
+    public static TheoryData<string> OtherJobIds =>
+        [.. ScenarioReader.Ids.Where(id => ScenarioReader.Read(id).IsJob).Except(OneOfEachKind)];
 
     [Fact]
     public void There_are_at_least_25_jobs_and_each_has_several_calls()
@@ -25,7 +38,12 @@ public sealed class JobTests
         });
     }
 
-    [Theory, MemberData(nameof(JobIds))]
+    [Theory, MemberData(nameof(OtherJobIds))]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public Task Every_other_job_is_finished_in_the_same_way(string id) =>
+        A_job_is_finished_from_one_message_with_one_approval_unless_a_step_fails_or_is_denied(id);
+
+    [Theory, MemberData(nameof(RepresentativeJobIds))]
     public async Task A_job_is_finished_from_one_message_with_one_approval_unless_a_step_fails_or_is_denied(string id)
     {
         var job = ScenarioReader.Read(id);

@@ -6,7 +6,7 @@ namespace Jarvis.Server.Tests.Assistant.Chat;
 
 public sealed class TruncatedStreamChatTests(ITestOutputHelper output)
 {
-    private static readonly int Step = Environment.GetEnvironmentVariable("JARVIS_LONG") == "1" ? 1 : 41;
+    private static readonly int Step = Sampling.GetStep(41);
 
     [Theory]
     [InlineData("Claude", true, false)]

@@ -97,7 +97,8 @@ public sealed class QualifiedActionTests(ITestOutputHelper output)
     {
         Assert.True(OffersChange(await MatchLab.ResolveAsync(phrase)));
         var offering = new List<string>();
-        foreach (var text in Templates.Select(template => template.Replace("…", phrase, StringComparison.Ordinal)))
+        var templates = Templates.TakeSample(5, offset: phrase.Length);
+        foreach (var text in templates.Select(template => template.Replace("…", phrase, StringComparison.Ordinal)))
         {
             if (OffersChange(await MatchLab.ResolveAsync(text)))
             {

@@ -6,7 +6,7 @@ namespace Jarvis.Server.Tests.Assistant.Intents;
 /// <summary>Uses a model that always tries to act, to check that the wording of a message never decides alone.</summary>
 public sealed class UnrequestedChangeChatTests(ITestOutputHelper output)
 {
-    private static readonly int SampleInterval = Environment.GetEnvironmentVariable("JARVIS_LONG") == "1" ? 1 : 6;
+    private static readonly int SampleInterval = Sampling.GetStep(6);
 
     [Theory]
     [InlineData("question", "start_vm", 105)]

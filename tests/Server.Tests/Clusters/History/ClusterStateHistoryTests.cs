@@ -15,6 +15,7 @@ public sealed class ClusterStateHistoryTests
     /// with what the cluster reported at those times.
     /// </summary>
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task The_reconstructed_state_matches_the_actual_state_at_fifty_past_times()
     {
         await using var rig = await ClusterRig.StartAsync(1);

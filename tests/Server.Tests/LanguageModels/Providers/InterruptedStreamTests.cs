@@ -34,7 +34,8 @@ public sealed class InterruptedStreamTests
         var bytes = LlmStreamEncoder.Encode(Recorded, name == "Claude", "m").Length;
         var client = await rig.GetClientAsync(name);
         var (failedCount, completeCount) = (0, 0);
-        for (var position = 0; position <= bytes; position += endsCleanly ? 1 : AbortStep)
+        var step = Sampling.GetStep(7) * (endsCleanly ? 1 : AbortStep);
+        for (var position = bytes; position >= 0; position -= step)
         {
             rig.Llm.Add(Recorded with { CutAt = position, EndsCleanly = endsCleanly });
             List<ChatResponseUpdate> updates = [];
@@ -70,7 +71,7 @@ public sealed class InterruptedStreamTests
         }
 
         Assert.True(
-            endsCleanly ? failedCount > bytes / 2 && completeCount > 0 : failedCount > bytes / 2 / AbortStep,
+            failedCount > bytes / 2 / step && (completeCount > 0 || !endsCleanly),
             $"{failedCount} of {bytes} failed, {completeCount} were complete"
         );
     }

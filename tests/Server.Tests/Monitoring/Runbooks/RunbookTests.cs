@@ -146,6 +146,7 @@ public sealed class RunbookTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task Retrying_a_backup_that_failed_hours_ago_needs_approval()
     {
         await using var rig = await RemediationRig.StartAsync(level: 1);
@@ -423,6 +424,7 @@ public sealed class RunbookTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_restart_whose_result_is_never_readable_is_escalated_and_not_repeated()
     {
         await using var rig = await RemediationRig.StartAsync();
