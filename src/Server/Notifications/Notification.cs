@@ -123,6 +123,10 @@ internal sealed record Notification
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsDependent { get; init; }
 
+    /// <summary>Another thread reports the same event, so this update does not alert.</summary>
+    [JsonIgnore]
+    public bool IsReportedElsewhere { get; init; }
+
     /// <summary>The cause or the fix has changed, which is worth replacing the message on a phone.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsNews { get; init; }

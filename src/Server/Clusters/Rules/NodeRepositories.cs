@@ -27,10 +27,13 @@ internal sealed record RepositoryEntry(ProxmoxRepository Repository, RepositoryF
     public string Handle =>
         Fit switch
         {
-            RepositoryFit.Fits => Repository.Handle,
-            RepositoryFit.WrongHost => $"{Repository.Handle}-wrong-host",
-            _ => $"{Repository.Handle}-{Repository.Release ?? "other-release"}",
+            RepositoryFit.Fits => BaseHandle,
+            RepositoryFit.WrongHost => $"{BaseHandle}-wrong-host",
+            _ => $"{BaseHandle}-{Repository.Release ?? "other-release"}",
         };
+
+    /// <summary>Proxmox's own server needs a subscription, so it cannot replace an enterprise mirror.</summary>
+    private string BaseHandle => Repository.IsEnterpriseMirror ? $"{Repository.Handle}-mirror" : Repository.Handle;
 }
 
 /// <summary>The Proxmox VE and Ceph repositories of a node, and whether the node gets updates from them.</summary>
@@ -87,8 +90,11 @@ internal sealed record NodeRepositories
     public IEnumerable<RepositoryEntry> ForPve =>
         Enabled.Where(entry => entry.Repository.Product is ProxmoxRepository.Pve);
 
-    /// <summary>The enabled repositories of the installed Ceph release, or of a later one.</summary>
-    public IEnumerable<RepositoryEntry> ForCeph => Enabled.Where(entry => entry.Repository.CephVersion >= CephVersion);
+    /// <summary>The enabled repositories that can be of the installed Ceph release, or of a later one.</summary>
+    public IEnumerable<RepositoryEntry> ForCeph =>
+        Enabled.Where(entry =>
+            entry.Repository.Product is ProxmoxRepository.PossiblyCeph || entry.Repository.CephVersion >= CephVersion
+        );
 
     public bool LacksPveUpdates => !ForPve.Any(IsUsable);
 
@@ -212,13 +218,24 @@ internal sealed record NodeRepositories
             from suite in source.Suites ?? []
             from component in source.Components ?? []
             where source.Types?.Contains("deb") is true
-            let repository = ProxmoxRepository.Classify(url, suite, component)
-            select repository is null
-                ? null
-                : new RepositoryEntry(repository, GetFit(repository), source.Enabled is true),
+            select CreateEntry(ProxmoxRepository.Classify(url, suite, component), source.Enabled is true),
         ];
         var isShared = entries.DistinctBy(entry => entry?.Handle).Count() > 1;
         return entries.OfType<RepositoryEntry>().Select(entry => entry with { IsShared = isShared });
+    }
+
+    private RepositoryEntry? CreateEntry(ProxmoxRepository? repository, bool isEnabled)
+    {
+        if (repository is null)
+        {
+            return null;
+        }
+
+        // An unidentified mirror can belong to another product, so it is never reported or disabled as a misfit.
+        var fit = GetFit(repository);
+        return repository.Product is ProxmoxRepository.PossiblyCeph && fit is not RepositoryFit.Fits
+            ? null
+            : new(repository, fit, isEnabled);
     }
 
     private RepositoryFit GetFit(ProxmoxRepository repository)

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Jarvis.Server.Clusters.Rules;
 
 /// <summary>A package repository of Proxmox VE or Ceph, on a server of Proxmox or on a mirror.</summary>
-/// <param name="Product"><c>pve</c>, or a Ceph release such as <c>ceph-squid</c>.</param>
+/// <param name="Product"><c>pve</c>, a Ceph release such as <c>ceph-squid</c>, or <see cref="PossiblyCeph"/>.</param>
 /// <param name="Channel"><c>enterprise</c>, <c>no-subscription</c> or <c>test</c>.</param>
 /// <param name="Release">The Debian release, or null if the suite names none.</param>
 /// <param name="Host">The server's name.</param>
@@ -13,6 +13,9 @@ internal sealed partial record ProxmoxRepository(string Product, string Channel,
     public const string Enterprise = "enterprise";
     public const string NoSubscription = "no-subscription";
     public const string Test = "test";
+
+    /// <summary>The product of a mirror that has a component of Ceph, but whose address names no release.</summary>
+    public const string PossiblyCeph = "ceph";
 
     private const string EnterpriseHost = "enterprise.proxmox.com";
     private const string PublicHost = "download.proxmox.com";
@@ -37,11 +40,14 @@ internal sealed partial record ProxmoxRepository(string Product, string Channel,
 
     public bool IsMirror => !IsProxmoxHost(Host);
 
+    /// <summary>Such a mirror works without a subscription on the node.</summary>
+    public bool IsEnterpriseMirror => IsMirror && Channel is Enterprise;
+
     /// <summary>Proxmox serves the enterprise channel on one host, and the other channels on another.</summary>
     public bool IsOnWrongHost => !IsMirror && NeedsSubscription != (Channel is Enterprise);
 
-    /// <summary>Ceph names its major versions alphabetically: 19 is Squid. Null for Proxmox VE.</summary>
-    public int? CephVersion => Product is Pve ? null : Product[CephPrefix.Length] - 'a' + 1;
+    /// <summary>Ceph names its major versions alphabetically: 19 is Squid. Null without a Ceph release.</summary>
+    public int? CephVersion => Product is Pve or PossiblyCeph ? null : Product[CephPrefix.Length] - 'a' + 1;
 
     /// <summary>Returns null for a repository of anything else.</summary>
     public static ProxmoxRepository? Classify(string url, string suite, string component)
@@ -60,7 +66,8 @@ internal sealed partial record ProxmoxRepository(string Product, string Channel,
             return new(Pve, channel, release, GetHost(url));
         }
 
-        var product = FindProduct(url);
+        var canBeCeph = component is Enterprise or NoSubscription && !IsProxmoxHost(GetHost(url));
+        var product = FindProduct(url) ?? (canBeCeph ? PossiblyCeph : null);
         var cephChannel = component is "main" ? NoSubscription : component;
         return product is not (null or Pve) && cephChannel is Enterprise or NoSubscription or Test
             ? new(product, cephChannel, release, GetHost(url))
@@ -78,9 +85,20 @@ internal sealed partial record ProxmoxRepository(string Product, string Channel,
             : null;
     }
 
-    /// <summary>Returns the product that the end of an address names, or null.</summary>
-    public static string? FindProduct(string url) =>
-        ProductPattern().Match(url) is { Success: true } match ? match.Groups["product"].Value : null;
+    /// <summary>Returns the product that an address names, or null.</summary>
+    public static string? FindProduct(string url)
+    {
+        // On a mirror, "ceph-" can be followed by any word, so only the known releases count there.
+        var last = ProductPattern().Match(url).Groups["product"];
+        if (last.Success && (last.Value is Pve || IsProxmoxHost(GetHost(url))))
+        {
+            return last.Value;
+        }
+
+        var path = Uri.TryCreate(url, UriKind.Absolute, out var uri) ? uri.AbsolutePath : url;
+        var release = CephReleasePattern().Match(path).Groups["name"];
+        return release.Success ? CephPrefix + release.Value : null;
+    }
 
     public static bool IsProxmoxHost(string host) => host is EnterpriseHost or PublicHost;
 
@@ -97,6 +115,11 @@ internal sealed partial record ProxmoxRepository(string Product, string Channel,
 
     [GeneratedRegex(@"/(?<product>pve|ceph-[a-z]{1,20})/*\z")]
     private static partial Regex ProductPattern();
+
+    [GeneratedRegex(
+        "(?:ceph[-_]|debian-)(?<name>luminous|nautilus|octopus|pacific|quincy|reef|squid|tentacle)(?![a-z])"
+    )]
+    private static partial Regex CephReleasePattern();
 
     [GeneratedRegex(@"\A(?:(?<ceph>ceph-[a-z]+)-)?(?<channel>enterprise|no-subscription|test)\z")]
     private static partial Regex HandlePattern();

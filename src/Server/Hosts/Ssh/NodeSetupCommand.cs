@@ -69,7 +69,11 @@ internal static partial class NodeSetupCommand
     /// <summary>Whether the output of <see cref="ListRules"/> lacks a rule or setting of the current setup.</summary>
     public static bool IsOutdated(string rules) =>
         !AptEnvironment.All(variable => rules.Contains(variable.Name, StringComparison.Ordinal))
-        || !(rules.Contains(ExecEachProgram.Path, StringComparison.Ordinal) || AllCommands().IsMatch(rules));
+        || !(rules.Contains(ExecEachProgram.Path, StringComparison.Ordinal) || AllCommands().IsMatch(rules))
+        || !AllowsDpkgPurge(rules);
+
+    /// <summary>Whether the output of <see cref="ListRules"/> allows <c>dpkg --purge</c>.</summary>
+    public static bool AllowsDpkgPurge(string rules) => DpkgPurgeRule().IsMatch(rules) || AllCommands().IsMatch(rules);
 
     public static string DescribeOutdated(string node) =>
         $"The sudo rules on {node} are outdated. Run the setup command from Settings → SSH again.";
@@ -130,4 +134,8 @@ internal static partial class NodeSetupCommand
 
     [GeneratedRegex(@"NOPASSWD: ALL\b")]
     private static partial Regex AllCommands();
+
+    // sudo can wrap its list at any space.
+    [GeneratedRegex(@"/usr/bin/dpkg\s+--purge\b")]
+    private static partial Regex DpkgPurgeRule();
 }

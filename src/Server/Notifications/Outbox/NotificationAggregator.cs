@@ -92,7 +92,8 @@ internal sealed class NotificationAggregator(
         var isSilenced = notification.SilencedUntil > now;
         var isWorse = isFirst || notification.Severity > previous!.Severity;
         var mustAlert = isWorse || previous!.SilencedUntil > now;
-        var shouldAlert = !isSilenced && !notification.IsResolved && (mustAlert || notification.Urgent);
+        var canAlert = !isSilenced && !notification.IsResolved && !update.IsReportedElsewhere;
+        var shouldAlert = canAlert && (mustAlert || notification.Urgent);
         var isFollowUp = !mustAlert && !notification.IsAfterFix && (now - row!.NotifiedAt).Duration() < FollowUpWindow;
         if (!isFirst && notification.Title != previous!.Title)
         {

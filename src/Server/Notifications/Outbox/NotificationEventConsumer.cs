@@ -143,7 +143,8 @@ internal sealed partial class NotificationEventConsumer(
 
     /// <summary>
     /// An event can concern two threads, such as that of an incident and that of its regrouped alert. Within one thread,
-    /// <see cref="ThreadParts"/> keeps the incident's notification, so that comes first.
+    /// <see cref="ThreadParts"/> keeps the incident's notification, so that comes first. Of two threads, only the
+    /// incident's alerts.
     /// </summary>
     private async Task<IEnumerable<Notification>> CreateNotificationsAsync(
         EventRow row,
@@ -153,7 +154,13 @@ internal sealed partial class NotificationEventConsumer(
         try
         {
             var fromRecords = recordNotifier is null ? null : await recordNotifier.CreateAsync(row, cancellationToken);
-            Notification?[] notifications = [fromRecords, NotificationFactory.FromEvent(row)];
+            var fromEvent = NotificationFactory.FromEvent(row);
+            if (fromRecords is not null && fromEvent is not null && fromRecords.Thread != fromEvent.Thread)
+            {
+                fromEvent = fromEvent with { IsReportedElsewhere = true };
+            }
+
+            Notification?[] notifications = [fromRecords, fromEvent];
             return notifications.OfType<Notification>();
         }
         catch (JsonException e)

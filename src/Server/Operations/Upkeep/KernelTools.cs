@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using Jarvis.Safety;
+using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Operations.Packages;
 using Jarvis.Server.Platform.Formatting;
@@ -161,6 +162,7 @@ internal sealed class KernelTools(NodeShellService shellService, AptRunner apt)
         var removal = new KernelRemoval(kernels, names, [.. (await readingStates).Except(names)], needsDpkg);
         if (needsDpkg)
         {
+            await RequireDpkgRuleAsync(host, cancellationToken);
             return removal;
         }
 
@@ -174,6 +176,21 @@ internal sealed class KernelTools(NodeShellService shellService, AptRunner apt)
             : throw new WrongStateException(
                 $"Cannot remove the old kernels of {shell.Node}: apt would also change {PlanText.FormatList(others)}."
             );
+    }
+
+    /// <exception cref="WrongStateException">sudo would refuse to run dpkg.</exception>
+    private static async Task RequireDpkgRuleAsync(SshAptHost host, CancellationToken cancellationToken)
+    {
+        if (!host.UsesSudo)
+        {
+            return;
+        }
+
+        var rules = await host.QueryAsync(NodeSetupCommand.ListRules, cancellationToken);
+        if (!NodeSetupCommand.AllowsDpkgPurge(rules.Output))
+        {
+            throw new WrongStateException(NodeSetupCommand.DescribeOutdated(host.DisplayName));
+        }
     }
 
     private static string DescribeKept(InstalledKernels kernels) =>

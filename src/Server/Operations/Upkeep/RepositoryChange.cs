@@ -59,7 +59,9 @@ internal sealed record RepositoryChange(List<string> Enable, List<string> Disabl
     private static IEnumerable<string> FindEnabled(NodeRepositories repositories, string handle) =>
         repositories.EnabledHandles.Contains(handle)
             ? [handle]
-            : repositories.Enabled.Where(entry => entry.Repository.Handle == handle).Select(entry => entry.Handle);
+            : repositories
+                .Enabled.Where(entry => entry.Fit is not RepositoryFit.Fits && entry.Repository.Handle == handle)
+                .Select(entry => entry.Handle);
 
     /// <summary>Proxmox's API enables and disables only whole lines and stanzas.</summary>
     private static void RequireOwnEntries(
@@ -109,7 +111,7 @@ internal sealed record RepositoryChange(List<string> Enable, List<string> Disabl
         List<string> disable =
         [
             .. from entry in repositories.Enabled
-            where entry.Fit is not RepositoryFit.Fits || entry.Repository.Channel is ProxmoxRepository.Enterprise
+            where entry.Fit is not RepositoryFit.Fits || entry.Repository.NeedsSubscription
             select entry.Handle,
         ];
         // A node with Ceph must stay on its Ceph release.

@@ -231,7 +231,8 @@ internal static class AuditCases
         (
             "repository-missing-ceph",
             "node/pve1",
-            "'/nodes/pve1/apt/versions':[{'Package':'ceph','CurrentState':'Installed','OldVersion':'19.2.3-pve2'}]",
+            "'/nodes/pve1/apt/versions':[{'Package':'ceph','CurrentState':'Installed','OldVersion':'19.2.3-pve2'}],"
+                + "'/nodes/pve1/apt/repositories':{'standard-repos':[{'handle':'ceph-squid-no-subscription'}]}",
             "'/nodes/pve1/apt/versions':[{'Package':'ceph','CurrentState':'Installed','OldVersion':'19.2.3-pve2'}],"
                 + AuditFixture.WithRepository("https://mirror.example.org/ceph-squid", "trixie", "no-subscription")
         ),

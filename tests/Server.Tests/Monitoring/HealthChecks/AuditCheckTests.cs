@@ -143,6 +143,28 @@ public sealed class AuditCheckTests
         Assert.Equal(expected, missing.Proposal?.Description);
     }
 
+    [Theory]
+    [InlineData("notfound", "ceph-squid-no-subscription", "Use the no-subscription repository")]
+    [InlineData("active", "ceph-squid-enterprise", "Use the enterprise repository")]
+    [InlineData("notfound", "ceph-tentacle-no-subscription", null)]
+    [InlineData("active", "ceph-tentacle-enterprise", null)]
+    public void A_missing_Ceph_repository_has_a_fix_only_if_Proxmox_can_add_it(
+        string status,
+        string handle,
+        string? expected
+    )
+    {
+        var facts = AuditFixture.Create(
+            "'/nodes/pve1/apt/versions':[{'Package':'ceph','CurrentState':'Installed','OldVersion':'19.2.3-pve2'}],"
+                + $"'/nodes/pve1/apt/repositories':{{'standard-repos':[{{'handle':'{handle}'}}]}},"
+                + $"'/nodes/pve1/subscription':{{'status':'{status}'}}"
+        );
+
+        var missing = AuditEvaluator.Evaluate(facts).Recommendations.Single(r => r.Kind is "repository-missing-ceph");
+
+        Assert.Equal(expected, missing.Proposal?.Description);
+    }
+
     [Fact]
     public void A_node_whose_repositories_fail_or_are_unknown_does_not_count_as_supplied()
     {

@@ -81,7 +81,9 @@ internal sealed class DebianRootRig(HostRig rig, TestFolder folder) : IAsyncDisp
         await RunAsync("fixture reset");
         if (path is AptPath.EarlierNode)
         {
-            await RunAsync("sed -i '/^Defaults/d; s| /usr/bin/find [^,]*,||' /etc/sudoers.d/jarvis");
+            await RunAsync(
+                "sed -i '/^Defaults/d; s| /usr/bin/find [^,]*,||; s| /usr/bin/dpkg [^,]*,||' /etc/sudoers.d/jarvis"
+            );
         }
     }
 

@@ -53,6 +53,13 @@ public sealed class NodeRepositoriesTests
     [InlineData($"deb {Mirror}/ceph-squid trixie no-subscription", false)]
     [InlineData($"deb {Public}/ceph-squid trixie main", false)]
     [InlineData($"deb {Public}/ceph-tentacle trixie no-subscription", false)]
+    [InlineData("deb file:///mnt/mirror/ceph_squid_trixie/2026-01-05T10:00:00Z trixie enterprise", false)]
+    [InlineData("deb file:///mnt/mirror/ceph-reef/2026-01-05T10:00:00Z trixie enterprise", true)]
+    [InlineData("deb https://download.ceph.com/debian-squid trixie main", false)]
+    [InlineData($"deb {Mirror}/ceph-mirror trixie no-subscription", false)]
+    [InlineData($"deb {Mirror}/storage trixie enterprise", false)]
+    [InlineData($"deb {Mirror}/storage bookworm enterprise", true)]
+    [InlineData($"deb {Mirror}/debian trixie main", true)]
     [InlineData($"deb {Public}/ceph-reef trixie no-subscription", true)]
     [InlineData($"deb {Public}/ceph-squid bookworm no-subscription", true)]
     [InlineData($"deb {Paid}/ceph-squid trixie enterprise", true)]
@@ -64,6 +71,7 @@ public sealed class NodeRepositoriesTests
 
     [Theory]
     [InlineData(Previous, false, "no-subscription", "no-subscription-bookworm")]
+    [InlineData($"{Enterprise};deb {Mirror}/storage bookworm enterprise", false, "no-subscription", "enterprise")]
     [InlineData($"{Enterprise};deb {Mirror}/pve trixie pve-no-subscription", false, "", "enterprise")]
     [InlineData($"deb {Paid}/pve trixie pve-no-subscription", false, "no-subscription", "no-subscription-wrong-host")]
     [InlineData($"{Free};deb {Paid}/ceph-reef trixie enterprise", false, "", "ceph-reef-enterprise")]
@@ -82,6 +90,17 @@ public sealed class NodeRepositoriesTests
     }
 
     [Fact]
+    public void The_switch_leaves_an_enterprise_mirror_enabled()
+    {
+        var repositories = Create($"{Enterprise};deb {Mirror}/pve trixie pve-enterprise");
+
+        var change = RepositoryChange.Create("pve1", repositories, null, null);
+
+        Assert.Equal(["enterprise"], change.Disable);
+        Assert.Equal(["enterprise-mirror", "no-subscription"], change.After.EnabledHandles);
+    }
+
+    [Fact]
     public void The_undo_of_a_switch_enables_the_entry_of_the_other_release_again()
     {
         var switched = Create($"#{Previous};{Free}");
@@ -94,7 +113,7 @@ public sealed class NodeRepositoriesTests
 
     [Theory]
     [InlineData($"deb {Public}/pve forky pve-no-subscription", "Finish the major upgrade")]
-    [InlineData($"deb {Mirror}/pve trixie pve-enterprise,pve-no-subscription", "also lists other repositories")]
+    [InlineData($"deb {Paid}/pve trixie pve-enterprise,pve-no-subscription", "also lists other repositories")]
     [InlineData($"deb {Mirror}/pve trixie pve-no-subscription", "already uses these repositories")]
     public void A_switch_that_would_do_harm_or_nothing_is_refused(string sources, string expected)
     {

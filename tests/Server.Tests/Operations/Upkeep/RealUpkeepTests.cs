@@ -78,6 +78,30 @@ public sealed class RealUpkeepTests(SharedServers shared) : IClassFixture<Shared
     }
 
     [Fact]
+    public async Task A_removal_that_needs_dpkg_is_refused_without_its_sudo_rule()
+    {
+        var rig = await GetRigAsync();
+        await rig.RunAsync(
+            """
+            rm -f /etc/kernel/proxmox-boot-pin
+            for release in 6.8.12-13 6.8.12-11 6.8.12-9; do fixture kernel $release-pve; done
+            sed -i 's| /usr/bin/dpkg [^,]*,||' /etc/sudoers.d/jarvis
+            : > /var/lib/dpkg/updates/0000
+            """
+        );
+
+        var (_, refusal) = await rig.Tools.CallAsync("remove_old_kernels", new { node = "pve1" }, confirmed: true);
+        await rig.RunAsync("rm /var/lib/dpkg/updates/0000");
+
+        Assert.Contains(
+            "The sudo rules on pve1 are outdated",
+            refusal.GetProperty("detail").GetString(),
+            StringComparison.Ordinal
+        );
+        Assert.True(NodeSetupCommand.IsOutdated(await rig.RunAsync("sudo -l -U jarvis")));
+    }
+
+    [Fact]
     public async Task One_privileged_command_reaches_all_containers_and_earlier_rules_are_not_tried()
     {
         var rig = await GetRigAsync();

@@ -44,8 +44,11 @@ internal sealed class RepositoryChecks : IAuditCheckSet
     private static string GetSubscription(AuditContext context) =>
         context.Read(AuditSource.Subscription)["status"].Text;
 
+    private static string GetChannel(NodeRepositories repositories) =>
+        repositories.HasSubscription ? ProxmoxRepository.Enterprise : ProxmoxRepository.NoSubscription;
+
     private static List<Evidence> FindMissingPve(NodeRepositories repositories) =>
-        FindMissing(repositories, "Proxmox VE", [.. repositories.ForPve], ProxmoxRepository.Enterprise);
+        FindMissing(repositories, "Proxmox VE", [.. repositories.ForPve], GetChannel(repositories));
 
     private static List<Evidence> FindMissingCeph(NodeRepositories repositories) =>
         repositories.CephVersion is { } version
@@ -53,7 +56,7 @@ internal sealed class RepositoryChecks : IAuditCheckSet
                 repositories,
                 $"Ceph {version}",
                 [.. repositories.ForCeph],
-                repositories.FindCephHandle(ProxmoxRepository.Enterprise)
+                repositories.FindCephHandle(GetChannel(repositories))
             )
             : [];
 
@@ -62,7 +65,7 @@ internal sealed class RepositoryChecks : IAuditCheckSet
         NodeRepositories repositories,
         string product,
         List<RepositoryEntry> enabled,
-        string? enterpriseHandle
+        string? handleToAdd
     )
     {
         if (enabled.Exists(entry => entry.Fit is RepositoryFit.Fits))
@@ -71,7 +74,10 @@ internal sealed class RepositoryChecks : IAuditCheckSet
         }
 
         var state = enabled.Count == 0 ? "none enabled" : repositories.DescribeMisfit(enabled[0]);
-        var item = new AlertItem(product) { Value = repositories.HasSubscription ? enterpriseHandle : null };
+        // Without an item there is no button.
+        var item = handleToAdd is null
+            ? null
+            : new AlertItem(product) { Value = repositories.HasSubscription ? handleToAdd : null };
         return [new($"{product} repositories", state) { Item = item }];
     }
 
