@@ -74,10 +74,8 @@ internal sealed class RepositoryChecks : IAuditCheckSet
         }
 
         var state = enabled.Count == 0 ? "none enabled" : repositories.DescribeMisfit(enabled[0]);
-        // Without an item there is no button.
-        var item = handleToAdd is null
-            ? null
-            : new AlertItem(product) { Value = repositories.HasSubscription ? handleToAdd : null };
+        // The channel selects the button. Without one there is none.
+        var item = handleToAdd is null ? null : new AlertItem(GetChannel(repositories)) { Value = handleToAdd };
         return [new($"{product} repositories", state) { Item = item }];
     }
 
