@@ -1,5 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Placement;
@@ -90,7 +91,7 @@ internal static class MigrationTargetReader
         }
     }
 
-    /// <summary>Looks for a storage that can replace those that the node lacks.</summary>
+    /// <summary>Looks for a storage that can replace those that the node lacks, preferably one with enough space.</summary>
     private static async Task<MigrationTarget> TryStoragesAsync(
         GuestHandle handle,
         MigrationTarget target,
@@ -100,6 +101,7 @@ internal static class MigrationTargetReader
     )
     {
         string? firstReason = null;
+        MigrationTarget? withLittleSpace = null;
         foreach (var storage in TargetStorageRules.GetCandidates(handle, target.Node))
         {
             try
@@ -113,7 +115,13 @@ internal static class MigrationTargetReader
                     facts,
                     cancellationToken
                 );
-                return Describe(target, migration) with { SuggestedStorage = storage.Name };
+                var suggestion = Describe(target, migration) with { SuggestedStorage = storage.Name };
+                if (StorageSpace.GetSize(migration.LocalDisks.Select(d => d.Volume)) <= storage.Total - storage.Used)
+                {
+                    return suggestion;
+                }
+
+                withLittleSpace ??= suggestion;
             }
             catch (WrongStateException e) when (e.Argument is TargetStorageRules.Argument)
             {
@@ -125,10 +133,7 @@ internal static class MigrationTargetReader
             }
         }
 
-        return target with
-        {
-            Reason = firstReason ?? target.Reason,
-        };
+        return withLittleSpace ?? target with { Reason = firstReason ?? target.Reason };
     }
 
     private static MigrationTarget Describe(MigrationTarget target, PreparedMigration migration)

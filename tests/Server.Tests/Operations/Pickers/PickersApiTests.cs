@@ -1,12 +1,26 @@
 using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Operations.Pickers;
+using Jarvis.Server.Tests.Clusters;
 
 namespace Jarvis.Server.Tests.Operations.Pickers;
 
 public sealed class PickersApiTests
 {
     private const string Cluster = "/api/clusters/lab1";
+
+    [Fact]
+    public async Task A_migration_suggests_a_storage_with_enough_space()
+    {
+        await using var rig = new ToolRig
+        {
+            Cluster = await ClusterRig.StartAsync([1], [], TestServices.RemoveMonitor, new() { Scenario = "homelab" }),
+        };
+
+        var targets = await GetAsync<MigrationTargets>(rig, "guests/113/migration-targets");
+
+        Assert.Equal("nas", Assert.Single(targets.Targets.Select(t => t.SuggestedStorage).OfType<string>()));
+    }
 
     [Fact]
     public async Task The_pickers_list_the_choices_and_explain_unavailable_nodes()
