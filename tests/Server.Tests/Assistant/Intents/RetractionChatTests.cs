@@ -41,6 +41,20 @@ public sealed class RetractionChatTests
     }
 
     [Fact]
+    public async Task A_late_retraction_suggests_an_undo_only_if_there_is_one()
+    {
+        await using var rig = await LlmRig.StartAsync();
+
+        var reminder = await rig.AskAsync("remind me in 3 hours to call Bob");
+        var afterReminder = Text(await rig.AskAsync("cancel that", reminder, "built-in"));
+        var start = await rig.AskAsync("start spare");
+        var afterStart = Text(await rig.AskAsync("cancel that", start, "built-in"));
+
+        Assert.Equal("It is too late to cancel “set a reminder”.", afterReminder);
+        Assert.EndsWith("Say “undo that” to reverse it.", afterStart, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task An_action_with_a_time_skips_the_fast_path_and_a_model_cannot_run_it_now()
     {
         await using var rig = await LlmRig.StartAsync();

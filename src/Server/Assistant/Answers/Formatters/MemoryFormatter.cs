@@ -15,11 +15,15 @@ internal sealed class MemoryFormatter(DateTimeOffset now)
             ? ResultTotals.JoinLimited(
                 " ",
                 rows.Select(r =>
-                    $"In {Durations.Format((r.ReadTimestamp("at") ?? now) - now)}: {DisplayFormat.Sentence(r.ReadString("text"))}"
+                    $"In {FormatWait((r.ReadTimestamp("at") ?? now) - now)}: {DisplayFormat.Sentence(r.ReadString("text"))}"
                 ),
                 DisplayFormat.MaxListed
             )
             : "You have no reminders.";
+
+    /// <summary>Never rounds down by a whole unit: a reminder that was just set for 3 hours is due in 3 hours.</summary>
+    private static string FormatWait(TimeSpan wait) =>
+        wait.TotalHours < 2 ? Durations.FormatMinutes(Math.Max(0, wait.TotalSeconds)) : Durations.FormatAge(wait);
 
     public static string DescribeMemories(JsonElement result)
     {

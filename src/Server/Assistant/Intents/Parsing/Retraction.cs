@@ -1,4 +1,5 @@
 using Jarvis.Server.Assistant.Intents.Coverage;
+using Jarvis.Server.Assistant.Intents.Parsing.Subjects;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Automation.Jobs;
 using Jarvis.Server.Platform.Formatting;
@@ -86,8 +87,9 @@ internal sealed record Retraction
         }
 
         var ran = context.LastActions.Where(d => d.Status is ToolStatus.Completed or ToolStatus.Running).ToList();
+        var advice = context.LastActions.All(UndoIntentParser.CanUndo) ? " Say “undo that” to reverse it." : "";
         return context.Previous is { Action: not null } && ran.Count > 0
-            ? $"It is too late to cancel “{DisplayFormat.List(ran.Select(d => d.Description))}”. Say “undo that” to reverse it."
+            ? $"It is too late to cancel “{DisplayFormat.List(ran.Select(d => d.Description))}”.{advice}"
             : null;
     }
 }

@@ -18,8 +18,19 @@ internal sealed partial class GuestChangeCallBuilder(
     /// <summary>Phrases that refer to the "Start at boot" setting of a guest.</summary>
     public static readonly string[] StartAtBootPhrases = WordLists.Get("start-at-boot-phrases");
 
-    public Intent Build(Mention guest, ActionKind actionKind, bool isExact) =>
-        IsDiskChange(actionKind) ? BuildResize(guest, isExact) : BuildConfigChange(guest, isExact);
+    public Intent Build(Mention guest, ActionKind actionKind, bool isExact)
+    {
+        // The words have no signs, so "-2 GB" would be read as 2 GB.
+        if (NegativeNumber().IsMatch(input.Text))
+        {
+            return new Intent.DirectReply("The amount cannot be negative, so nothing was changed. Say the new total.");
+        }
+
+        return IsDiskChange(actionKind) ? BuildResize(guest, isExact) : BuildConfigChange(guest, isExact);
+    }
+
+    [GeneratedRegex(@"(?:^|[\s=:(])[-−–]\d|\bminus\s+\d", RegexOptions.IgnoreCase)]
+    private static partial Regex NegativeNumber();
 
     private Intent BuildResize(Mention guest, bool isExact)
     {

@@ -63,8 +63,7 @@ internal static class UndoIntentParser
         var inverses = new List<(ToolCallRequest Call, ActionKind Action)>();
         foreach (var action in context.LastActions.Reverse())
         {
-            var hasEffect = action.Status is ToolStatus.Completed || action.Job?.Undo is not null;
-            if (!hasEffect || GetInverse(action) is not { } inverse)
+            if (!HasEffect(action) || GetInverse(action) is not { } inverse)
             {
                 return new Intent.DirectReply(DescribeUndoObstacle(action)) { BypassesModel = isPlainUndo };
             }
@@ -83,6 +82,11 @@ internal static class UndoIntentParser
             ? new Intent.Hypothetical(calls) { BypassesModel = isPlainUndo }
             : calls;
     }
+
+    public static bool CanUndo(PastAction action) => HasEffect(action) && GetInverse(action) is not null;
+
+    private static bool HasEffect(PastAction action) =>
+        action.Status is ToolStatus.Completed || action.Job?.Undo is not null;
 
     private static string? DescribeStepsWithoutUndo(IReadOnlyList<PastAction> actions) =>
         actions is [{ Job.StepsWithoutUndo: [_, ..] steps }]

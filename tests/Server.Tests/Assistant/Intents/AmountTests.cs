@@ -1,0 +1,37 @@
+using System.Text.Json;
+using Jarvis.Server.Assistant.Answers.Formatters;
+using Jarvis.Server.Assistant.Intents;
+
+namespace Jarvis.Server.Tests.Assistant.Intents;
+
+public sealed class AmountTests
+{
+    [Theory]
+    [InlineData("give gitea -5 cores")]
+    [InlineData("give gitea -2 GB of memory")]
+    [InlineData("set the memory of gitea to −4 GB")]
+    [InlineData("add -10 GB to the disk of gitea")]
+    public void A_negative_amount_changes_nothing(string message) =>
+        Assert.StartsWith(
+            "The amount cannot be negative",
+            Assert.IsType<Intent.DirectReply>(DemoLab.Resolve(message)).Text,
+            StringComparison.Ordinal
+        );
+
+    [Fact]
+    public void A_hyphen_in_a_name_is_no_sign() =>
+        Assert.IsType<Intent.ToolCalls>(DemoLab.Resolve("give windows-11 4 cores"));
+
+    [Theory]
+    [InlineData(10_795, "3 hours")]
+    [InlineData(595, "10 minutes")]
+    [InlineData(259_195, "3 days")]
+    public void A_reminder_that_was_just_set_is_due_in_the_requested_time(int seconds, string expected)
+    {
+        var result = JsonSerializer.SerializeToElement(
+            new { items = new[] { new { at = Lab.Now.AddSeconds(seconds), text = "Call Bob" } } }
+        );
+
+        Assert.Equal($"In {expected}: Call Bob.", new MemoryFormatter(Lab.Now).DescribeReminders(result));
+    }
+}
