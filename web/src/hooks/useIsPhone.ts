@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from 'react'
 
-/** The breakpoint of the style sheets. */
+/** The breakpoint of the shell. The content of a page follows `useIsNarrowPage` instead. */
 const PHONE_QUERY = '(max-width: 767px)'
 
 function subscribe(onChange: () => void): () => void {

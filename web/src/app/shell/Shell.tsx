@@ -1,8 +1,9 @@
-import { lazy, type MouseEvent, type ReactNode, Suspense, useRef } from 'react'
+import { lazy, type MouseEvent, type ReactNode, Suspense, useLayoutEffect, useRef } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import { ErrorBoundary } from '../../components/status/ErrorBoundary.tsx'
 import { useClusterStore } from '../../features/clusters/store.ts'
 import { useTerminalStore } from '../../features/terminal/store.ts'
+import { observePageWidth } from '../../hooks/usePageWidth.ts'
 import { useConnectionStore } from '../../lib/api/connectionStore.ts'
 import { usePathname } from '../../lib/routing/navigation.ts'
 import { closeAssistant, useAssistantStore } from '../overlayStore.ts'
@@ -29,6 +30,7 @@ export function Shell({ children }: { readonly children: ReactNode }) {
   const assistantOpen = useAssistantStore((state) => state.open)
   const hasTerminals = useTerminalStore(({ all }) => all.length > 0)
   const main = useRef<HTMLElement>(null)
+  useLayoutEffect(() => (main.current ? observePageWidth(main.current) : undefined), [])
   usePreloadPages(useConnectionStore((connection) => connection.status === 'connected'))
   // With all clusters on the page, only a lost server connection affects all of the data.
   const outdated = scope === '' ? status === 'reconnecting' : OUTDATED_STATUSES.has(status)

@@ -22,7 +22,7 @@ interface Props<T> {
   readonly columns: readonly Column<T>[]
   readonly getRowId: (row: T) => string
   readonly empty?: ReactNode
-  /** On a phone, each row lists its cells below one another. For short tables whose columns all matter. */
+  /** On a narrow page, each row lists its cells below one another. For short tables whose columns all matter. */
   readonly stackOnPhone?: boolean | undefined
   readonly defaultSort?: Sort | undefined
   readonly sort?: Sort | null | undefined

@@ -16,7 +16,7 @@ export interface Column<T> {
   /** The cell names its row for screen readers. */
   readonly rowHeader?: boolean | undefined
   readonly hideHeader?: boolean | undefined
-  /** Hides the column in windows narrower than 768, 1100 or 1400 pixels. */
+  /** Hides the column on a page that is narrower than this entry of `PAGE_BREAKPOINTS`. */
   readonly hideBelow?: 'sm' | 'md' | 'lg' | undefined
   readonly defaultHidden?: boolean | undefined
   /** The column chooser does not offer the column. */

@@ -1,16 +1,8 @@
-import { useMemo, useState, useSyncExternalStore } from 'react'
+import { useMemo, useState } from 'react'
+import { PAGE_BREAKPOINTS, usePageBreakpoint } from '../../hooks/usePageWidth.ts'
 import type { Column } from './columns.ts'
 
 type Choices = Readonly<Record<string, boolean>>
-
-const BREAKPOINTS = { sm: 768, md: 1100, lg: 1400 }
-
-const getBreakpoint = () => Object.values(BREAKPOINTS).findLast((width) => window.innerWidth >= width) ?? 0
-
-function subscribeToResize(onResize: () => void) {
-  window.addEventListener('resize', onResize)
-  return () => window.removeEventListener('resize', onResize)
-}
 
 const toStorageKey = (key: string) => `jarvis.columns.${key}`
 
@@ -33,12 +25,12 @@ function saveChoices(key: string, choices: Choices): void {
 
 /** The columns to show. The user's choice overrides a column's default and its breakpoint. */
 export function useVisibleColumns<T>(columns: readonly Column<T>[], key: string | undefined) {
-  const breakpoint = useSyncExternalStore(subscribeToResize, getBreakpoint)
+  const breakpoint = usePageBreakpoint()
   const [choices, setChoices] = useState(() => loadChoices(key))
   const visibleColumns = useMemo(
     () =>
       columns.filter(({ id, hideBelow, defaultHidden, alwaysVisible }) => {
-        const fits = !hideBelow || breakpoint >= BREAKPOINTS[hideBelow]
+        const fits = !hideBelow || breakpoint >= PAGE_BREAKPOINTS[hideBelow]
         return alwaysVisible ? fits : (choices[id] ?? (fits && !defaultHidden))
       }),
     [columns, choices, breakpoint],

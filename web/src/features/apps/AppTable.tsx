@@ -5,7 +5,7 @@ import { ErrorMessage } from '../../components/status/ErrorMessage.tsx'
 import { DataTable } from '../../components/table/DataTable.tsx'
 import type { AppItem, AppList } from '../../contract/rest.gen.ts'
 import { useBufferedQueryParams } from '../../hooks/useBufferedQueryParams.ts'
-import { useIsPhone } from '../../hooks/useIsPhone.ts'
+import { useIsNarrowPage } from '../../hooks/usePageWidth.ts'
 import { formatCount } from '../../lib/format.ts'
 import { useClusterStore } from '../clusters/store.ts'
 import { GuestUpdateDialog } from '../updates/guests/GuestUpdateDialog.tsx'
@@ -56,7 +56,7 @@ export function AppTable({ cluster, vmid, list, toolbarEnd }: Props) {
   const [params, setParams] = useBufferedQueryParams()
   const [dialog, setDialog] = useState<AppDialog | null>(null)
   const { mutate: refresh, variables: refreshed, isPending: isRefreshing, error } = useRefreshApps()
-  const isPhone = useIsPhone()
+  const isNarrow = useIsNarrowPage()
   const filter = APP_FILTERS.find((name) => name === params.show) ?? 'all'
   const query = params.q ?? ''
   const rows = useMemo(() => filterApps(items, filter, query), [items, filter, query])
@@ -66,10 +66,10 @@ export function AppTable({ cluster, vmid, list, toolbarEnd }: Props) {
       buildAppColumns({
         showsCluster: cluster === '',
         showsGuest: vmid === null,
-        isPhone,
+        isNarrow,
         renderMenu: (app) => <AppMenu app={app} onOpen={setDialog} onRefresh={refresh} />,
       }),
-    [cluster, vmid, isPhone, refresh],
+    [cluster, vmid, isNarrow, refresh],
   )
   const opened = items.find(({ id }) => id === params.app)
   const close = () => setDialog(null)

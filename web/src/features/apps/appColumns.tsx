@@ -59,18 +59,18 @@ const phoneStateColumn: AppColumn = {
 interface Options {
   readonly showsCluster: boolean
   readonly showsGuest: boolean
-  readonly isPhone: boolean
+  readonly isNarrow: boolean
   readonly renderMenu: (app: AppItem) => ReactNode
 }
 
 export function buildAppColumns({
   showsCluster,
   showsGuest,
-  isPhone,
+  isNarrow,
   renderMenu,
 }: Options): readonly AppColumn[] {
   const getNote = (app: AppItem) => {
-    if (isPhone) {
+    if (isNarrow) {
       return showsGuest ? formatAppGuest(app) : (app.version ?? '')
     }
     return app.name.toLowerCase() === app.title.toLowerCase() ? '' : app.name
@@ -88,7 +88,7 @@ export function buildAppColumns({
       cell: (app) => <AppName app={app} note={getNote(app)} />,
       rowHeader: true,
     },
-    ...(isPhone ? [phoneStateColumn] : wideColumns),
+    ...(isNarrow ? [phoneStateColumn] : wideColumns),
     {
       id: 'actions',
       header: 'Actions',

@@ -1,6 +1,8 @@
 import { Link } from '@tanstack/react-router'
 import { Maximize2, Plus, X } from 'lucide-react'
-import { useRef, useState } from 'react'
+import { type MouseEvent, useEffect, useRef, useState } from 'react'
+import { useIsPhone } from '../../hooks/useIsPhone.ts'
+import { browserHistory } from '../../lib/routing/navigation.ts'
 import { buildPath } from '../../lib/routing/urlPath.ts'
 import { useClusterStore } from '../clusters/store.ts'
 import { Conversation } from './Conversation.tsx'
@@ -24,6 +26,20 @@ export default function AssistantDrawer({ context, onClose }: Props) {
   // The context is removed for the current resource only.
   const [removedKey, setRemovedKey] = useState<string | null>(null)
   const [resetCount, setResetCount] = useState(0)
+
+  // On a phone, the drawer covers the page, so it makes way for the page that the user opens.
+  const coversPage = useIsPhone()
+  useEffect(() => {
+    if (coversPage) {
+      return browserHistory.subscribe(({ action }) => action.type !== 'REPLACE' && onClose())
+    }
+  }, [coversPage, onClose])
+  // A link to the page behind the drawer adds no history entry.
+  const closeOnLink = ({ target }: MouseEvent) => {
+    if (coversPage && target instanceof Element && target.closest('a[href^="/"]')) {
+      onClose()
+    }
+  }
 
   const pageContext = toChatContext(context)
   const contextKey = JSON.stringify(pageContext)
@@ -55,6 +71,7 @@ export default function AssistantDrawer({ context, onClose }: Props) {
       ref={drawer}
       className="assistant-drawer"
       aria-label="Assistant"
+      onClick={closeOnLink}
       onKeyDown={(event) => {
         if (event.key === 'Escape' && !event.defaultPrevented && !event.nativeEvent.isComposing) {
           close()

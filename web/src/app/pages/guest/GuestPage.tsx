@@ -13,7 +13,7 @@ import { GuestStatus } from '../../../features/guests/GuestStatus.tsx'
 import { GuestsUnavailable, hasGuestList } from '../../../features/guests/GuestsUnavailable.tsx'
 import { getHaltReason } from '../../../features/guests/haltReason.ts'
 import { ResourceProblems } from '../../../features/problems/ResourceProblems.tsx'
-import { useIsPhone } from '../../../hooks/useIsPhone.ts'
+import { useIsNarrowPage } from '../../../hooks/usePageWidth.ts'
 import type { PageProps } from '../../../lib/routing/pageProps.ts'
 import { guestPath, scopedPath } from '../../../lib/routing/paths.ts'
 import { DeletedGuestNotice, OpenDeleteDialog } from './guestDeletion.tsx'
@@ -24,7 +24,7 @@ export default function GuestPage({ cluster, params }: PageProps) {
   const vmid = Number(params.vmid)
   const guest = useClusterStore(({ clusters }) => clusters[cluster]?.guests.get(vmid))
   const clusterName = useClusterStore(({ clusters }) => clusters[cluster]?.header.name)
-  const isPhone = useIsPhone()
+  const isNarrow = useIsNarrowPage()
   const discoversApps = useDiscoveredClusters(cluster).length > 0
   const breadcrumb = [{ label: 'Guests', to: scopedPath(cluster, 'guests') }]
   if (!guest) {
@@ -55,13 +55,13 @@ export default function GuestPage({ cluster, params }: PageProps) {
           </span>
         </>
       }
-      actions={!isPhone && buttons}
+      actions={!isNarrow && buttons}
     >
-      {isPhone && <GuestVitals guest={guest} />}
+      {isNarrow && <GuestVitals guest={guest} />}
       {isDeleteLink && <OpenDeleteDialog cluster={cluster} vmid={vmid} />}
       <StatusNotice guest={guest} />
       <ResourceProblems cluster={cluster} target={`guest/${vmid}`} />
-      {isPhone && <div className="inline guest-buttons">{buttons}</div>}
+      {isNarrow && <div className="inline guest-buttons">{buttons}</div>}
       <PageTabs
         label="Guest sections"
         tabs={tabs.map(({ id, title }) => ({

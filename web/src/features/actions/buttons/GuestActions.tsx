@@ -1,7 +1,7 @@
 import { ChevronDown } from 'lucide-react'
 import { Menu, type MenuEntry } from '../../../components/overlays/Menu.tsx'
 import type { GuestView } from '../../../contract/hubs.gen.ts'
-import { useIsPhone } from '../../../hooks/useIsPhone.ts'
+import { useIsNarrowPage } from '../../../hooks/usePageWidth.ts'
 import { useHasRole } from '../../auth/store.ts'
 import { getGuestManagementActions, getGuestPowerActions } from '../resourceActions.ts'
 import { startAction } from '../runs/startAction.ts'
@@ -22,7 +22,7 @@ interface Props {
 /** The buttons of a guest's page. Less common actions are in the "More" menu; a phone has one button. */
 export function GuestActions({ cluster, guest, extraItems = [] }: Props) {
   const isOperator = useHasRole('operator')
-  const isPhone = useIsPhone()
+  const isNarrow = useIsNarrowPage()
   const { isOffered, getDisabledReason, getDenials, toMenuItem } = useGuestActions(cluster, guest, isOperator)
   const power = getGuestPowerActions(cluster, guest)
   const management = getGuestManagementActions(cluster, guest).filter(isOffered)
@@ -34,7 +34,7 @@ export function GuestActions({ cluster, guest, extraItems = [] }: Props) {
     if (guest.template) {
       return action.tool === 'clone_guest'
     }
-    if (isPhone) {
+    if (isNarrow) {
       return action === power[0]
     }
     return power.includes(action) ? action.tool !== 'suspend_vm' : commonTools.has(action.tool)

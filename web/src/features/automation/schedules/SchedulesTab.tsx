@@ -53,7 +53,6 @@ const COLUMNS: readonly Column<ScheduleView>[] = [
     value: (row) => `${capitalize(row.description)} (${row.timeZone})`,
     width: 240,
     wrap: true,
-    hideBelow: 'sm',
   },
   { id: 'next', header: 'Next run', value: (row) => row.nextRunAt, cell: renderNextRun, width: 170 },
   {
@@ -198,6 +197,7 @@ export function SchedulesPanel({ cluster, title, tools, presets }: PanelProps) {
             rows={rows}
             columns={columns}
             getRowId={(row) => row.id}
+            stackOnPhone
             empty={
               <EmptyState title="No schedules" action={isOperator && <div className="inline">{buttons}</div>}>
                 A schedule repeats an action, such as a nightly snapshot or a weekly update, on one approval.

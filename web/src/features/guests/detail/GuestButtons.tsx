@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { ExternalLink } from 'lucide-react'
-import { useIsPhone } from '../../../hooks/useIsPhone.ts'
+import { useIsNarrowPage } from '../../../hooks/usePageWidth.ts'
 import { GuestActions } from '../../actions/buttons/GuestActions.tsx'
 import { useHasRole } from '../../auth/store.ts'
 import { isRunning } from '../../clusters/resources/guestFacts.ts'
@@ -10,13 +10,13 @@ import type { GuestProps } from './guestProps.ts'
 
 export function GuestButtons({ cluster, guest }: GuestProps) {
   const isOperator = useHasRole('operator')
-  const isPhone = useIsPhone()
+  const isNarrow = useIsNarrowPage()
   const link = useQuery({
     queryKey: ['guestProxmoxLink', cluster, guest.vmid],
     queryFn: () => getProxmoxLink(cluster, guest.vmid),
   })
   const url = link.data?.url
-  const isLinkInMenu = isPhone && isOperator
+  const isLinkInMenu = isNarrow && isOperator
   return (
     <>
       {isOperator && isRunning(guest) && <ConsoleMenu cluster={cluster} guest={guest} />}
