@@ -101,6 +101,7 @@ export function ServiceChecksPanel({ cluster, vmid }: Props) {
               rows={items}
               columns={columns}
               getRowId={(row) => row.id}
+              stackOnPhone
               empty={
                 <EmptyState title="No service checks" action={addButton}>
                   A check tests the service inside a guest, and raises an alert when it fails.

@@ -44,6 +44,7 @@ const createColumns = (onOpen: (action: AuditAction) => void): readonly Column<A
     header: 'Target',
     value: ({ targets }) => targets.join(', ') || null,
     width: 240,
+    wrap: true,
     hideBelow: 'sm',
   },
   {

@@ -86,6 +86,7 @@ export default function RunsTab({ cluster }: PageProps) {
               rows={items}
               columns={PAST_COLUMNS}
               getRowId={(run) => String(run.id)}
+              stackOnPhone
               empty="No past runs"
             />
           )}
