@@ -180,6 +180,8 @@ public sealed record NoticeRun(RunState State)
 {
     public Verification? Verification { get; init; }
 
+    public RunResult? Result { get; init; }
+
     /// <summary>The targets in words, if the run has no audit record that lists them.</summary>
     public string? Targets { get; init; }
 
@@ -187,5 +189,20 @@ public sealed record NoticeRun(RunState State)
     public string? Detail { get; init; }
 
     /// <summary>Returns a sentence with the host's name for the tool.</summary>
-    public string DescribeEnd(string toolName) => ToolExecutor.DescribeEnd(toolName, State, Verification);
+    public string DescribeEnd(string tool) =>
+        (State, Verification?.State) switch
+        {
+            _ when Result is RunResult.NothingToDo => $"The {tool} action had nothing to do.",
+            _ when Result is RunResult.PartlyDone => $"The {tool} action is only partly done.",
+            _ when Result is RunResult.Undone => $"The {tool} action failed and was rolled back.",
+            (RunState.Completed, VerificationState.Verified) => $"The {tool} action completed and was verified.",
+            (RunState.Completed, VerificationState.NotConfirmed) => $"The {tool} action ended, but is not confirmed.",
+            (RunState.Completed, VerificationState.Unverifiable) =>
+                $"The {tool} action completed, but cannot be verified.",
+            (RunState.Completed, _) => $"The {tool} action completed.",
+            (RunState.Failed, VerificationState.NotConfirmed) =>
+                $"The {tool} action failed: its change is not confirmed.",
+            (RunState.Failed, _) => $"The {tool} action failed.",
+            _ => $"The result of the {tool} action is unknown.",
+        };
 }

@@ -155,13 +155,11 @@ public sealed class SafetyKernel : IDisposable
                 sessions.RemoveAll(g => g.Until <= _context.Clock.Now || g.Session == added.Session).Add(added),
             breakGlass
         );
+        var until = TimeText.Format(breakGlass.Until);
         _context.Host.Tell(
-            new Notice(NoticeKind.BreakGlass, null, $"{by.User} started break-glass mode until {breakGlass.Until:u}.")
+            new Notice(NoticeKind.BreakGlass, null, $"{by.User} started break-glass mode until {until}.")
         );
-        return (
-            new(VerdictCode.AllowLogged, $"Break-glass mode is active in this session until {breakGlass.Until:u}."),
-            breakGlass
-        );
+        return (new(VerdictCode.AllowLogged, $"Break-glass mode is active in this session until {until}."), breakGlass);
     }
 
     /// <summary>
@@ -222,6 +220,12 @@ public sealed class SafetyKernel : IDisposable
                 continue;
             }
 
+            // The task that the host has looked up says nothing about the targets that the run never reached.
+            if (result.State is RunState.Completed && run.Summary?.Targets.Count > 1)
+            {
+                continue;
+            }
+
             // Keep the reason why the outcome was unknown, such as a cancellation, as part of the failure message.
             var prefix =
                 result.State is RunState.Failed && run.Text is { Length: > 0 } reason && !wasInterrupted
@@ -230,12 +234,12 @@ public sealed class SafetyKernel : IDisposable
             var text = PlainText.Joined(prefix + _context.Rules.Output.Clean(result.Text), 2000);
             var verification = result.State is RunState.Completed ? GetReconciledVerification(run.Tool) : null;
             FinishRun(run, result.State, AuditPart.Reconciled, text, ApprovalState.Consumed, verification);
-            var summary = $"{ToolExecutor.DescribeEnd(run.Tool, result.State, verification)} {text}";
+            var ending = new NoticeRun(result.State) { Verification = verification, Detail = text };
             _context.Host.Tell(
-                new Notice(NoticeKind.RunEnded, run.AuditId, summary)
+                new Notice(NoticeKind.RunEnded, run.AuditId, $"{ending.DescribeEnd(run.Tool)} {text}")
                 {
                     Tool = run.Tool,
-                    Run = new(result.State) { Verification = verification, Detail = text },
+                    Run = ending,
                 }
             );
             resolvedCount++;
@@ -280,7 +284,7 @@ public sealed class SafetyKernel : IDisposable
                 // No reconciliation follows for a job.
                 if (isMarked && run.Job == run.AuditId)
                 {
-                    _context.Executor.ReportEnd(run.AuditId, run.Tool, RunState.Unknown, null);
+                    _context.Executor.ReportEnd(run.AuditId, run.Tool, new(RunState.Unknown));
                 }
             }
         }
@@ -328,6 +332,11 @@ public sealed class SafetyKernel : IDisposable
             if (part is AuditPart.Outcome)
             {
                 new RunEnding(CauseCode.Interrupted, null).Write(payload);
+            }
+
+            if (state is RunState.Failed)
+            {
+                run.Summary?.AsFailure().Write(payload);
             }
 
             AuditEntryFactory.AddVerification(payload, verification);

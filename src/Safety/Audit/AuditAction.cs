@@ -18,6 +18,15 @@ public enum AuditActionResult
 
     /// <summary>The approval request expired or became invalid before it was used.</summary>
     Expired,
+
+    /// <inheritdoc cref="RunResult.PartlyDone"/>
+    PartlyDone,
+
+    /// <summary>The call's result already held.</summary>
+    NothingToDo,
+
+    /// <inheritdoc cref="RunResult.Undone"/>
+    Undone,
 }
 
 /// <summary>One action in the audit log: a call with its approval and outcome, or a change of a safety setting.</summary>
@@ -56,6 +65,10 @@ public sealed record AuditAction
 
     /// <summary>Whether a read-back showed the change. Null if none applies, and for actions of earlier releases.</summary>
     public Verification? Verification { get; init; }
+
+    /// <inheritdoc cref="ToolOutcome.Summary"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RunSummary? Summary { get; init; }
 }
 
 /// <summary>A filter for actions. All given criteria must match.</summary>
@@ -67,6 +80,8 @@ public sealed record AuditActionFilter
     /// <summary>One of the call's targets.</summary>
     public Target? Target { get; init; }
     public string? Channel { get; init; }
+
+    /// <summary><see cref="AuditActionResult.Failed"/> also matches the runs that are partly done or undone.</summary>
     public AuditActionResult? Result { get; init; }
 
     /// <summary>Includes the read-only calls that were allowed.</summary>

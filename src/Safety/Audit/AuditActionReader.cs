@@ -10,6 +10,11 @@ internal static class AuditActionReader
 {
     /// <summary>The approval column has no index, so the search for a request's run or denial is bounded.</summary>
     private const int MaxRowsUntilDecision = 10_000;
+    private const string SummaryResult = "json_extract(outcome_payload.text, '$.summary.result')";
+    private const int Failed = (int)AuditActionResult.Failed;
+    private const int PartlyDone = (int)AuditActionResult.PartlyDone;
+    private const int NothingToDo = (int)AuditActionResult.NothingToDo;
+    private const int Undone = (int)AuditActionResult.Undone;
 
     // A run has another audit ID than its approval request. Once the run exists, it represents the action. The approvals
     // table has a shorter retention than the audit log, so it only supplements the audit rows.
@@ -24,12 +29,15 @@ internal static class AuditActionReader
                 CASE
                     WHEN a.part = {(int)AuditPart.Intent} THEN CASE
                         WHEN outcome.seq IS NULL AND a.tier <> {(int)Tier.Green} THEN {(int)AuditActionResult.Running}
+                        WHEN {SummaryResult} = '{nameof(RunResult.PartlyDone)}' THEN {PartlyDone}
+                        WHEN {SummaryResult} = '{nameof(RunResult.NothingToDo)}' THEN {NothingToDo}
+                        WHEN {SummaryResult} = '{nameof(RunResult.Undone)}' THEN {Undone}
                         WHEN json_extract(outcome_payload.text, '$.outcome') = '{nameof(
             RunState.Completed
         )}' THEN {(int)AuditActionResult.Succeeded}
-                        WHEN json_extract(outcome_payload.text, '$.outcome') = '{nameof(RunState.Failed)}' THEN {(int)
-            AuditActionResult.Failed}
+                        WHEN json_extract(outcome_payload.text, '$.outcome') = '{nameof(RunState.Failed)}' THEN {Failed}
                         ELSE {(int)AuditActionResult.Unknown} END
+                    WHEN json_extract(payload.text, '$.cause') = '{nameof(CauseCode.NothingToDo)}' THEN {NothingToDo}
                     WHEN a.verdict GLOB 'DENY_*' THEN {(int)AuditActionResult.Refused}
                     WHEN a.verdict NOT GLOB 'NEEDS_*' THEN {(int)AuditActionResult.Succeeded}
                     WHEN a.part = {(int)AuditPart.Decision} THEN {(int)AuditActionResult.Refused}
@@ -67,7 +75,7 @@ internal static class AuditActionReader
                         SELECT 1 FROM json_each(payload.text, '$.{AuditTargets.DetailsField}') target
                         WHERE json_extract(target.value, '$.kind') = $12 AND json_extract(target.value, '$.id') = $13
                             AND COALESCE(json_extract(target.value, '$.cluster'), '') = $14)))
-        WHERE $9 IS NULL OR result = $9
+        WHERE $9 IS NULL OR result = $9 OR ($9 = {Failed} AND result IN ({PartlyDone}, {Undone}))
         ORDER BY seq DESC LIMIT $1
         """
     );
@@ -126,6 +134,7 @@ internal static class AuditActionReader
                 AuditActionResult.Refused or AuditActionResult.AwaitingApproval => (string?)(
                     payload?["why"] ?? payload?["reason"]
                 ),
+                AuditActionResult.NothingToDo when outcome is null => (string?)payload?["why"],
                 AuditActionResult.Denied or AuditActionResult.Expired => GetText(row, 11),
                 _ => (string?)(outcome?["text"] ?? payload?["reason"]),
             },
@@ -135,6 +144,7 @@ internal static class AuditActionReader
             Verification = outcome
                 ?["verification"]?.Deserialize(SafetyJson.Default.Verification)
                 ?.AsStored(result is AuditActionResult.Succeeded),
+            Summary = RunSummary.Read(outcome),
         };
     }
 

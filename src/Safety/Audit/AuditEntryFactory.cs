@@ -51,6 +51,11 @@ internal sealed class AuditEntryFactory(SafetyRules rules, TimeProvider time)
             payload["consent"] = verdict.Consent.ToString();
         }
 
+        if (verdict.Cause is CauseCode.NothingToDo)
+        {
+            payload["cause"] = nameof(CauseCode.NothingToDo);
+        }
+
         if (caller.Person is { } person)
         {
             payload["person"] = PlainText.Shown(person, 100);

@@ -211,9 +211,14 @@ internal sealed class CallAuthorizer(KernelContext context)
             Channel = turn.Channel,
             Targets = call.Targets,
             Consequences = call.Consequences,
-            StateError = GetStateError(call, turn),
+            StateError = GetStateError(call, caller, turn),
             StateErrorArgument = call.StateErrorArgument,
-            StateErrorCause = call.StateError is null ? CauseCode.TargetsChanged : call.StateErrorCause,
+            StateErrorCause = call switch
+            {
+                { StateError: null } => CauseCode.TargetsChanged,
+                { StateErrorKind: StateErrorKind.AlreadyDone } => CauseCode.NothingToDo,
+                _ => call.StateErrorCause,
+            },
             StateErrorObstacle = call.StateErrorObstacle is { } obstacle ? Sanitize(obstacle) : null,
             StateErrorCommands = call.StateErrorCommands,
             SecretArgument = call.SecretArgument,
@@ -255,19 +260,25 @@ internal sealed class CallAuthorizer(KernelContext context)
             IsSimulated = call.Tier is Tier.Orange && SimulationRules.Covers(call, context.Host),
         };
 
-    private string? GetStateError(PreparedToolCall call, Turn turn)
+    private string? GetStateError(PreparedToolCall call, Caller caller, Turn turn)
     {
         if (call.StateError is { } stateError)
         {
             return Sanitize(stateError);
         }
 
-        return turn.Seen is { } reviewedDigest && reviewedDigest != call.PreviewDigest
-            ? "The targets have changed since the plan was shown. Review the plan again."
-            : null;
+        if (turn.Seen is not { } seen || seen == PreviewCache.ComputeDigest(call))
+        {
+            return null;
+        }
+
+        var changes = context.Previews.Find(seen, call, caller) is { } reviewed
+            ? new BasisComparer(context.Rules.Output).Compare(reviewed, call)
+            : ["The targets have changed since the plan was shown."];
+        return changes.Count == 0 ? null : BasisComparer.Explain(changes);
     }
 
-    private string Sanitize(string stateError) =>
+    public string Sanitize(string stateError) =>
         PlainText.Joined(context.Rules.Output.Clean(stateError), MaxStateErrorLength);
 
     public StoredRun CreateRun(
@@ -336,7 +347,7 @@ internal sealed class CallAuthorizer(KernelContext context)
                 : context.Rules.Output.RedactArguments(call.CanonicalArguments),
             Digest = call.Digest,
             Policy = context.Rules.Version,
-            Fingerprint = call.Fingerprint,
+            Basis = verdict.Waits ? ApprovalBasis.Create(call).Serialize() : "",
             Caller = JsonSerializer.Serialize(caller, SafetyJson.Default.Caller),
             Targets = SerializeTargets(call),
         };

@@ -61,6 +61,9 @@ public enum CauseCode
 
     /// <summary>The API token lacks a privilege.</summary>
     MissingPrivilege,
+
+    /// <summary>The call's result already holds, such as a start of a running guest.</summary>
+    NothingToDo,
 }
 
 public static class CauseCodeExtensions

@@ -12,7 +12,7 @@ public enum ReadBackKind
 public sealed record ReadBackDeclaration(ReadBackKind Kind, string Description);
 
 /// <summary>
-/// Declares that the tool reads its effect back, with <see cref="ToolRun.VerifyAsync"/> or <see cref="ToolRun.Report"/>.
+/// Declares that the tool reads its effect back, with <c>ToolRun.VerifyAsync</c> or <c>ToolRun.Report</c>.
 /// A run that does neither is not confirmed.
 /// </summary>
 /// <param name="description">What is read, such as "the guest's status".</param>
@@ -21,7 +21,7 @@ public sealed class ReadBackAttribute(string description) : Attribute
 {
     public string Description { get; } = description;
 
-    /// <summary>Whether a run can find nothing to do. Such a run has no verification.</summary>
+    /// <summary>Whether a run without a read-back has found nothing to do, and ends with that result.</summary>
     public bool MayChangeNothing { get; set; }
 }
 

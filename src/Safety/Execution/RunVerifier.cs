@@ -1,7 +1,10 @@
-using System.Collections.Concurrent;
 using System.Globalization;
 
 namespace Jarvis.Safety;
+
+/// <param name="Subject">What was read. A later read-back of the same subject replaces this one.</param>
+/// <param name="Target">The target that the run was working on.</param>
+internal readonly record struct ReadBackScope(string? Subject, string? Target);
 
 /// <summary>Runs the read-backs of one run, and combines them with the tool's declaration into the run's outcome.</summary>
 internal sealed class RunVerifier(Tool tool, OutputPolicy output, TimeProvider time)
@@ -17,21 +20,40 @@ internal sealed class RunVerifier(Tool tool, OutputPolicy output, TimeProvider t
     [Limit("Time to read a change back")]
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(2);
 
-    private readonly ConcurrentQueue<Verification> _results = new();
+    private readonly Lock _lock = new();
+    private readonly List<(ReadBackScope Scope, Verification Result)> _reads = [];
 
     /// <summary>Ends the read-backs when the run is stopped.</summary>
     public CancellationToken RunToken { private get; set; }
 
-    public Verification Report(Verification result)
+    /// <summary>Whether the tool declares that it can find nothing to do, and has read nothing back.</summary>
+    public bool FoundNothingToChange => tool.MayChangeNothing && ListReads().Count == 0;
+
+    public bool HasFailedRead => ListReads().Exists(read => read.Result.State is VerificationState.NotConfirmed);
+
+    public Verification Report(ReadBackScope scope, Verification result)
     {
         var detail = PlainText.Joined(output.Clean(result.Detail), MaxDetailLength).TrimEnd('.');
         var sanitized = result with { Detail = detail };
-        _results.Enqueue(sanitized);
+        lock (_lock)
+        {
+            _reads.RemoveAll(read => scope.Subject is not null && read.Scope.Subject == scope.Subject);
+            _reads.Add((scope, sanitized));
+        }
+
         return sanitized;
     }
 
+    public void RemoveVerified()
+    {
+        lock (_lock)
+        {
+            _reads.RemoveAll(read => read.Result.State is VerificationState.Verified);
+        }
+    }
+
     /// <summary>Never throws: the change has been made, whether or not it can be read.</summary>
-    public async Task<Verification> VerifyAsync(Func<CancellationToken, Task<Verification>> read)
+    public async Task<Verification> VerifyAsync(ReadBackScope scope, Func<CancellationToken, Task<Verification>> read)
     {
         using var timeout = new CancellationTokenSource(Timeout, time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, RunToken);
@@ -45,7 +67,7 @@ internal sealed class RunVerifier(Tool tool, OutputPolicy output, TimeProvider t
                 result = failed && result is { IsContradiction: true } ? result : current;
                 if (attempt == MaxAttempts || !(failed || current.IsContradiction))
                 {
-                    return Report(result);
+                    return Report(scope, result);
                 }
 
                 await Task.Delay(RetryDelay, time, linked.Token);
@@ -56,7 +78,7 @@ internal sealed class RunVerifier(Tool tool, OutputPolicy output, TimeProvider t
             var reason = timeout.IsCancellationRequested
                 ? string.Create(CultureInfo.InvariantCulture, $"the read-back timed out after {Timeout.TotalSeconds} s")
                 : "the action was stopped before its change was read back";
-            return Report(result ?? Verification.NotConfirmed(reason));
+            return Report(scope, result ?? Verification.NotConfirmed(reason));
         }
     }
 
@@ -101,6 +123,34 @@ internal sealed class RunVerifier(Tool tool, OutputPolicy output, TimeProvider t
             };
     }
 
+    /// <summary>A target is not done if its read-back contradicted the change or failed, whatever the tool recorded.</summary>
+    public TargetResult Apply(TargetResult target)
+    {
+        var failedRead = ListReads()
+            .Where(read => read.Scope.Target == target.Target)
+            .Select(read => read.Result)
+            .Where(result => result.State is VerificationState.NotConfirmed)
+            .MaxBy(result => result.IsContradiction);
+        if (target.Outcome is not TargetOutcome.Done || failedRead is null)
+        {
+            return target;
+        }
+
+        return new(
+            target.Target,
+            failedRead.IsContradiction ? TargetOutcome.Failed : TargetOutcome.Unknown,
+            failedRead.Detail
+        );
+    }
+
+    private List<(ReadBackScope Scope, Verification Result)> ListReads()
+    {
+        lock (_lock)
+        {
+            return [.. _reads];
+        }
+    }
+
     private static async Task<(Verification Result, bool Failed)> TryReadAsync(
         Func<CancellationToken, Task<Verification>> read,
         CancellationToken cancellationToken
@@ -129,7 +179,7 @@ internal sealed class RunVerifier(Tool tool, OutputPolicy output, TimeProvider t
 
     private Verification? Combine(Func<Verification, bool> filter)
     {
-        var matching = _results.Where(filter).Distinct().ToList();
+        var matching = ListReads().Select(read => read.Result).Where(filter).Distinct().ToList();
         if (matching.Count == 0)
         {
             return null;

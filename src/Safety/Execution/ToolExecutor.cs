@@ -8,7 +8,7 @@ namespace Jarvis.Safety;
 /// <summary>Runs each authorized call once and records its outcome.</summary>
 internal sealed class ToolExecutor(KernelContext context)
 {
-    private const int MaxTextLength = 4000;
+    internal const int MaxTextLength = 4000;
 
     [Limit("Finished read-only runs whose result a client can still fetch")]
     private const int MaxCompletedReads = 32;
@@ -167,6 +167,7 @@ internal sealed class ToolExecutor(KernelContext context)
         string? upid = null;
         var invoked = false;
         var verifier = new RunVerifier(call.Tool, context.Rules.Output, context.Time);
+        var recorder = new TargetRecorder(call.Tool, context.Rules.Output);
         var run = new ToolRun(
             activeRun.Id,
             caller,
@@ -181,6 +182,7 @@ internal sealed class ToolExecutor(KernelContext context)
             Plan = call.Plan,
             IsApprovedByUser = verdict.Consent is Consent.Approval,
             Rechecker = new(context, call, caller),
+            Recorder = recorder,
             Rules = context.Rules,
             ScheduleApproval = (verdict.Consent is Consent.Own ? call.ApprovedBy(caller.Person!, false) : call)
                 .Schedule
@@ -273,9 +275,13 @@ internal sealed class ToolExecutor(KernelContext context)
                 run.AddFixCommands(e.GetFixCommands());
             }
 
+            outcome = recorder.Apply(outcome, verifier);
             outcome = AddFixCommands(outcome, run);
-            outcome = verifier.Apply(outcome);
             outcome = AddStep(outcome, failedStep);
+            if (outcome.Result is RunResult.PartlyDone)
+            {
+                outcome = outcome with { PartialUndo = undo?.Call };
+            }
         }
 
         if (invoked && call.Tool.Outside && outcome.MayContainUntrustedText() && run.Job is not { IsTrusted: true })
@@ -339,6 +345,7 @@ internal sealed class ToolExecutor(KernelContext context)
         }
 
         AuditEntryFactory.AddVerification(payload, outcome.Verification);
+        outcome.Summary?.Write(payload);
         if (state != RunState.Completed)
         {
             payload["text"] = PlainText.Shown(text, MaxTextLength);
@@ -356,6 +363,7 @@ internal sealed class ToolExecutor(KernelContext context)
             payload,
             digest: call.Digest
         );
+        var ending = new NoticeRun(state) { Verification = outcome.Verification, Result = outcome.Result };
         var endedAt = context.Time.GetUtcNow();
         var isPending = false;
         TryRecord(outcome.AuditId, () =>
@@ -399,7 +407,7 @@ internal sealed class ToolExecutor(KernelContext context)
         });
         if (call.Tier > Tier.Green && !isPending)
         {
-            ReportEnd(outcome.AuditId, call.Tool.Name, state, outcome.Verification);
+            ReportEnd(outcome.AuditId, call.Tool.Name, ending);
         }
 
         void Record(SafetyTransaction transaction)
@@ -421,7 +429,7 @@ internal sealed class ToolExecutor(KernelContext context)
                 context.Rules.Output.RedactArguments(call.CanonicalArguments)
             );
             transaction.Audit.Append(entry);
-            if (undo is not null && state is RunState.Completed)
+            if (undo is not null && (state is RunState.Completed || outcome.PartialUndo is not null))
             {
                 UndoRecorder.Save(transaction, outcome.AuditId, undo, call.Undo?.Run);
             }
@@ -430,32 +438,12 @@ internal sealed class ToolExecutor(KernelContext context)
         void RecordLater()
         {
             context.Store.Write(Record);
-            ReportEnd(outcome.AuditId, call.Tool.Name, state, outcome.Verification);
+            ReportEnd(outcome.AuditId, call.Tool.Name, ending);
         }
     }
 
-    public void ReportEnd(string id, string tool, RunState state, Verification? verification) =>
-        context.Host.Tell(
-            new Notice(NoticeKind.RunEnded, id, DescribeEnd(tool, state, verification))
-            {
-                Tool = tool,
-                Run = new(state) { Verification = verification },
-            }
-        );
-
-    public static string DescribeEnd(string tool, RunState state, Verification? verification) =>
-        (state, verification?.State) switch
-        {
-            (RunState.Completed, VerificationState.Verified) => $"The {tool} action completed and was verified.",
-            (RunState.Completed, VerificationState.NotConfirmed) => $"The {tool} action ended, but is not confirmed.",
-            (RunState.Completed, VerificationState.Unverifiable) =>
-                $"The {tool} action completed, but cannot be verified.",
-            (RunState.Completed, _) => $"The {tool} action completed.",
-            (RunState.Failed, VerificationState.NotConfirmed) =>
-                $"The {tool} action failed: its change is not confirmed.",
-            (RunState.Failed, _) => $"The {tool} action failed.",
-            _ => $"The result of the {tool} action is unknown.",
-        };
+    public void ReportEnd(string id, string tool, NoticeRun run) =>
+        context.Host.Tell(new Notice(NoticeKind.RunEnded, id, run.DescribeEnd(tool)) { Tool = tool, Run = run });
 
     public static (RunState State, string Text) Summarize(ToolOutcome outcome) =>
         outcome switch

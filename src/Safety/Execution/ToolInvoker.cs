@@ -141,10 +141,9 @@ public sealed class ToolInvoker
             _context.KillSwitch.Read(),
             keywordSet: true
         );
-        return new(verdict, _context.Rules.PlanRenderer.Render(call, caller, turn), call.PreviewDigest)
+        return new(verdict, _context.Rules.PlanRenderer.Render(call, caller, turn), _context.Previews.Add(call, caller))
         {
             Targets = call.Targets,
-            IsAlreadyDone = verdict.Code is VerdictCode.DenyState && call.StateErrorKind is StateErrorKind.AlreadyDone,
             TwoPersons = verdict.Waits && _authorizer.RequiresTwoPersons(call),
         };
     }
@@ -526,40 +525,7 @@ public sealed class ToolInvoker
     }
 
     private ToolOutcome ToOutcome(StoredRun run) =>
-        _context.Executor.FindPending(run.AuditId) ?? ToOutcome(run, _context.Executor.Find(run.AuditId)?.Progress);
-
-    internal static ToolOutcome ToOutcome(StoredRun run, RunProgress? progress) =>
-        run.State switch
-        {
-            RunState.Completed => new ToolOutcome.Completed(
-                new ToolOutput(run.Text ?? "", run.IsJson, run.Text?.Length ?? 0, null) { IsTrusted = run.IsTrusted },
-                run.Upid,
-                run.Snapshot
-            )
-            {
-                AuditId = run.AuditId,
-                Verdict = run.Verdict,
-                Verification = run.Verification,
-                IsReconciled = run.IsReconciled,
-            },
-            RunState.Failed => new ToolOutcome.Failed(run.Text ?? "", run.Upid, run.Snapshot)
-            {
-                AuditId = run.AuditId,
-                Verdict = run.Verdict,
-                Verification = run.Verification,
-                IsReconciled = run.IsReconciled,
-                Ending = run.Ending,
-            },
-            RunState.Unknown => new ToolOutcome.Unknown(run.Text ?? "", run.Upid, run.Snapshot)
-            {
-                AuditId = run.AuditId,
-                Verdict = run.Verdict,
-                Verification = run.Verification,
-                IsReconciled = run.IsReconciled,
-                Ending = run.Ending,
-            },
-            _ => new ToolOutcome.Running(progress) { AuditId = run.AuditId, Verdict = run.Verdict },
-        };
+        _context.Executor.FindPending(run.AuditId) ?? run.ToOutcome(_context.Executor.Find(run.AuditId)?.Progress);
 
     private ToolOutcome.Refused Refuse(string id, string name, Tool? tool, Caller caller, Turn turn, Verdict verdict)
     {
@@ -597,9 +563,6 @@ public sealed record Preview(Verdict Verdict, ShownPlan? Plan, string? Seen = nu
 {
     /// <summary>The targets that the call would touch.</summary>
     public IReadOnlyList<Touched> Targets { get; init; } = [];
-
-    /// <summary>Whether the call would be refused because its result already holds.</summary>
-    public bool IsAlreadyDone { get; init; }
 
     /// <summary>Whether the call would wait for an approval that its requester cannot give.</summary>
     public bool TwoPersons { get; init; }

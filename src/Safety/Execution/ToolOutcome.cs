@@ -16,6 +16,31 @@ public abstract record ToolOutcome
     /// </summary>
     public Verification? Verification { get; init; }
 
+    /// <summary>What the run did to each target. Null unless its tool recorded that, or there was nothing to do.</summary>
+    public RunSummary? Summary
+    {
+        get => this is Refused { Cause: CauseCode.NothingToDo } ? RunSummary.NothingToDo(Verdict.Why) : field;
+        init;
+    }
+
+    /// <summary>How the call ended. Null if it has not ended, or was refused although there was something to do.</summary>
+    public RunResult? Result =>
+        Summary?.Result
+        ?? this switch
+        {
+            Completed when Verification?.State is VerificationState.NotConfirmed => RunResult.Unknown,
+            Completed => RunResult.Done,
+            Failed => RunResult.Failed,
+            Unknown => RunResult.Unknown,
+            _ => null,
+        };
+
+    /// <summary>The call that reverses what a partly done run changed. That of a completed run is in its output.</summary>
+    public ReverseCall? PartialUndo { get; init; }
+
+    /// <summary>The audit ID of the action or job that has reversed the run since, or null.</summary>
+    public string? UndoneBy { get; init; }
+
     /// <summary>Why the call was refused, failed or has an unknown outcome. Null if the cause has no code.</summary>
     public CauseCode? Cause => this is Refused ? Verdict.Cause : Ending?.Cause;
 

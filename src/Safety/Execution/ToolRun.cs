@@ -64,6 +64,8 @@ public sealed class ToolRun
 
     internal RunRechecker? Rechecker { private get; init; }
 
+    internal TargetRecorder? Recorder { private get; init; }
+
     internal SafetyRules? Rules { private get; init; }
 
     /// <summary>Also true while its state cannot be read, and before it has cancelled the run's token.</summary>
@@ -82,8 +84,31 @@ public sealed class ToolRun
     /// Reads a change back, directly after it was made. <paramref name="read"/> must bypass caches. It gets a timeout,
     /// and is repeated briefly while it throws or contradicts the change. A contradiction fails the run.
     /// </summary>
-    public Task<Verification> VerifyAsync(Func<CancellationToken, Task<Verification>> read) =>
-        _verifier.VerifyAsync(read);
+    public Task<Verification> VerifyAsync(Func<CancellationToken, Task<Verification>> read) => VerifyAsync(null, read);
+
+    /// <summary>Reads back something that the run can change again, so that only its final state is reported.</summary>
+    /// <param name="subject">What is read, such as "node of 100". It replaces an earlier read-back of this subject.</param>
+    /// <param name="read">The read-back.</param>
+    public Task<Verification> VerifyAsync(string? subject, Func<CancellationToken, Task<Verification>> read) =>
+        _verifier.VerifyAsync(new(subject, Recorder!.Current), read);
+
+    /// <summary>Declares targets before the work begins. One that gets no result counts as skipped.</summary>
+    /// <param name="verb">The start of the headline, in the past tense: "Migrated".</param>
+    /// <param name="noun">The kind of target, in the singular: "guest".</param>
+    /// <param name="targets">The label of each target.</param>
+    public void Expect(string verb, string noun, IEnumerable<string> targets) => Recorder!.Expect(verb, noun, targets);
+
+    /// <summary>
+    /// Marks a target as being changed, until its result is recorded. The read-backs of the calling flow belong to it,
+    /// and if the run ends meanwhile, the target has failed or is unknown.
+    /// </summary>
+    public void Begin(string target) => Recorder!.Begin(target);
+
+    /// <summary>Records the result of a target, and replaces its earlier one. The gate derives the run's outcome from these.</summary>
+    public void Record(TargetResult result) => Recorder!.Record(result);
+
+    /// <summary>Records that the run found nothing to change. The reason must hold no untrusted text.</summary>
+    public void ReportNothingToDo(string reason) => Recorder!.RecordNothingToDo(reason);
 
     /// <summary>
     /// Checks the protected targets, the kill switch and the caller's account again, and returns the reason why the run
@@ -110,7 +135,18 @@ public sealed class ToolRun
     public string Redact(string text) => Rules!.Output.Redact(text);
 
     /// <summary>Records a read-back that the tool has made itself while it waited for the change.</summary>
-    public void Report(Verification result) => _verifier.Report(result);
+    public void Report(Verification result) => Report(null, result);
+
+    /// <summary>Records a read-back that replaces an earlier one of the same subject.</summary>
+    public void Report(string? subject, Verification result) =>
+        _verifier.Report(new(subject, Recorder!.Current), result);
+
+    /// <summary>Records the state at the end of a run in place of the successful read-backs of its steps.</summary>
+    public void Conclude(Verification result)
+    {
+        _verifier.RemoveVerified();
+        Report(result);
+    }
 
     /// <summary>
     /// Records the commands of a failed step, for a tool that catches the error and quotes it in a message of its own.

@@ -59,6 +59,9 @@ public sealed record JobStep(
 
     public Verification? Verification { get; init; }
 
+    /// <inheritdoc cref="StepResult.Result"/>
+    public RunResult? Result { get; init; }
+
     /// <summary>The call that reverses the step, or null. It names the step's run, so the gate checks it as an undo.</summary>
     public ReverseCall? Undo { get; init; }
 

@@ -24,7 +24,7 @@ public sealed class JobRun
     /// <summary>Whether the job needed no approval, and has completed without a step that would taint a turn alone.</summary>
     internal bool IsTrusted { get; private set; }
 
-    /// <summary>Runs the remaining steps in order, and reports their read-backs as those of the job.</summary>
+    /// <summary>Runs the remaining steps in order, and reports their results and read-backs as those of the job.</summary>
     /// <param name="beforeStep">Called with the index of each step before the gate checks it.</param>
     /// <param name="cancellationToken">The run's token. No step starts after it is cancelled.</param>
     /// <exception cref="JobStoppedException">A step did not succeed, or the job was stopped.</exception>
@@ -50,6 +50,7 @@ public sealed class JobRun
             job = await StopAsync(reason);
         }
 
+        RecordSteps(job);
         var cause =
             _activeRun.CancelledBy is null && job.StopReason != Jobs.Withdrawn ? (CauseCode?)null : CauseCode.Cancelled;
         if (job.ToJob().RanPastFailure)
@@ -62,22 +63,52 @@ public sealed class JobRun
             throw new JobStoppedException(DescribeStop(job), cause);
         }
 
-        foreach (var verification in job.Results.Select(result => result.Verification).OfType<Verification>())
-        {
-            _run.Report(verification);
-        }
-
         IsTrusted = job.Consent is Consent.Request && job.Results.All(HasTrustedOutput);
         return _context.Store.Write(transaction => job.ToJob(transaction.Undos));
     }
 
+    /// <summary>Records each step as a target, from which the gate derives the job's result and headline.</summary>
+    private void RecordSteps(StoredJob job)
+    {
+        var labels = job.Steps.Select((_, index) => $"Step {index + 1}").ToList();
+        _run.Expect("Completed", "step", labels);
+        foreach (var (index, result) in job.Results.Index())
+        {
+            _run.Begin(labels[index]);
+            if (result is { State: JobStepState.Completed, Verification: { } verification } && !IsOutdated(job, index))
+            {
+                _run.Report(verification);
+            }
+
+            _run.Record(new(labels[index], GetOutcome(result), null));
+        }
+    }
+
+    /// <summary>Whether a step was verified in a state that a later step has changed again.</summary>
+    private static bool IsOutdated(StoredJob job, int index) =>
+        job.Results[index].Verification?.State is VerificationState.Verified
+        && job.Steps.Zip(job.Results)
+            .Skip(index + 1)
+            .Any(later =>
+                later.Second.Verification is not null && later.First.Changes.Intersect(job.Steps[index].Changes).Any()
+            );
+
+    private static TargetOutcome GetOutcome(StepResult result) =>
+        (result.State, result.Result) switch
+        {
+            (JobStepState.Skipped, _) or (_, RunResult.NothingToDo) => TargetOutcome.NothingToDo,
+            (JobStepState.Completed, _) => TargetOutcome.Done,
+            (JobStepState.Refused, _) => TargetOutcome.Skipped,
+            (JobStepState.Failed, RunResult.PartlyDone) => TargetOutcome.PartlyDone,
+            (JobStepState.Failed, RunResult.Undone) => TargetOutcome.Undone,
+            (JobStepState.Failed, _) => TargetOutcome.Failed,
+            _ => TargetOutcome.Unknown,
+        };
+
     private bool HasTrustedOutput(StepResult result) =>
         result.AuditId is not { } id
         || _context.Store.Write(transaction => transaction.Runs.Find(id)) is { } run
-            && (
-                _context.Catalogue.Find(run.Tool) is { Outside: false }
-                || !ToolInvoker.ToOutcome(run, progress: null).MayContainUntrustedText()
-            );
+            && (_context.Catalogue.Find(run.Tool) is { Outside: false } || !run.ToOutcome().MayContainUntrustedText());
 
     private async Task<StoredJob> RunStepsAsync(
         Func<Job, int, CancellationToken, Task> beforeStep,

@@ -137,9 +137,7 @@ internal sealed class JobStepRunner
 
         var isKnown =
             run.State is RunState.Failed || (run.State is RunState.Completed && (endsWithTask || !run.IsReconciled));
-        var result = isKnown
-            ? ToResult(ToolInvoker.ToOutcome(run, progress: null))
-            : new(JobStepState.Unknown, id, "It is not repeated.", null);
+        var result = isKnown ? ToResult(run.ToOutcome()) : new(JobStepState.Unknown, id, "It is not repeated.", null);
         if (result.State is not JobStepState.Completed)
         {
             result = result with { Detail = $"{Restarted} {result.Detail}" };
@@ -311,11 +309,14 @@ internal sealed class JobStepRunner
             var failure = _context.Host.FindFailure(completed.Output);
             return failure is null
                 ? new(JobStepState.Completed, outcome.AuditId, null, outcome.Verification)
+                {
+                    Result = outcome.Summary?.Result,
+                }
                 : new(JobStepState.Failed, outcome.AuditId, Sanitize(failure), null);
         }
 
         var failed = state is RunState.Failed ? JobStepState.Failed : JobStepState.Unknown;
-        return new(failed, outcome.AuditId, Sanitize(text), outcome.Verification);
+        return new(failed, outcome.AuditId, Sanitize(text), outcome.Verification) { Result = outcome.Summary?.Result };
     }
 
     private Task<StoredJob> FinishAsync(

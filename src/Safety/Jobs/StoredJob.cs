@@ -91,6 +91,7 @@ internal sealed record StoredJob
             AuditId = result?.AuditId,
             Detail = result?.Detail,
             Verification = result?.Verification,
+            Result = result?.Result,
         };
 }
 
@@ -149,6 +150,10 @@ internal sealed record ApprovedTarget(
 
 internal sealed record StepResult(JobStepState State, string? AuditId, string? Detail, Verification? Verification)
 {
+    /// <summary>The result in the summary of the step's run, if it has one.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RunResult? Result { get; init; }
+
     [JsonIgnore]
     public bool HasFailed => State is JobStepState.Refused or JobStepState.Failed or JobStepState.Unknown;
 

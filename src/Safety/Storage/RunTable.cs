@@ -4,49 +4,6 @@ using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Safety;
 
-/// <summary>A stored run of a tool above GREEN, with its outcome if known.</summary>
-internal sealed record StoredRun
-{
-    public required string AuditId { get; init; }
-    public required RunState State { get; init; }
-    public required string Tool { get; init; }
-
-    /// <summary>The redacted arguments.</summary>
-    public required string Arguments { get; init; }
-    public required string Targets { get; init; }
-    public required string Kind { get; init; }
-    public required string Actor { get; init; }
-    public required string Channel { get; init; }
-    public required Tier Tier { get; init; }
-    public required Verdict Verdict { get; init; }
-    public required string? Approval { get; init; }
-    public required string Digest { get; init; }
-    public required DateTimeOffset At { get; init; }
-    public string? Upid { get; init; }
-    public string? Text { get; init; }
-
-    /// <summary>The name of the snapshot taken before the run.</summary>
-    public string? Snapshot { get; init; }
-
-    /// <summary>Whether the text is complete JSON.</summary>
-    public bool IsJson { get; init; }
-
-    /// <summary>Whether the text is known to contain no untrusted text.</summary>
-    public bool IsTrusted { get; init; }
-
-    public Verification? Verification { get; init; }
-
-    public RunEnding? Ending { get; init; }
-
-    public bool IsReconciled { get; init; }
-
-    /// <summary>The ID of the job that the run is, or is a step of. Null for other runs.</summary>
-    public string? Job { get; init; }
-
-    /// <summary>The audit ID of the run that a new run reverses, or null. It is stored with that run.</summary>
-    public string? Reverses { get; init; }
-}
-
 internal sealed class RunTable(StatementCache sql)
 {
     private const string Columns =
@@ -60,7 +17,14 @@ internal sealed class RunTable(StatementCache sql)
         (SELECT p.text FROM audit a JOIN supplemented_payloads p ON p.seq = a.seq
             WHERE a.id = runs.audit AND a.part = {(int)AuditPart.Outcome} AND json_valid(p.text)
             ORDER BY a.seq DESC LIMIT 1),
-        EXISTS (SELECT 1 FROM audit a WHERE a.id = runs.audit AND a.part = {(int)AuditPart.Reconciled})
+        EXISTS (SELECT 1 FROM audit a WHERE a.id = runs.audit AND a.part = {(int)AuditPart.Reconciled}),
+        (SELECT p.text FROM audit a JOIN payloads p ON p.seq = a.seq
+            WHERE a.id = runs.audit AND a.part IN ({(int)AuditPart.Outcome}, {(int)AuditPart.Reconciled})
+                AND json_valid(p.text)
+            ORDER BY a.seq DESC LIMIT 1),
+        CASE WHEN state = {(int)RunState.Failed} THEN undo END,
+        (SELECT coalesce(later.job, later.audit) FROM runs later
+            WHERE later.audit = runs.undone_by AND later.state = {(int)RunState.Completed})
         """
     );
 
@@ -177,6 +141,11 @@ internal sealed class RunTable(StatementCache sql)
                     ?.AsStored((RunState)row.GetInt32(1) is RunState.Completed),
             Ending = ReadEnding(row.IsDBNull(21) ? null : row.GetString(21), row.IsDBNull(15) ? "" : row.GetString(15)),
             IsReconciled = row.GetInt32(22) != 0,
+            Summary = row.IsDBNull(23) ? null : RunSummary.Read(JsonNode.Parse(row.GetString(23)) as JsonObject),
+            PartialUndo = row.IsDBNull(24)
+                ? null
+                : JsonSerializer.Deserialize(row.GetString(24), SafetyJson.Default.StoredUndo)?.Call,
+            UndoneBy = row.IsDBNull(25) ? null : row.GetString(25),
             Job = row.IsDBNull(20) ? null : row.GetString(20),
         };
 
