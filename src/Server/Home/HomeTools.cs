@@ -360,12 +360,12 @@ internal sealed class HomeTools(
         List<Change> changes = [];
         if (mode is not null)
         {
-            changes.Add(new("mode", current.State, mode));
+            changes.Add(new("Mode", current.State, mode));
         }
 
         if (temperature is { } requested)
         {
-            changes.Add(new("temperature", FormatTemperature(current.Climate?.Target), FormatTemperature(requested)));
+            changes.Add(new("Temperature", FormatTemperature(current.Climate?.Target), FormatTemperature(requested)));
         }
 
         return new()
@@ -403,7 +403,7 @@ internal sealed class HomeTools(
     {
         var (exposed, current) = ResolveEntity(door, "lock");
         return current.State == targetState
-            ? throw new WrongStateException($"{exposed.Name} is already {targetState}.")
+            ? throw StateErrors.AlreadyDone($"{exposed.Name} is already {targetState}.")
             : new()
             {
                 Summary = $"{verb} {exposed.Name}.",

@@ -15,6 +15,9 @@ namespace Jarvis.Server.Mcp;
 /// </summary>
 internal static class McpResults
 {
+    /// <summary>The output of a tool that returns no value.</summary>
+    private const string NoResult = "null";
+
     private static readonly string[] Outcomes = ["completed", "failed", "refused", "waiting", "running", "unknown"];
 
     /// <summary>Returns the output schema of a tool, which describes the result of <see cref="Create"/>.</summary>
@@ -33,6 +36,7 @@ internal static class McpResults
         if (tool.Tier > Tier.Green)
         {
             properties["approval"] = new JsonObject { ["type"] = "object" };
+            properties["summary"] = new JsonObject { ["type"] = "object" };
             var states = Enum.GetValues<VerificationState>().Select(state => JsonValue.Create(GetName(state)));
             properties["verification"] = new JsonObject
             {
@@ -66,14 +70,16 @@ internal static class McpResults
     {
         var (name, text) = outcome switch
         {
+            ToolOutcome.Completed { Output.Text: NoResult, Summary: { } only } => ("completed", only.Describe()),
             ToolOutcome.Completed done => ("completed", done.Output.Text),
-            ToolOutcome.Failed failed => ("failed", failed.Why),
+            ToolOutcome.Failed failed => ("failed", outcome.Summary?.Explain(failed.Why) ?? failed.Why),
             ToolOutcome.Waiting waiting => ("waiting", McpApprovalFormatter.FormatRequest(waiting.Approval, baseUrl)),
             ToolOutcome.Running => ("running", $"Still running. {McpOutcomeWaiter.DescribeCall(outcome.AuditId)}"),
             ToolOutcome.Unknown unknown => (
                 "unknown",
-                $"The result is unknown, and the call will not be retried: {unknown.Why}"
+                $"The result is unknown, and the call will not be retried: {outcome.Summary?.Explain(unknown.Why) ?? unknown.Why}"
             ),
+            { Summary: { } nothingToDo } => ("refused", $"{nothingToDo.Headline}."),
             _ => ("refused", $"{outcome.Verdict.Name}: {outcome.Verdict.Why}"),
         };
         var fields = new JsonObject { ["outcome"] = name, ["auditId"] = outcome.AuditId };
@@ -124,6 +130,19 @@ internal static class McpResults
         [
             new TextContentBlock { Text = isUntrusted ? turn.Wrap(tool?.Name ?? "a plan", text) : text },
         ];
+        if (outcome.Summary is { } summary)
+        {
+            fields["summary"] = CreateSummary(summary);
+            if (
+                outcome is ToolOutcome.Completed { Output.Text: not NoResult }
+                && !summary.MatchesRequest()
+                && summary.Headline is { } headline
+            )
+            {
+                content.Add(new TextContentBlock { Text = $"{headline}." });
+            }
+        }
+
         if (outcome.Verification is { } verification)
         {
             fields["verification"] = new JsonObject
@@ -144,7 +163,7 @@ internal static class McpResults
         {
             Content = content,
             StructuredContent = JsonSerializer.SerializeToElement<JsonNode>(fields),
-            IsError = outcome is ToolOutcome.Failed or ToolOutcome.Refused or ToolOutcome.Unknown,
+            IsError = outcome is ToolOutcome.Failed or ToolOutcome.Refused { Summary: null } or ToolOutcome.Unknown,
         };
     }
 
@@ -183,5 +202,27 @@ internal static class McpResults
     public static CallToolResult CreateError(string reason) =>
         new() { Content = [new TextContentBlock { Text = reason }], IsError = true };
 
-    private static string GetName(VerificationState state) => JsonNamingPolicy.CamelCase.ConvertName($"{state}");
+    private static JsonObject CreateSummary(RunSummary summary)
+    {
+        var targets = summary.Targets.Select(target => new JsonObject
+        {
+            ["target"] = target.Target,
+            ["outcome"] = GetName(target.Outcome),
+            ["detail"] = target.Detail,
+        });
+        var fields = new JsonObject
+        {
+            ["result"] = GetName(summary.Result),
+            ["headline"] = summary.Headline,
+            ["targets"] = new JsonArray([.. targets]),
+        };
+        if (summary.OmittedTargets > 0)
+        {
+            fields["omittedTargets"] = summary.OmittedTargets;
+        }
+
+        return fields;
+    }
+
+    private static string GetName(Enum value) => JsonNamingPolicy.CamelCase.ConvertName($"{value}");
 }

@@ -7,13 +7,35 @@ namespace Jarvis.Server.Tests.Consistency;
 /// <summary>Each action in the audit log has exactly one Activity row, which names its user.</summary>
 internal static class ActivityChecks
 {
-    private static readonly string[] RunResults = ["succeeded", "failed", "unknown", "running"];
+    /// <summary>The status of an Activity row for each result of a run.</summary>
+    private static readonly Dictionary<RunResult, string> Statuses = new()
+    {
+        [RunResult.Done] = "done",
+        [RunResult.PartlyDone] = "partlyDone",
+        [RunResult.NothingToDo] = "nothingToDo",
+        [RunResult.Failed] = "failed",
+        [RunResult.Undone] = "undone",
+        [RunResult.Unknown] = "unknown",
+    };
+
+    private static readonly string[] RunResults =
+    [
+        "succeeded",
+        "failed",
+        "unknown",
+        "running",
+        "partlyDone",
+        "nothingToDo",
+        "undone",
+    ];
     private static readonly string[] StateChanges = ["guest.started", "guest.stopped", "guest.migrated"];
 
     public static async Task<IEnumerable<string>> CheckAsync(ConsistencyWorld world, List<string> texts)
     {
         var actions = (await world.ListAsync("/api/audit/actions?limit=1000")).Where(action =>
-            action.GetText("tool") is not "" && RunResults.Contains(action.GetText("result"))
+            action.GetText("tool") is not ""
+            && RunResults.Contains(action.GetText("result"))
+            && action.GetText("verdict") is not "DENY_STATE"
         );
         var rows = await world.ListAsync("/api/activity?limit=1000");
         texts.AddRange(rows.Select(row => $"{row.GetText("text")} {row.GetText("note")}"));
@@ -39,6 +61,8 @@ internal static class ActivityChecks
             }
         }
 
+        errors.AddRange(CheckStatuses(world, rows));
+
         // Without a fault, only an action changes a guest's state, so the change belongs to the action's row.
         var changes = (await world.ListAsync("/api/events?type=guest&limit=1000"))
             .Where(row => StateChanges.Contains(row.GetText("type")) && !world.Faulted.Contains(row.GetText("target")!))
@@ -62,6 +86,17 @@ internal static class ActivityChecks
 
         static bool IsOutsideScope(string target) =>
             target.Split('/') is ["ups" or "pbs", ..] or ["guest", not ("100" or "102")];
+    }
+
+    /// <summary>A row has the result of its run.</summary>
+    private static IEnumerable<string> CheckStatuses(ConsistencyWorld world, List<JsonElement> rows)
+    {
+        var invoker = world.Rig.Cluster.Server.Services.GetRequiredService<SafetyKernel>().Invoker;
+        return from row in rows
+            where row.GetText("auditId") is not null && row.GetText("status") is not ("running" or "cancelled")
+            let result = invoker.Find(row.GetText("auditId")!)?.Result
+            where result is not null && row.GetText("status") != Statuses[result.Value]
+            select $"a run that ended as {result} has the Activity row: {row.GetText("status")}, {row.GetText("text")}";
     }
 
     /// <summary>The steps of a job share its row.</summary>

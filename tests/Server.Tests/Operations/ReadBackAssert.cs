@@ -29,9 +29,10 @@ internal static class ReadBackAssert
         }
 
         var tool = kernel.Invoker.Catalogue.Find(row.Tool)!;
+        var hadNothingToDo = kernel.Invoker.Find(auditId)!.Result is RunResult.NothingToDo;
         var expected = tool.ReadBack?.Kind switch
         {
-            ReadBackKind.ReadBack when state is null && tool.MayChangeNothing => null,
+            ReadBackKind.ReadBack when state is null && (tool.MayChangeNothing || hadNothingToDo) => null,
             ReadBackKind.ReadBack => "verified",
             ReadBackKind.NoReadBack => "unverifiable",
             _ => null,

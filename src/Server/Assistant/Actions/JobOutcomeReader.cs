@@ -55,8 +55,7 @@ internal sealed class JobOutcomeReader(SafetyKernel kernel)
                 step.State switch
                 {
                     JobStepState.Pending => CreateAnswer(step, ActionSequence.SkippedVerdict) with { Text = reason },
-                    JobStepState.Skipped => CreateAnswer(step, stateRefusal) with { IsNeedless = true },
-                    JobStepState.Refused => CreateAnswer(step, stateRefusal),
+                    JobStepState.Skipped or JobStepState.Refused => CreateAnswer(step, stateRefusal),
                     _ => FindOutput(step) ?? CreateAnswer(step, answer.Verdict),
                 }
             ),
@@ -92,6 +91,7 @@ internal sealed class JobOutcomeReader(SafetyKernel kernel)
             IsError = answer.IsError,
             AuditId = step.AuditId,
             Verification = step.Verification?.State,
+            Result = answer.Summary?.Result,
         };
         return new(step.State, call, FindOutput(step) ?? answer);
     }
@@ -112,6 +112,15 @@ internal sealed class JobOutcomeReader(SafetyKernel kernel)
             Tier = kernel.Invoker.Catalogue.Find(step.Tool)?.Tier,
             Text = step.Detail,
             Verification = step.Verification,
+            Summary = FindSummary(step),
+        };
+
+    private RunSummary? FindSummary(JobStep step) =>
+        step switch
+        {
+            { State: JobStepState.Skipped } => RunSummary.NothingToDo(step.Detail),
+            { Result: not null, AuditId: { } id } => kernel.Invoker.Find(id)?.Summary,
+            _ => null,
         };
 
     // A command with a non-zero exit code fails its step, and still has an output.

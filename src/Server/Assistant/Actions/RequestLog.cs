@@ -62,6 +62,8 @@ internal static class RequestLog
     private static string GetLabel(ChatToolLine call) =>
         call.Status switch
         {
+            _ when call.Result is RunResult.NothingToDo => "Nothing to do",
+            _ when call.Result is RunResult.PartlyDone => "Partly done",
             ToolStatus.Completed when call.Verification is VerificationState.Verified => "Done and verified",
             ToolStatus.Completed when call.Verification is VerificationState.NotConfirmed => "Ran, but not confirmed",
             ToolStatus.Completed => "Ran, not verified",

@@ -46,6 +46,7 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
         var description = CreatePhrase(call ?? new(answer.Tool, []), isProposal: false);
         return answer.Status switch
         {
+            _ when answer.Headline is { } headline => $"{headline}.{answer.VerificationNote}",
             ToolStatus.Completed when answer.IsUnconfirmed => $"Tried to {description}.{answer.VerificationNote}",
             ToolStatus.Completed when answer.Tool is "remember" or "forget" => MemoryFormatter.DescribeMemoryChange(
                 answer,
@@ -65,6 +66,8 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
             ToolStatus.Refused when answer.Verdict is "DENY_STATE" =>
                 $"Not run: {description}. {answer.Text}{GetSnapshotHint(answer)}",
             ToolStatus.Unknown => $"The outcome of “{description}” is unknown: {answer.Text}",
+            ToolStatus.Failed when answer.Summary?.Result is RunResult.PartlyDone or RunResult.Undone =>
+                $"{answer.FailureLabel}: {description}. {answer.Text}",
             ToolStatus.Failed when answer.IsUnconfirmed => $"Failed to {description}. {answer.Text}",
             ToolStatus.Failed => $"Failed to {description}: {answer.Text}",
             _ => $"I was not allowed to {description}: {answer.Text}{GetInclusionHint(answer)}",
@@ -125,6 +128,11 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
         if (answer.Tool is "create_snapshot" && answer.Result?.ReadString("name") is { } name)
         {
             return name == call?.Arguments["name"]?.ToString() ? "" : $" The snapshot is called {name}.";
+        }
+
+        if (answer.Tool is "set_reminder")
+        {
+            return $" {answer.Result?.ReadString("delivery")}".TrimEnd();
         }
 
         return DescribeUpgrade(answer) ?? (answer.Text is { Length: > 0 and < 400 } text ? $" {text}" : "");

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Loop;
@@ -19,7 +20,8 @@ public sealed record ChatToolLine(
     string? AuditId,
     string? ApprovalId,
     double? Milliseconds,
-    VerificationState? Verification = null
+    VerificationState? Verification = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] RunResult? Result = null
 )
 {
     /// <summary>Whether the call is still pending, so that its outcome is posted after the answer.</summary>
@@ -175,6 +177,7 @@ internal sealed class AnswerBuilder(ChatRun? run, TimeProvider time)
                         AuditId = finished.AuditId,
                         Milliseconds = finished.Milliseconds,
                         Verification = finished.Verification,
+                        Result = finished.Result,
                     }
                 );
                 break;

@@ -194,7 +194,7 @@ internal sealed partial class ChatOutcomeReporter(
             null
         );
         var description = approval.Plan.Summary.TrimEnd('.');
-        // An approved call starts immediately, or is refused because its targets have changed.
+        // An approved call starts immediately, or the gate refuses it.
         var startedAt = time.GetTimestamp();
         while (
             approval is { State: ApprovalState.Approved, Run: null } && time.GetElapsedTime(startedAt) < StartTimeout
@@ -212,6 +212,15 @@ internal sealed partial class ChatOutcomeReporter(
                 call,
                 endsRequest: true,
                 answer: CreateRefusal(approval, WithdrawnVerdict)
+            );
+        }
+        else if (approval.IsRefusedByGate)
+        {
+            await PostOutcomeAsync(
+                destination,
+                $"Approved, but not run: {description}. {approval.Reason}",
+                call,
+                answer: CreateRefusal(approval, Verdict.NameOf(VerdictCode.DenyState))
             );
         }
         else if (approval.State is ApprovalState.Denied)
@@ -301,6 +310,7 @@ internal sealed partial class ChatOutcomeReporter(
             AuditId = answer.AuditId,
             Milliseconds = null,
             Verification = answer.Verification?.State,
+            Result = answer.Summary?.Result,
         };
         var job = jobs.Find(call, destination.UserName);
         var calls = job?.Steps.Select(step => step.Call) ?? [call];

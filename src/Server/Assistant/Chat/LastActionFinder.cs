@@ -78,20 +78,21 @@ internal sealed class LastActionFinder(
             call.Name is JobTools.RunTool && auditId is not null
                 ? jobs.Find(auditId, new Caller.Model { User = userName, Role = Role.Viewer })?.Report
                 : null;
-        var undo = job is null ? FindUndoCall(auditId) : job.Undo;
+        var outcome = auditId is null ? null : kernel.Invoker.Find(auditId);
+        var undo = job is null ? FindUndoCall(outcome) : job.Undo;
         return new(call.Name, call.Args, actionHistory.Describe(call.Name, call.Args), status)
         {
             WasDenied = approval?.State is ApprovalState.Denied,
             MemoryId = call.Name is "remember" ? GetMemoryId(call, history) : null,
             Undo = undo is not null && IsOpenToChat(undo) ? new(undo.Tool, JsonObject.Create(undo.Args)!) : null,
             Job = job,
+            WasUndone = outcome?.UndoneBy is not null,
         };
     }
 
     /// <summary>Some results have the call that undoes them.</summary>
-    private UndoCall? FindUndoCall(string? auditId) =>
-        auditId is not null
-        && kernel.Invoker.Find(auditId) is ToolOutcome.Completed { Output: { IsJson: true } output }
+    private static UndoCall? FindUndoCall(ToolOutcome? outcome) =>
+        outcome is ToolOutcome.Completed { UndoneBy: null, Output: { IsJson: true } output }
         && JsonElement.Parse(output.Text).ReadElement("undo") is { } undo
         && undo.ReadString("tool") is { } tool
         && undo.ReadElement("args") is { } arguments

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Answers;
@@ -37,6 +38,11 @@ internal sealed class OutcomeDescriber(SafetyKernel kernel, ActionHistoryRecorde
         var headline = job.Steps.Any(step => step.Answer.IsUnconfirmed)
             ? "The job ran to its end, but not every step is confirmed."
             : "The job is complete.";
+        if (job.Steps.All(step => step.Answer.IsNeedless))
+        {
+            headline = "The job had nothing to do.";
+        }
+
         var spokenText = headline;
         if (stoppedAt < steps.Count)
         {
@@ -64,7 +70,7 @@ internal sealed class OutcomeDescriber(SafetyKernel kernel, ActionHistoryRecorde
     {
         var (call, answer) = step;
         var args = AgentLoop.GetDisplayArguments(call);
-        if (answer.Succeeded && !answer.IsUnconfirmed && actionHistory.DescribeCompleted(call.Name, args) is { } done)
+        if (DescribeSuccess(call.Name, args, answer) is { } done)
         {
             return $"{done}.{answer.VerificationNote}";
         }
@@ -77,7 +83,7 @@ internal sealed class OutcomeDescriber(SafetyKernel kernel, ActionHistoryRecorde
             ToolStatus.Refused => "Not run",
             ToolStatus.Unknown => "Result unknown",
             ToolStatus.Completed when answer.IsUnconfirmed => "Not confirmed",
-            _ => answer.Succeeded ? "Done" : "Failed",
+            _ => answer.Succeeded ? "Done" : answer.FailureLabel,
         };
         return $"{label}: {actionHistory.Describe(call.Name, args)}.";
     }
@@ -103,14 +109,13 @@ internal sealed class OutcomeDescriber(SafetyKernel kernel, ActionHistoryRecorde
             {
                 ToolStatus.Completed when answer.IsUnconfirmed => "Ran",
                 ToolStatus.Completed => "Done",
-                ToolStatus.Failed => "Failed",
+                ToolStatus.Failed => answer.FailureLabel,
                 ToolStatus.Unknown => "Result unknown",
                 _ => "Refused",
             };
         var details = FormatDetails(answer, command, outputLength);
         var verificationNote = command?.Failure is null ? answer.VerificationNote : "";
-        var completed =
-            answer.Succeeded && !answer.IsUnconfirmed ? actionHistory.DescribeCompleted(call.Name, call.Args) : null;
+        var completed = DescribeSuccess(call.Name, call.Args, answer);
         var headline = completed ?? $"{statusText}: {planSummary?.TrimEnd('.') ?? actionName}";
         var quotesOutput =
             answer.IsUnconfirmed
@@ -125,12 +130,17 @@ internal sealed class OutcomeDescriber(SafetyKernel kernel, ActionHistoryRecorde
         );
     }
 
+    /// <summary>Returns what a call did, in the past tense. Null unless it is known to have succeeded.</summary>
+    private string? DescribeSuccess(string tool, JsonElement args, ToolAnswer answer) =>
+        answer.Headline
+        ?? (answer.Succeeded && !answer.IsUnconfirmed ? actionHistory.DescribeCompleted(tool, args) : null);
+
     /// <summary>Returns the error of a failed call, or the output of a command, image analysis or upgrade.</summary>
     private static string FormatDetails(ToolAnswer answer, ToolCommandResult? command, int outputLength)
     {
         if (answer.Status is not ToolStatus.Completed)
         {
-            return FormatReason(answer.Text);
+            return answer.IsNeedless ? "" : FormatReason(answer.Text);
         }
 
         if (command is not null)

@@ -278,7 +278,8 @@ internal sealed class AgentLoop(
                 : null,
             answer.AuditId,
             Math.Round(elapsed.TotalMilliseconds, 1),
-            answer.Verification?.State
+            answer.Verification?.State,
+            answer.Summary?.Result
         );
 
     /// <summary>Returns the arguments of a call for display, or an empty object if they cannot be parsed.</summary>

@@ -75,7 +75,7 @@ internal sealed class JobCombiner(SafetyKernel kernel, ActionHistoryRecorder act
     {
         if (!request.StartsAtOnce)
         {
-            return [(request, answer with { IsNeedless = request.IsNeedless })];
+            return [(request, answer)];
         }
 
         var answers =
@@ -104,10 +104,10 @@ internal sealed class JobCombiner(SafetyKernel kernel, ActionHistoryRecorder act
             {
                 obstacles.Add(request);
             }
-            else if (!needsApproval && preview is { IsAlreadyDone: true, Plan.Tier: > Tier.Yellow })
+            else if (!needsApproval && preview is { Verdict.Cause: CauseCode.NothingToDo, Plan.Tier: > Tier.Yellow })
             {
                 // As a step, it would make the others wait for an approval.
-                refused.Add(request with { IsRefused = true, IsNeedless = true });
+                refused.Add(request with { IsRefused = true });
             }
             else if (CanRun(preview.Verdict) || await CanRunAfterStepsAsync(request))
             {

@@ -15,7 +15,4 @@ internal sealed record RequestedCall(FunctionCallContent Call, bool HasDuplicate
 
     /// <summary>Whether a dry run has shown that the gate refuses the call, whatever the earlier calls do.</summary>
     public bool IsRefused { get; init; }
-
-    /// <inheritdoc cref="ToolAnswer.IsNeedless"/>
-    public bool IsNeedless { get; init; }
 }

@@ -48,13 +48,28 @@ public sealed record ToolAnswer
 
     internal CauseCode? Cause { get; init; }
 
-    /// <summary>Whether the call was refused only because its result already holds.</summary>
-    internal bool IsNeedless { get; init; }
+    internal RunSummary? Summary { get; init; }
+
+    /// <summary>Whether the call changed nothing, because its result already held.</summary>
+    internal bool IsNeedless => Summary?.Result is RunResult.NothingToDo;
+
+    /// <summary>Replaces the request in the report of a call that succeeded, but did less than the request says.</summary>
+    internal string? Headline =>
+        IsError || IsUnconfirmed || Summary?.MatchesRequest() is not false ? null : Summary.Headline;
+
+    /// <summary>How a call that did not succeed ended, as the start of a sentence.</summary>
+    internal string FailureLabel =>
+        Summary?.Result switch
+        {
+            RunResult.PartlyDone => "Partly done",
+            RunResult.Undone => "Rolled back",
+            _ => "Failed",
+        };
 
     /// <summary>The title of the job that replaces the call, or null.</summary>
     internal string? JobTitle { get; init; }
 
-    public bool IsError => Status is ToolStatus.Failed or ToolStatus.Refused or ToolStatus.Unknown;
+    public bool IsError => Status is ToolStatus.Failed or ToolStatus.Refused or ToolStatus.Unknown && !IsNeedless;
 
     /// <summary>The type from which <see cref="Result"/> was serialized, which declares the units of its numbers.</summary>
     internal Type? ResultType { get; init; }
@@ -84,6 +99,7 @@ public sealed record ToolAnswer
             Tier = tier,
             Verification = outcome.Verification,
             Cause = outcome.Cause,
+            Summary = outcome.Summary,
         };
         return outcome switch
         {
@@ -95,7 +111,7 @@ public sealed record ToolAnswer
                 ContinuationHandle = output.Handle,
                 IsUntrusted = outcome.MayContainUntrustedText(),
             },
-            ToolOutcome.Failed failed => answer with { Status = ToolStatus.Failed, Text = failed.Why },
+            ToolOutcome.Failed failed => answer with { Status = ToolStatus.Failed, Text = Explain(failed.Why) },
             ToolOutcome.Waiting waiting => answer with
             {
                 Status = ToolStatus.AwaitingApproval,
@@ -104,8 +120,10 @@ public sealed record ToolAnswer
                 Tier = waiting.Approval.Tier,
             },
             ToolOutcome.Running running => answer with { Status = ToolStatus.Running, Text = running.Progress?.Text },
-            ToolOutcome.Unknown unknown => answer with { Status = ToolStatus.Unknown, Text = unknown.Why },
+            ToolOutcome.Unknown unknown => answer with { Status = ToolStatus.Unknown, Text = Explain(unknown.Why) },
             _ => answer with { Text = outcome.Verdict.Why },
         };
+
+        string Explain(string error) => outcome.Summary?.Explain(error) ?? error;
     }
 }

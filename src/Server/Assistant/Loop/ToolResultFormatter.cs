@@ -90,6 +90,8 @@ internal static class ToolResultFormatter
             callId,
             call?.Status switch
             {
+                _ when call?.Result is RunResult.NothingToDo => "There was nothing to do.",
+                _ when call?.Result is RunResult.PartlyDone => "The call is only partly done.",
                 ToolStatus.Completed when call.Tier is Tier.Green =>
                     "The read completed, but its result was not stored.",
                 ToolStatus.Completed when call.Verification is VerificationState.NotConfirmed =>
@@ -112,6 +114,13 @@ internal static class ToolResultFormatter
         var text = result is { } json ? ResultShaper.Shape(json, keepsAllRows: !isRead) : new(answer.Text ?? "");
         var isComplete = result is not null && text.Text.Length <= MaxStoredLength;
         text = text with { Text = text.GetHead(MaxStoredLength) };
+        // A tool with several targets can leave its whole report to the summary.
+        var isSummaryOnly = answer.Summary is not null && result?.ValueKind is JsonValueKind.Null;
+        if (isSummaryOnly)
+        {
+            text = new(answer.Summary!.Describe());
+        }
+
         if (text.Text.Length == 0)
         {
             text = new(isRead ? "No results." : "Done.");
@@ -130,6 +139,11 @@ internal static class ToolResultFormatter
         if (answer.ContinuationHandle is { } handle && !isComplete)
         {
             text = text.Append($"(truncated; read_more with handle {handle} returns the rest)");
+        }
+
+        if (answer.Headline is { } headline && !isSummaryOnly)
+        {
+            text = text.Prepend($"{headline}.");
         }
 
         return answer.Verification switch
@@ -151,8 +165,12 @@ internal static class ToolResultFormatter
             // Omit the last log line: it is untrusted text and says nothing about the result.
             ToolStatus.Running => "The call is still running. The operator will be told the result. Do not call again.",
             ToolStatus.Unknown => $"The result is unknown, and the call will not be retried. {reason}",
+            ToolStatus.Refused when answer.IsNeedless => $"{answer.Headline}.",
             ToolStatus.Refused when DeletionLink.Applies(answer.Tool) => $"{answer.Verdict}: {DeletionLink.ModelHint}",
             ToolStatus.Refused => $"{answer.Verdict}: {reason}",
+            _ when answer.Summary?.Result is RunResult.PartlyDone =>
+                $"The call is only partly done. Tell the user what is left: {reason}",
+            _ when answer.Summary?.Result is RunResult.Undone => $"The call failed and was rolled back: {reason}",
             _ => $"The call failed: {reason}",
         };
     }

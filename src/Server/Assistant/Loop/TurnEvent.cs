@@ -55,7 +55,8 @@ public abstract record TurnEvent
         string? Summary,
         string AuditId,
         double Milliseconds,
-        VerificationState? Verification = null
+        VerificationState? Verification = null,
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] RunResult? Result = null
     ) : TurnEvent;
 
     public sealed record ApprovalNeeded(

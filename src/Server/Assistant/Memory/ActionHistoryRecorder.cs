@@ -55,9 +55,12 @@ internal sealed partial class ActionHistoryRecorder(
             return;
         }
 
+        var outcome = auditId is null ? null : kernel.Invoker.Find(auditId);
         var statusText = status switch
         {
-            ToolStatus.Completed when HasCommandFailed(tool, auditId) => "failed",
+            _ when outcome?.Result is RunResult.NothingToDo => "nothing to do",
+            _ when outcome?.Result is RunResult.PartlyDone => "partly done",
+            ToolStatus.Completed when HasCommandFailed(tool, outcome) => "failed",
             ToolStatus.Completed when verification is VerificationState.NotConfirmed => "not confirmed",
             ToolStatus.Completed => "done",
             ToolStatus.Failed => "failed",
@@ -112,10 +115,8 @@ internal sealed partial class ActionHistoryRecorder(
     private CallDescriber CreateDescriber() => new([.. clusters.All.Select(cluster => cluster.Current.View)]);
 
     // The call of a command completes whatever its exit code is.
-    private bool HasCommandFailed(string tool, string? auditId) =>
-        auditId is not null
-        && kernel.Invoker.Find(auditId) is { } outcome
-        && ToolAnswer.FromOutcome(outcome, tool, null).Command?.Failure is not null;
+    private static bool HasCommandFailed(string tool, ToolOutcome? outcome) =>
+        outcome is not null && ToolAnswer.FromOutcome(outcome, tool, null).Command?.Failure is not null;
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Cannot save a memory of the {Tool} call: {Reason}")]
     private partial void LogRecordFailed(string tool, string reason);

@@ -28,6 +28,13 @@ public sealed record JobReport(
     IReadOnlyList<JobStepReport> Steps
 )
 {
+    /// <summary>
+    /// How the job ended, or <c>undone</c> once its undo has completed. The output of <c>run_job</c> leaves it to the
+    /// call's summary.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RunResult? Result { get; init; }
+
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? StopReason { get; init; }
 

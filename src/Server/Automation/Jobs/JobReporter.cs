@@ -38,7 +38,7 @@ internal sealed class JobReporter(Func<SafetyKernel> getKernel, JobUndoPlanner u
             _ => JobStatus.Stopped,
         };
         return new(
-            Create(outcome?.CancelledBy is { } actor ? NameActor(job, actor) : job, status),
+            Create(outcome?.CancelledBy is { } actor ? NameActor(job, actor) : job, status, outcome?.Result),
             JsonElement.Parse(job.Arguments)
         )
         {
@@ -51,7 +51,7 @@ internal sealed class JobReporter(Func<SafetyKernel> getKernel, JobUndoPlanner u
             && clusters.Find(target.Cluster)?.Ledger.WasReplacedSince(vmid, job.StartedAt) is true;
     }
 
-    public JobReport Create(Job job, JobStatus status)
+    public JobReport Create(Job job, JobStatus status, RunResult? result = null)
     {
         var invoker = getKernel().Invoker;
         var title = (string)JsonNode.Parse(job.Arguments)!["title"]!;
@@ -63,6 +63,8 @@ internal sealed class JobReporter(Func<SafetyKernel> getKernel, JobUndoPlanner u
         var undo = undoPlanner.Plan(title, [.. job.Steps.Select(ToUndoStep)]);
         var undoRuns = job.Steps.Select(step => step.UndoneBy).OfType<string>().Distinct().ToList();
         var isBeingUndone = undoRuns.Exists(id => invoker.Find(id) is ToolOutcome.Running);
+        var isUndone =
+            undo.Call is null && !isBeingUndone && undoRuns.Exists(id => invoker.Find(id) is ToolOutcome.Completed);
         var isUnrecorded = job.Steps.Zip(outputs).Any(step => step.First.Undo is null && HasUndoCall(step.Second));
         var noUndoReason = undo.Call switch
         {
@@ -81,6 +83,7 @@ internal sealed class JobReporter(Func<SafetyKernel> getKernel, JobUndoPlanner u
         var hasEnded = status is not JobStatus.Running;
         return new(job.Id, PlainText.Shown(title, JobTools.MaxTitleLength * 2), status, job.StartedAt, [.. steps])
         {
+            Result = isUndone ? RunResult.Undone : result,
             StopReason =
                 status is JobStatus.Stopped
                     ? job.StopReason ?? "Jarvis restarted, and could not continue the job."
@@ -114,7 +117,13 @@ internal sealed class JobReporter(Func<SafetyKernel> getKernel, JobUndoPlanner u
     private static JobStepReport CreateStep(JobStep step, int number, ToolOutput? output, JobStatus status)
     {
         var isAbandoned = step.State is JobStepState.Running && status is not JobStatus.Running;
-        return new(number, step.Tool, step.Summary, isAbandoned ? JobStepState.Unknown : step.State)
+        var state = step switch
+        {
+            _ when isAbandoned => JobStepState.Unknown,
+            { Result: RunResult.NothingToDo } => JobStepState.Skipped,
+            _ => step.State,
+        };
+        return new(number, step.Tool, step.Summary, state)
         {
             Error = step.Detail,
             Verification = step.Verification,

@@ -47,6 +47,7 @@ internal sealed class JobTools(JobReporter reporter, LongRunTracker runs, LiveCl
     [ReadBack("each step's own read-back", MayChangeNothing = true)]
     [Phrase(
         "{own}run the job “{title}”",
+        "{undo}undo a job[ on {targets}]",
         "run a job of {steps:count} steps[ on {targets}]",
         "run a job[ on {targets}]"
     )]

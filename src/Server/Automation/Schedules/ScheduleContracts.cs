@@ -91,6 +91,8 @@ public enum ScheduleRunStatus
     Refused,
     Missed,
     Unknown,
+    PartlyDone,
+    NothingToDo,
 }
 
 public sealed record ScheduleUpdateRequest([property: JsonRequired] bool Paused);

@@ -94,6 +94,14 @@ internal sealed partial class ScheduleRunRecorder(
                 ScheduleRunStatus.Failed,
                 failure
             ),
+            { Summary: { Result: RunResult.NothingToDo } summary } => (
+                ScheduleRunStatus.NothingToDo,
+                $"{summary.Headline}."
+            ),
+            ToolOutcome.Failed { Summary: { Result: RunResult.PartlyDone } summary } failed => (
+                ScheduleRunStatus.PartlyDone,
+                summary.Explain(failed.Why)
+            ),
             // The gate reads nothing back after a restart, but it has seen the Proxmox task succeed.
             ToolOutcome.Completed
             {
@@ -158,12 +166,17 @@ internal sealed partial class ScheduleRunRecorder(
         var (type, summary) = run.Status switch
         {
             ScheduleRunStatus.Succeeded => ("schedule.succeeded", $"{subject} succeeded."),
+            ScheduleRunStatus.NothingToDo => ("schedule.succeeded", $"{subject} had nothing to do."),
+            ScheduleRunStatus.PartlyDone => (
+                "schedule.failed",
+                $"{subject} is only partly done. See Automation → Runs."
+            ),
             ScheduleRunStatus.Missed => ("schedule.missed", $"{subject} was missed. {run.Message}"),
             ScheduleRunStatus.Refused => ("schedule.refused", $"{subject} was refused. {run.Message}"),
             ScheduleRunStatus.Failed => ("schedule.failed", $"{subject} failed. See Automation → Runs."),
             _ => ("schedule.unknown", $"{subject} has an unknown outcome. See Automation → Runs."),
         };
-        var isProblem = run.Status is ScheduleRunStatus.Succeeded ? await HasNewWarningAsync(run) : !pending.IsExpected;
+        var isProblem = !pending.IsExpected && await HasNewProblemAsync(run);
         try
         {
             await events.AppendAsync(
@@ -186,13 +199,19 @@ internal sealed partial class ScheduleRunRecorder(
         }
     }
 
-    // Every run repeats its warning, but only the first one is notified.
-    private async Task<bool> HasNewWarningAsync(ScheduleRunEntity run)
+    // Every run repeats its warning, or the error of one broken target, but only the first one is notified.
+    private async Task<bool> HasNewProblemAsync(ScheduleRunEntity run)
     {
         try
         {
-            return run.Warning is not null
-                && run.Warning != await store.GetPreviousWarningAsync(run, CancellationToken.None);
+            return run.Status switch
+            {
+                ScheduleRunStatus.Succeeded or ScheduleRunStatus.NothingToDo => run.Warning is not null
+                    && run.Warning != await store.GetPreviousWarningAsync(run, CancellationToken.None),
+                ScheduleRunStatus.PartlyDone => run.Message
+                    != await store.GetPreviousMessageAsync(run, CancellationToken.None),
+                _ => true,
+            };
         }
         catch (DbException)
         {

@@ -297,7 +297,8 @@ internal sealed class ScheduleService(
     {
         // The error of a failed run can quote a command's output.
         var hidesError =
-            caller.Role < Role.Operator && run.Status is ScheduleRunStatus.Failed or ScheduleRunStatus.Unknown;
+            caller.Role < Role.Operator
+            && run.Status is ScheduleRunStatus.Failed or ScheduleRunStatus.PartlyDone or ScheduleRunStatus.Unknown;
         var message = $"{(hidesError ? null : run.Message)} {run.Warning}".Trim();
         return new(
             run.Id,

@@ -252,9 +252,25 @@ internal sealed class ScheduleStore(AppDb db)
             context =>
                 context
                     .Set<ScheduleRunEntity>()
-                    .Where(e => e.ScheduleId == scheduleId && e.Id < id && e.Status == ScheduleRunStatus.Succeeded)
+                    .Where(e => e.ScheduleId == scheduleId && e.Id < id)
+                    .Where(e => e.Status == ScheduleRunStatus.Succeeded || e.Status == ScheduleRunStatus.NothingToDo)
                     .OrderByDescending(e => e.Id)
                     .Select(e => e.Warning)
+                    .FirstOrDefault(),
+            cancellationToken
+        );
+    }
+
+    public Task<string?> GetPreviousMessageAsync(ScheduleRunEntity run, CancellationToken cancellationToken)
+    {
+        var (id, scheduleId) = (run.Id, run.ScheduleId);
+        return db.ReadAsync(
+            context =>
+                context
+                    .Set<ScheduleRunEntity>()
+                    .Where(e => e.ScheduleId == scheduleId && e.Id < id)
+                    .OrderByDescending(e => e.Id)
+                    .Select(e => e.Message)
                     .FirstOrDefault(),
             cancellationToken
         );

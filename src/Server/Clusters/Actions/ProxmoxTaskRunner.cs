@@ -103,6 +103,7 @@ internal sealed class ProxmoxTaskRunner(
             );
         }
 
+        var subject = ReadBacks.GetPowerSubject(handle);
         switch (report.Upid is { } upid ? Upid.Parse(upid).Type : null)
         {
             case "hastart":
@@ -113,23 +114,23 @@ internal sealed class ProxmoxTaskRunner(
                 break;
             case "qmreboot":
                 await WaitForRestartAsync(handle, operation, Upid.Parse(report.Upid!), run, cancellationToken);
-                await run.RequireAsync(async token =>
+                await run.RequireAsync(subject, async token =>
                     CheckRestart(handle, await handle.ReadStatusAsync(token), requestedAt)
                 );
                 break;
             case "vzreboot":
-                await run.RequireAsync(async token =>
+                await run.RequireAsync(subject, async token =>
                     CheckRestart(handle, await PublishStatusAsync(handle, token), requestedAt)
                 );
                 break;
             // A guest can crash right after it starts.
             case "qmstart" or "vzstart":
-                await run.RequireAsync(async token =>
+                await run.RequireAsync(subject, async token =>
                     ReadBacks.CheckPowerState(handle, await PublishStatusAsync(handle, token), "running")
                 );
                 break;
             case "qmstop" or "vzstop" or "qmshutdown" or "vzshutdown":
-                await run.RequireAsync(async token =>
+                await run.RequireAsync(subject, async token =>
                     ReadBacks.CheckPowerState(handle, await PublishStatusAsync(handle, token), "stopped")
                 );
                 break;
@@ -356,7 +357,10 @@ internal sealed class ProxmoxTaskRunner(
             );
             if (current.Status == expectedStatus)
             {
-                run.Report(ReadBacks.CheckPowerState(handle, current, expectedStatus));
+                run.Report(
+                    ReadBacks.GetPowerSubject(handle),
+                    ReadBacks.CheckPowerState(handle, current, expectedStatus)
+                );
                 await refresher.PublishAsync(handle.Cluster, handle.Client, current);
                 return;
             }

@@ -14,14 +14,25 @@ internal static class ReadBacks
 {
     /// <summary>Reads a change back, and ends the current step if the change did not happen.</summary>
     /// <exception cref="TaskFailedException">The read contradicts the change.</exception>
-    public static async Task RequireAsync(this ToolRun run, Func<CancellationToken, Task<Verification>> read)
+    public static Task RequireAsync(this ToolRun run, Func<CancellationToken, Task<Verification>> read) =>
+        run.RequireAsync(null, read);
+
+    /// <summary>The same for a read-back that replaces an earlier one of its subject.</summary>
+    public static async Task RequireAsync(
+        this ToolRun run,
+        string? subject,
+        Func<CancellationToken, Task<Verification>> read
+    )
     {
-        var verification = await run.VerifyAsync(read);
+        var verification = await run.VerifyAsync(subject, read);
         if (verification.Contradicts())
         {
             throw new TaskFailedException(verification.Describe());
         }
     }
+
+    /// <summary>The subject of the read-backs of a guest's power state, which one run can change several times.</summary>
+    public static string GetPowerSubject(GuestHandle handle) => $"power state of {handle.Vmid}";
 
     /// <summary>The node reports a halted VM as running, with the halt in its QMP status.</summary>
     public static Verification CheckPowerState(

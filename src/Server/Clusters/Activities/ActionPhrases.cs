@@ -24,6 +24,7 @@ internal static partial class ActionPhrases
         ["shut"] = ("shut", "shutting"),
         ["stop"] = ("stopped", "stopping"),
         ["take"] = ("took", "taking"),
+        ["undo"] = ("undid", "undoing"),
         ["wake"] = ("woke", "waking"),
         ["write"] = ("wrote", "writing"),
     }.ToFrozenDictionary(StringComparer.Ordinal);
@@ -50,7 +51,7 @@ internal static partial class ActionPhrases
         {
             ActivityStatus.Done => $"{subject} {ToPast(phrase)}.",
             ActivityStatus.Running => $"{subject} is {Conjugate(phrase).Participle}.",
-            ActivityStatus.Failed => $"{subject} could not {phrase}.",
+            ActivityStatus.Failed or ActivityStatus.Undone => $"{subject} could not {phrase}.",
             _ => $"{subject} tried to {phrase}.",
         };
 

@@ -30,6 +30,10 @@ internal sealed record ActionRecord
     [JsonIgnore]
     public bool IsJob => Job == AuditId;
     public required ActivityStatus Status { get; init; }
+
+    /// <summary>The <see cref="RunSummary.Headline"/> of a run that did less than <see cref="Phrase"/> says.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Headline { get; init; }
     public required DateTimeOffset StartedAt { get; init; }
     public DateTimeOffset? EndedAt { get; init; }
     public string? Cluster { get; init; }
@@ -55,6 +59,14 @@ internal sealed record ActionRecord
         at >= StartedAt - before && (EndedAt is null || at <= EndedAt + after);
 
     /// <summary>For example "admin started immich (111)."</summary>
-    public string Describe(bool showKeyName) =>
-        ActionPhrases.CreateSentence(ActorNames.Describe(Actor, User, showKeyName), Phrase, Status);
+    public string Describe(bool showKeyName)
+    {
+        var subject = ActorNames.Describe(Actor, User, showKeyName);
+        return (Headline, Status) switch
+        {
+            (null, _) => ActionPhrases.CreateSentence(subject, Phrase, Status),
+            (_, ActivityStatus.Done or ActivityStatus.NothingToDo) => $"{subject} asked to {Phrase}. {Headline}.",
+            _ => $"{subject} tried to {Phrase}. {Headline}.",
+        };
+    }
 }

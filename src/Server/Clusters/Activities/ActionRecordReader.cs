@@ -39,7 +39,8 @@ internal sealed class ActionRecordReader(IServiceProvider services, RunTasks run
     /// <summary>Returns why a run did not succeed. The text can quote a command's output, so it is only for operators.</summary>
     public string? ReadError(string auditId)
     {
-        return Kernel.Invoker.Find(auditId) switch
+        var outcome = Kernel.Invoker.Find(auditId);
+        var error = outcome switch
         {
             { CancelledBy: { } actor } => $"{ActorNames.Describe(actor, null, showKeyName: true)} cancelled it.",
             ToolOutcome.Failed failed => failed.Why,
@@ -47,6 +48,10 @@ internal sealed class ActionRecordReader(IServiceProvider services, RunTasks run
             ToolOutcome.Completed { Verification: { } verification } => verification.Describe(),
             _ => null,
         };
+
+        // The row's own sentence has the headline.
+        var headline = $"{outcome?.Summary?.Headline}. ";
+        return error?.StartsWith(headline, StringComparison.Ordinal) is true ? error[headline.Length..] : error;
     }
 
     private ActionRecord Create(AuditRow intent, List<AuditRow> outcomes)
@@ -61,17 +66,20 @@ internal sealed class ActionRecordReader(IServiceProvider services, RunTasks run
             ResultVmid = outcomes.Count > 0 ? FindResultVmid(intent.Id) : null,
         };
         var lastTask = outcomes.Select(row => (string?)JsonNode.Parse(row.Text ?? "{}")!["upid"]).OfType<string>();
+        var summary = RunSummary.Read(outcome);
+        var purpose = arguments.ContainsKey(ReverseCall.RunArgument) ? " to undo an earlier action" : "";
         return new()
         {
             AuditId = intent.Id,
             Tool = intent.Tool,
-            Phrase = ActionPhrases.Create(intent.Tool, values),
+            Phrase = ActionPhrases.Create(intent.Tool, values) + purpose,
             Actor = intent.Actor,
             User = (string?)payload["person"],
             ApprovedBy = (string?)payload["approvedBy"],
             ApprovalHash = intent.Approval.Length == 0 ? null : HashApprovalId(intent.Approval),
             Job = Kernel.Invoker.Catalogue.Find(intent.Tool) is { RunsJob: true } ? intent.Id : (string?)payload["job"],
-            Status = outcomes.Count == 0 ? ActivityStatus.Running : GetStatus(outcome, outcomes[0]),
+            Status = outcomes.Count == 0 ? ActivityStatus.Running : GetStatus(outcome, summary, outcomes[0]),
+            Headline = summary?.MatchesRequest() is false ? summary.Headline : null,
             StartedAt = intent.At,
             EndedAt = outcomes.FirstOrDefault()?.At,
             Cluster = targets.Select(target => target.Cluster).OfType<string>().FirstOrDefault()
@@ -92,8 +100,13 @@ internal sealed class ActionRecordReader(IServiceProvider services, RunTasks run
             ? (JsonNode.Parse(completed.Output.Text) as JsonObject)?["vmid"]?.ToString()
             : null;
 
-    private static ActivityStatus GetStatus(JsonNode outcome, AuditRow firstOutcome)
+    private static ActivityStatus GetStatus(JsonNode outcome, RunSummary? summary, AuditRow firstOutcome)
     {
+        if (summary?.Result is RunResult.NothingToDo)
+        {
+            return ActivityStatus.NothingToDo;
+        }
+
         if ((string?)outcome["outcome"] is nameof(RunState.Completed))
         {
             var state = $"{outcome["verification"]?["state"]}";
@@ -107,7 +120,15 @@ internal sealed class ActionRecordReader(IServiceProvider services, RunTasks run
             return ActivityStatus.Cancelled;
         }
 
-        return (string?)outcome["outcome"] is nameof(RunState.Failed) ? ActivityStatus.Failed : ActivityStatus.Unknown;
+        return summary?.Result switch
+        {
+            RunResult.PartlyDone => ActivityStatus.PartlyDone,
+            RunResult.Undone => ActivityStatus.Undone,
+            RunResult.Unknown => ActivityStatus.Unknown,
+            _ => (string?)outcome["outcome"] is nameof(RunState.Failed)
+                ? ActivityStatus.Failed
+                : ActivityStatus.Unknown,
+        };
     }
 
     private static int? ParseVmid(string? text) =>

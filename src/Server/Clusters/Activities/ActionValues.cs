@@ -77,6 +77,7 @@ internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<
         placeholder switch
         {
             "own" => IsOwn ? "" : null,
+            "undo" => HasUndoStep() ? "" : null,
             "changes" => GetChanges(),
             // The call that a schedule runs.
             "call" => GetArgument("tool") is { } tool && Arguments["args"] is JsonObject arguments
@@ -116,7 +117,7 @@ internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<
             "mib" when double.TryParse(value, CultureInfo.InvariantCulture, out var mib) => Sizes.FormatMib((long)mib),
             "title" => $"“{ToolTitles.Describe(value)}”",
             "text" => value,
-            "time" when Moment.TryParse(value, out var moment) => Timestamps.FormatLong(moment.At),
+            "time" when Moment.TryParse(value, out var moment) => Timestamps.Format(moment.At),
             "storage" => value.Split(':')[0],
             "app" => AppName.Match(value) is { Success: true } app ? app.Groups["name"].Value : null,
             "file" => value.Split('/')[^1],
@@ -167,6 +168,11 @@ internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<
             _ => "guests",
         };
     }
+
+    // A model's steps can have duplicate keys, on which a parsed JsonObject throws.
+    private bool HasUndoStep() =>
+        Arguments["steps"]?.ToJsonString().Contains($"\"{ReverseCall.RunArgument}\":", StringComparison.Ordinal)
+            is true;
 
     private ActionTarget? FindGuest()
     {

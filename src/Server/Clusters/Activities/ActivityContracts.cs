@@ -15,6 +15,11 @@ internal enum ActivityStatus
     AwaitingApproval,
     Denied,
     Expired,
+    PartlyDone,
+    NothingToDo,
+
+    /// <summary>The action failed and was rolled back.</summary>
+    Undone,
 }
 
 /// <summary>One action with all of its events, or one event that no action explains.</summary>

@@ -49,7 +49,7 @@ internal sealed class ActivityRowFactory(
     public static Severity GetSeverity(ActivityStatus status) =>
         status switch
         {
-            ActivityStatus.Failed => Severity.Error,
+            ActivityStatus.Failed or ActivityStatus.PartlyDone or ActivityStatus.Undone => Severity.Error,
             ActivityStatus.Unknown => Severity.Warning,
             _ => Severity.Info,
         };
@@ -61,7 +61,8 @@ internal sealed class ActivityRowFactory(
         EventAudience audience
     )
     {
-        var hasError = action.Status is not (ActivityStatus.Done or ActivityStatus.Running);
+        var hasError =
+            action.Status is not (ActivityStatus.Done or ActivityStatus.NothingToDo or ActivityStatus.Running);
         var error = hasError && ShowsKeyNames(audience) ? reader.ReadError(action.AuditId) : null;
         var warning = rows.Select(row => row.Event)
             .Where(e => e.Severity > Severity.Info && !RoutineFamilies.Contains(e.Type.Split('.')[0]))
@@ -107,7 +108,8 @@ internal sealed class ActivityRowFactory(
         var (subject, place) = cause.Action switch
         {
             { } action => (ActorNames.Describe(action.Actor, action.User, ShowsKeyNames(audience)), ""),
-            _ when history.IsOwnToken(task.Cluster, task.Upid.User) => ("Jarvis", ""),
+            // A script can use the same token.
+            _ when history.IsOwnToken(task.Cluster, task.Upid.User) => ("The API token of Jarvis", ""),
             _ => (task.Upid.User, " in Proxmox"),
         };
         return new()

@@ -4,6 +4,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Auth.SecondFactors;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
+using Jarvis.Server.Operations;
 using Jarvis.Server.Platform.Tools;
 using Jarvis.Server.Search;
 using AccountRole = Jarvis.Server.Auth.Accounts.Role;
@@ -88,6 +89,21 @@ public sealed record ToolCallResponse
     /// <summary>Whether a read-back shows the change. A change that the read-back contradicts has the outcome <c>failed</c>.</summary>
     public Verification? Verification { get; init; }
 
+    /// <summary>
+    /// What the call did to each of several targets, or that it had nothing to do. A call that is only partly done has the
+    /// outcome <c>failed</c>.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RunSummary? Summary { get; init; }
+
+    /// <summary>The call that reverses what a partly done call changed.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public UndoCall? Undo { get; init; }
+
+    /// <summary>The audit ID of the action or job that has undone the call since.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? UndoneBy { get; init; }
+
     /// <summary>The reason why the call failed, needs approval or has an unknown outcome.</summary>
     [JsonPropertyName("why")]
     public string? Reason { get; init; }
@@ -168,6 +184,9 @@ public sealed record ToolCallResponse
             Verdict = outcome.Verdict.Name,
             AuditId = outcome.AuditId,
             Verification = outcome.Verification,
+            Summary = outcome.Summary,
+            Undo = outcome.PartialUndo is { } undo ? new(undo.Tool, JsonElement.Parse(undo.Arguments)) : null,
+            UndoneBy = outcome.UndoneBy,
             Cause = outcome.Cause,
             Commands = outcome.FixCommands,
             Step = outcome.Step,

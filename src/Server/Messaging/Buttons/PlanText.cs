@@ -1,6 +1,5 @@
 using Jarvis.Safety;
 using Jarvis.Server.Gate;
-using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Messaging.Buttons;
@@ -31,6 +30,7 @@ internal static class PlanText
 
         return MessengerText.JoinLines([
             heading,
+            Label("The plan has changed:", string.Join(' ', plan.WhatChanged ?? [])),
             plan.HasOwnSummary ? null : $"Arguments: {plan.Arguments}",
             .. plan.Changes.Select(change =>
                 $"{change.What}: {change.Before ?? "not set"} → {change.After ?? "not set"}"
@@ -38,7 +38,7 @@ internal static class PlanText
             .. JobPlanText.ListSteps(plan),
             .. plan.Targets.Select(DescribeTarget),
             DestructiveActions.Includes(plan) ? "Warning: This action deletes or discards data." : null,
-            .. plan.Warnings.Select(warning => $"Warning: {warning}"),
+            .. plan.ListWarnings().Select(warning => $"Warning: {warning}"),
             Label(
                 "Warning: Requested after reading untrusted text from",
                 string.Join(", ", plan.UntrustedSources.Select(DescribeSource))
@@ -46,6 +46,7 @@ internal static class PlanText
             Label("Higher risk because", plan.RaisedBecause),
             Label("Duration:", plan.Duration),
             Label("Undo:", plan.Undo),
+            Label("Details:", string.Join(' ', plan.ListNotes())),
             Label("The model's explanation (not verified):", plan.ModelSays),
             Label("Requested by", approval.Person is null ? null : $"{ApprovalDescriber.DescribeRequester(approval)}."),
             approval.TwoPersons ? "The user who requested or edited this action cannot approve it." : null,
@@ -58,23 +59,6 @@ internal static class PlanText
             GetHeading(approval),
             "The plan is too long for this chat. Review it in the dashboard."
         );
-
-    /// <summary>Describes how an approved call ended.</summary>
-    public static string DescribeResult(Approval approval, ToolOutcome? outcome)
-    {
-        var title = GetTitle(approval);
-        // An error can quote a command's output, so it stays in the dashboard.
-        return outcome switch
-        {
-            ToolOutcome.Completed completed
-                when ToolCommandResult.FromOutput(completed.Output)?.Failure is { } failure => $"{failure}: {title}.",
-            ToolOutcome.Completed { Verification.State: VerificationState.NotConfirmed } =>
-                $"Ran: {title}. {outcome.Verification!.Describe()}",
-            ToolOutcome.Completed => $"Done: {title}. {outcome.Verification?.Describe()}".TrimEnd(),
-            ToolOutcome.Failed => $"Failed: {title}. See Activity in the dashboard for the error.",
-            _ => $"Result unknown: {title}. Jarvis does not repeat the action. Check its target in the dashboard.",
-        };
-    }
 
     /// <summary>Describes a source of untrusted text with the title of its tool.</summary>
     public static string DescribeSource(UntrustedSource source)

@@ -161,6 +161,9 @@ internal sealed class PressHandler(
         return outcome switch
         {
             ToolOutcome.Refused { Denied: true } => "Denied. The action was not run.",
+            ToolOutcome.Refused { Summary: { } summary } => $"{summary.Headline}.",
+            // The new plan follows as its own message.
+            ToolOutcome.Refused { Cause: CauseCode.TargetsChanged } => "Not run, because the plan has changed.",
             ToolOutcome.Refused refused => $"Refused: {kernel.Redacted(refused.Why)}",
             ToolOutcome.Running => "Approved. Running…",
             // The result follows as its own message.

@@ -11,6 +11,7 @@ internal sealed class PromptRefresher(
     PromptStore prompts,
     MessengerLinkStore links,
     ButtonSelector selector,
+    PromptSender sender,
     ProblemService problems,
     SafetyKernel kernel,
     TimeProvider time
@@ -42,6 +43,11 @@ internal sealed class PromptRefresher(
                 {
                     closed.Add(prompt);
                 }
+            }
+
+            if (user is not null && closed.Count == group.Count())
+            {
+                await SendRenewedPlanAsync(bot, user, closed[0], cancellationToken);
             }
 
             if (closed.Count > 0 && (user is null || await TryFinishAsync(bot, user, closed, cancellationToken)))
@@ -81,6 +87,32 @@ internal sealed class PromptRefresher(
         }
 
         return buttons.Count > 0;
+    }
+
+    /// <summary>Follows a plan that is no longer true with the one that has replaced it.</summary>
+    private async Task SendRenewedPlanAsync(
+        MessengerBot bot,
+        LinkedUser user,
+        PromptEntity closed,
+        CancellationToken cancellationToken
+    )
+    {
+        using var scope = AmbientScope.Enter(user.Scope);
+        var approval =
+            closed.Kind is PromptKind.Plan && user.IsOperator ? kernel.Approvals.Find(closed.SubjectId) : null;
+        if (approval is not { State: ApprovalState.Requested, Plan.WhatChanged: not null })
+        {
+            return;
+        }
+
+        try
+        {
+            await sender.SendPlanAsync(bot, user, approval, cancellationToken);
+        }
+        catch (MessengerException e) when (e.IsPermanent)
+        {
+            // The user has blocked the bot. The dashboard has the request.
+        }
     }
 
     private bool MayBeUnloaded(PromptEntity prompt) =>
@@ -138,6 +170,6 @@ internal sealed class PromptRefresher(
         var isPending =
             outcome is ToolOutcome.Running
             || (outcome is null or ToolOutcome.Unknown && time.GetUtcNow() - _startedAt < ReconciliationTime);
-        return isPending ? null : PlanText.DescribeResult(approval, outcome);
+        return isPending ? null : OutcomeMessage.Describe(PlanText.GetTitle(approval), outcome);
     }
 }

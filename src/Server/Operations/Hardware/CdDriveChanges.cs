@@ -42,7 +42,7 @@ internal static class CdDriveChanges
         var drive = guest.Volumes.FirstOrDefault(volume => volume.Slot == slot);
         if (drive?.Source == iso.Value)
         {
-            throw StateErrors.AlreadyDone($"Nothing to change: {slot} of {guest.Name} already has this image.");
+            throw StateErrors.AlreadyDone($"{slot} of {guest.Name} already has this image.");
         }
 
         var storageId = StorageId.TryParse(iso.Value.Split(':')[0], out var parsed) ? parsed : default;
@@ -106,7 +106,7 @@ internal static class CdDriveChanges
         var loaded = drives.Where(drive => drive.Source != Empty).ToList();
         if (loaded.Count == 0)
         {
-            throw StateErrors.AlreadyDone($"Nothing to eject: {guest.Name} has no image in {device ?? "a CD drive"}.");
+            throw StateErrors.AlreadyDone($"{guest.Name} has no image in {device ?? "a CD drive"}.");
         }
 
         var images = string.Join(" and ", loaded.Select(Describe));

@@ -54,7 +54,7 @@ internal static class DiskOptionChanges
         var rows = Array.FindAll(all, row => row.After is not null && !JsonNode.DeepEquals(row.Before, row.After));
         if (rows.Length == 0)
         {
-            throw StateErrors.AlreadyDone($"Nothing to change: {slot} of {guest.Name} already has these options.");
+            throw StateErrors.AlreadyDone($"{slot} of {guest.Name} already has these options.");
         }
 
         var value = rows.Aggregate(guest.Config[slot]!, (text, row) => PropertyText.With(text, row.Option, row.Stored));

@@ -36,7 +36,7 @@ internal static class FeatureChanges
         var changed = Array.FindAll(requested, feature => feature.IsOn == !IsEnabled(before, feature.Name));
         if (changed.Length == 0)
         {
-            throw StateErrors.AlreadyDone($"Nothing to change: {guest.Name} already has these features.");
+            throw StateErrors.AlreadyDone($"{guest.Name} already has these features.");
         }
 
         var after = changed.Aggregate(before, (text, feature) => With(text, feature.Name, feature.IsOn is true));

@@ -150,7 +150,7 @@ internal sealed class FirmwareTools(DeviceChangeRunner runner)
 
         if (settings.Count == 0)
         {
-            throw StateErrors.AlreadyDone($"Nothing to change: {guest.Name} already has these settings.");
+            throw StateErrors.AlreadyDone($"{guest.Name} already has these settings.");
         }
 
         return new(

@@ -113,13 +113,14 @@ internal sealed record PowerTransition(string Verb, string From, string To, Plan
 
         if (state != From && !paused)
         {
-            throw new WrongStateException($"{handle.DisplayName} is {state}, but must be {From} for this action.")
-            {
-                Kind = state == To && From != To ? StateErrorKind.AlreadyDone : StateErrorKind.Changeable,
-            };
+            throw state == To && From != To
+                ? StateErrors.AlreadyDone($"{handle.DisplayName} is already {state}.")
+                : new WrongStateException($"{handle.DisplayName} is {state}, but must be {From} for this action.");
         }
 
-        if (status.Lock is { } lockName && !hibernated)
+        // A storage can run full during a backup, whose lock Proxmox ignores for a resume.
+        var resumesBackup = From == Paused && status is { Lock: "backup", QmpStatus: "io-error" };
+        if (status.Lock is { } lockName && !hibernated && !resumesBackup)
         {
             throw new WrongStateException(
                 $"{handle.DisplayName} is locked ({lockName}) by another operation. Wait for it to finish, or remove a stale lock."
@@ -158,7 +159,7 @@ internal sealed record PowerTransition(string Verb, string From, string To, Plan
         return new()
         {
             Summary = $"{Verb} {handle.DisplayName}.",
-            Changes = From == To ? [] : [new("status", state, To)],
+            Changes = From == To ? [] : [new("Status", state, To)],
             WarningDetails = warnings,
             Undo = Undo,
         };

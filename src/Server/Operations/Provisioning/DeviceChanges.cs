@@ -137,7 +137,7 @@ internal static partial class DeviceChanges
 
         if (settings.Count == 0)
         {
-            throw StateErrors.AlreadyDone($"Nothing to change: {device} of {handle.DisplayName} has these settings.");
+            throw StateErrors.AlreadyDone($"{device} of {handle.DisplayName} already has these settings.");
         }
 
         var after = Describe(state);

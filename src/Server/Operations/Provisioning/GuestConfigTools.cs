@@ -291,12 +291,15 @@ internal sealed class GuestConfigTools(TargetResolver resolver, DiskResizer resi
 
         if (changes.Count == 0)
         {
-            throw StateErrors.AlreadyDone(
-                $"Nothing to change: {handle.DisplayName} already has these settings, or none were specified."
-            );
+            throw StateErrors.AlreadyDone($"{handle.DisplayName} already has these settings, or none were specified.");
         }
 
-        warnings = [.. warnings, .. await edited.CheckEditAsync(settings.NewValues, cancellationToken)];
+        warnings =
+        [
+            .. warnings,
+            .. await edited.CheckEditAsync(settings.NewValues, cancellationToken),
+            .. GuestMemory.WarnOfExcess(handle.Cluster.Current.Node(edited.Node), handle.Guest.Type, memoryMib),
+        ];
         return new()
         {
             Summary = $"Change the settings of {handle.DisplayName}: {settings.Summary}.",
@@ -319,15 +322,13 @@ internal sealed class GuestConfigTools(TargetResolver resolver, DiskResizer resi
     {
         var handle = resolver.GetGuest(guest, cluster);
         var plan = await DiskResizer.PlanAsync(handle, disk, addGib, cancellationToken);
+        var nextStep = (await handle.ReadConfigAsync(cancellationToken)).OsType is ['w', ..]
+            ? "Afterwards, extend the volume in Windows under Disk Management."
+            : "You will need to grow the partition and the file system inside the guest. Add space does both.";
         return handle.Type is GuestType.Qemu
             ? plan with
             {
-                WarningDetails =
-                [
-                    plan.WarningDetails[0],
-                    "You will need to grow the partition and the file system inside the guest. Add space does both.",
-                    .. plan.WarningDetails.Skip(1),
-                ],
+                WarningDetails = [plan.WarningDetails[0], nextStep, .. plan.WarningDetails.Skip(1)],
             }
             : plan;
     }

@@ -176,6 +176,9 @@ internal sealed class VoiceChallengeService(SafetyKernel kernel, TimeProvider ti
         {
             ToolOutcome.Completed { Verification.State: VerificationState.NotConfirmed } =>
                 "Approved, but the change is not confirmed.",
+            { Result: RunResult.NothingToDo } => "There was nothing to do.",
+            { Result: RunResult.PartlyDone } =>
+                "Approved, but it is only partly done. See the conversation for details.",
             ToolOutcome.Completed => "Approved and completed.",
             ToolOutcome.Running => "Approved. It is running.",
             ToolOutcome.Refused => $"It was not run. {outcome.Verdict.Why}",

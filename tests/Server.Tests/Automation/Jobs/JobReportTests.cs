@@ -4,8 +4,10 @@ using Jarvis.Server.Events;
 using Jarvis.Server.Notifications.Routing;
 using Jarvis.Server.Tests.Automation.GuestUpdates;
 using Jarvis.Server.Tests.Automation.Schedules;
+using Jarvis.Server.Tests.Gate;
 using Jarvis.Server.Tests.Operations;
 using static Jarvis.Server.Tests.Automation.Jobs.JobTestSupport;
+using RunResult = Jarvis.Safety.RunResult;
 
 namespace Jarvis.Server.Tests.Automation.Jobs;
 
@@ -36,6 +38,14 @@ public sealed class JobReportTests
             "The job stopped at step 3 of 4 (Back up cache (103) to nfs).",
             "Steps 1 and 2 completed. Step 4 did not run."
         );
+        var auditId = outcome.GetProperty("auditId").GetString()!;
+        await OutcomeAssert.NoSurfaceClaimsSuccessAsync(rig.Cluster.Server.Services, auditId, RunResult.PartlyDone);
+        Assert.Equal(
+            ("failed", """{"result":"partlyDone","headline":"Completed 2 of 4 steps","targets":[]}"""),
+            (outcome.GetProperty("outcome").GetString(), outcome.GetProperty("summary").GetRawText())
+        );
+        var stopped = Assert.Single(await rig.WaitForEventsAsync("job.stopped", 1));
+        Assert.Equal("It stopped at step 3 of 4. The step failed.", NotificationFactory.FromEvent(stopped)!.Text);
         var report = await rig.GetReportAsync(outcome);
         Assert.Equal(["completed", "completed", "failed", "pending"], report.ListSteps("state"));
         Assert.Equal("[3]", report.GetProperty("stepsWithoutUndo").GetRawText());
@@ -47,7 +57,7 @@ public sealed class JobReportTests
         var row = Assert.Single(rows, row => row.GetProperty("auditId").ValueKind is JsonValueKind.String);
         Assert.Equal(
             (
-                "admin could not run a job of 4 steps on cache (103) and spare (105).",
+                "admin tried to run a job of 4 steps on cache (103) and spare (105). Completed 2 of 4 steps.",
                 report.GetProperty("id").GetString(),
                 1
             ),
@@ -61,6 +71,25 @@ public sealed class JobReportTests
         await rig.CompleteJobAsync(report.GetProperty("undo").GetProperty("args"));
 
         Assert.Equal((before, "pve3 stopped"), (await ReadMemoryAsync(rig), await rig.GetPowerAsync(105)));
+        report = await rig.GetReportAsync(outcome);
+        Assert.Equal(
+            ("undone", false),
+            (report.GetProperty("result").GetString(), report.TryGetProperty("undo", out _))
+        );
+        Assert.Contains(
+            "admin undid a job on cache (103).",
+            (await rig.ListAsync("/api/activity?limit=200")).Select(entry => entry.GetProperty("text").GetString())
+        );
+    }
+
+    [Fact]
+    public async Task A_job_is_verified_in_the_state_that_it_ends_in()
+    {
+        await using var rig = await ToolRig.StartAsync();
+
+        var outcome = await rig.CompleteJobAsync(Job(Start, ("stop_vm", new { guest = 105 })));
+
+        Assert.Equal("spare (105) is stopped", outcome.GetProperty("verification").GetProperty("detail").GetString());
     }
 
     [Fact]

@@ -71,7 +71,7 @@ public sealed class ScheduleQueueTests
 
         Assert.NotNull(early[1].WaitUntil);
         Assert.Equal(
-            [ScheduleRunStatus.Refused, ScheduleRunStatus.Succeeded, ScheduleRunStatus.Refused],
+            [ScheduleRunStatus.NothingToDo, ScheduleRunStatus.Succeeded, ScheduleRunStatus.Refused],
             runs.Select(run => run.Status)
         );
         Assert.InRange((runs[0].FinishedAt - runs[0].DueAt)!.Value.TotalMinutes, 0, 1);
@@ -89,7 +89,7 @@ public sealed class ScheduleQueueTests
 
         var run = Assert.Single(await rig.FinishRunsAsync(1));
 
-        Assert.Equal(ScheduleRunStatus.Refused, run.Status);
+        Assert.Equal(ScheduleRunStatus.NothingToDo, run.Status);
         Assert.Contains("quorum (104)", run.Message, StringComparison.Ordinal);
         Assert.InRange((run.FinishedAt - run.DueAt)!.Value.TotalMinutes, 0, 1);
     }
@@ -200,7 +200,10 @@ public sealed class ScheduleQueueTests
         {
             await rig.JumpToAsync(first.AddDays(night).AddSeconds(-20));
             runs = await rig.FinishRunsAsync((night + 1) * SchedulesPerNight);
-            AssertSucceeded(runs);
+            // The guest has no new updates after the first night.
+            AssertSucceeded(
+                runs.FindAll(run => run is not { Tool: "safe_update_guest", Status: ScheduleRunStatus.NothingToDo })
+            );
 
             // Proxmox's task list is the proof that each run happened once, and that the job lost no guest.
             var since = first.AddDays(night).AddMinutes(-1);

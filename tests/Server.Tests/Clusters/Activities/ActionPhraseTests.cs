@@ -24,6 +24,7 @@ public sealed class ActionPhraseTests
         "planned_guest",
         "settings",
         "targets",
+        "undo",
     ];
 
     private static readonly string[] FreeText =

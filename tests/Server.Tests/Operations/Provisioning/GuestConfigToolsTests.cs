@@ -5,6 +5,19 @@ namespace Jarvis.Server.Tests.Operations.Provisioning;
 public sealed class GuestConfigToolsTests
 {
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task More_memory_than_the_node_has_gets_a_warning()
+    {
+        await using var rig = await ToolRig.StartAsync();
+
+        var excessive = await rig.PlanTextAsync("update_guest", new { guest = 104, memory_mib = 4 << 20 });
+        var modest = await rig.PlanTextAsync("update_guest", new { guest = 104, memory_mib = 6000 });
+
+        Assert.Contains("of memory, so the VM may not start", excessive, StringComparison.Ordinal);
+        Assert.DoesNotContain("may not start", modest, StringComparison.Ordinal);
+    }
+
+    [Fact]
     [CoversTools("update_guest")]
     public async Task Settings_are_changed_without_a_snapshot_and_pending_changes_are_listed()
     {
@@ -240,7 +253,11 @@ public sealed class GuestConfigToolsTests
     {
         await using var rig = await ToolRig.StartAsync();
         await rig.RunAsync("update_guest", new { guest = 105, tags = new[] { "Prod" } }, confirmed: true);
-        await rig.AssertRefusedAsync("update_guest", new { guest = 105, tags = new[] { "PROD" } }, "Nothing to change");
+        await rig.AssertRefusedAsync(
+            "update_guest",
+            new { guest = 105, tags = new[] { "PROD" } },
+            "already has these settings"
+        );
 
         await rig.PutToProxmoxAsync("/cluster/options", ("tag-style", "case-sensitive=1"));
         await rig.AdvanceOneMinuteAsync();

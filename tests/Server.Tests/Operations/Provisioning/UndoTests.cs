@@ -141,7 +141,7 @@ public sealed class UndoTests
             ("update_guest", """{"guest":103,"unset":["memory_mib"]}""", "cannot be unset"),
             ("set_network_interface", """{"guest":104,"device":"net0","boot_position":1}""", "needs a new interface"),
             ("set_network_interface", """{"guest":103,"bridge":"vmbr0","boot_position":1}""", "has a boot order"),
-            ("update_guest", """{"guest":103,"unset":["sockets"]}""", "Nothing to change"),
+            ("update_guest", """{"guest":103,"unset":["sockets"]}""", "already has these settings"),
             ("set_network_interface", """{"guest":104,"device":"net0","mac_address":"a,tag=1,mtu=14000"}""", "unicast"),
             (
                 "set_network_interface",

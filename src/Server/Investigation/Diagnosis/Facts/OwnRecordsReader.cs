@@ -164,7 +164,8 @@ internal sealed class OwnRecordsReader(
             AuditActionResult.Succeeded when action.Verification?.State is VerificationState.NotConfirmed =>
                 DiagnosisActionOutcome.Unconfirmed,
             AuditActionResult.Succeeded => DiagnosisActionOutcome.Completed,
-            AuditActionResult.Failed => DiagnosisActionOutcome.Failed,
+            AuditActionResult.Failed or AuditActionResult.PartlyDone or AuditActionResult.Undone =>
+                DiagnosisActionOutcome.Failed,
             AuditActionResult.Running => DiagnosisActionOutcome.Running,
             AuditActionResult.Unknown => DiagnosisActionOutcome.Unconfirmed,
             _ => null,

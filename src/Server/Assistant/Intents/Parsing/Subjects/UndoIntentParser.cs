@@ -21,6 +21,8 @@ internal sealed record PastAction(string Tool, JsonElement Args, string Descript
 
     /// <summary>The report of a job. Its completed steps can be undone even if it stopped.</summary>
     public JobReport? Job { get; init; }
+
+    public bool WasUndone { get; init; }
 }
 
 /// <summary>
@@ -97,6 +99,7 @@ internal static class UndoIntentParser
         action.Status switch
         {
             _ when action.Job?.NoUndoReason is { } reason => reason,
+            _ when action.WasUndone => $"“{DisplayFormat.Capitalize(action.Description)}” was already undone.",
             _ when action.Job?.Undo is not null =>
                 "Undoing that job has a step that only a user can request. Click “Undo job…” in the job's report.",
             ToolStatus.Completed => $"I cannot undo “{action.Description}” automatically. Tell me what to do instead.",
