@@ -174,6 +174,7 @@ test('an approver edits a job, and saves its report as a runbook', async ({ page
   await expect(steps(dialog(page))).toHaveText([/first/, /third/])
 
   await press(dialog(page), 'Edit step 2')
+  await expect(dialog(page).getByLabel('Guest', { exact: true })).toHaveValue('103')
   await dialog(page).getByLabel('Tags').fill('second')
   await dialog(page).getByLabel('Cores').fill('0')
   await press(dialog(page), 'Review new plan')
@@ -233,7 +234,7 @@ test('a user removes a step from their own job and starts it later', async ({ pa
 
   await page.goto(`${server.url}/c/lab/automation/schedules`)
   await expect(page.getByRole('table', { name: 'Schedules' })).toContainText(
-    '“Night work (edited)”: Create snapshot, Reboot VM',
+    '“Edited job”: Create snapshot, Reboot VM',
   )
   await capture(page, 'schedules')
 })

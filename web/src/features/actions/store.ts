@@ -3,12 +3,13 @@ import type {
   CallOutcome,
   DeniedAction,
   RunStep,
+  RunSummary,
   ShownPlan,
   Verification,
 } from '../../contract/rest.gen.ts'
 import { createStore } from '../../lib/createStore.ts'
 import { isUnconfirmed } from '../safety/verification.ts'
-import type { GuestStep, UndoCall } from './runs/runReport.ts'
+import type { UndoCall } from './runs/runReport.ts'
 
 export interface ToolRequest {
   /** An imperative phrase, such as "Start web (101)". */
@@ -42,8 +43,10 @@ export interface ToolRun {
   /** The run completed, but part of it was skipped or has not taken effect. */
   readonly hasWarning: boolean
   readonly verification?: Verification | null | undefined
-  /** The result for each guest of a bulk action. */
-  readonly steps: readonly GuestStep[]
+  /** What the run did to each target, or that it had nothing to do. */
+  readonly summary?: RunSummary | null | undefined
+  /** The server knows of a later run that has undone this one. */
+  readonly isUndone?: boolean
   /** The safety snapshot that was taken before the change. */
   readonly snapshot: string | null
   readonly undo?: UndoCall | undefined
@@ -136,14 +139,11 @@ export interface NodeDialog {
   readonly node: string
 }
 
-export type UpgradeDialog =
-  | { readonly kind: 'upgradeNode'; readonly cluster: string; readonly node: string }
-  | {
-      readonly kind: 'upgradeContainer'
-      readonly cluster: string
-      readonly vmid: number
-      readonly name: string
-    }
+export interface UpgradeDialog {
+  readonly kind: 'upgradeNode'
+  readonly cluster: string
+  readonly node: string
+}
 
 export type ActionDialog =
   | GuestDialog
@@ -174,6 +174,8 @@ export interface PlannedCall {
 export interface ConfirmationState extends PlannedCall {
   readonly kind: 'confirm'
   readonly request: ToolRequest
+  /** What has changed since the user confirmed an earlier plan. */
+  readonly changeNotice?: string
 }
 
 export type ActionDialogState =
@@ -238,5 +240,7 @@ export const openPrivilegesDialog = (denials: readonly DeniedAction[]): void =>
 export const isRunFinished = ({ outcome }: ToolRun): boolean => outcome !== 'sent' && outcome !== 'running'
 
 /** The run did not verifiably succeed, and the user did not cancel it. */
-export const isRunFailure = ({ outcome, verification, isCancelled }: ToolRun): boolean =>
-  !isCancelled && (['failed', 'refused', 'unknown'].includes(outcome) || isUnconfirmed(verification))
+export const isRunFailure = ({ outcome, verification, isCancelled, summary }: ToolRun): boolean =>
+  !isCancelled &&
+  summary?.result !== 'nothingToDo' &&
+  (['failed', 'refused', 'unknown'].includes(outcome) || isUnconfirmed(verification))

@@ -13,11 +13,13 @@ import { jobPath } from '../../lib/routing/paths.ts'
 import { getApproval } from '../actions/api.ts'
 import { formatToolName } from '../actions/formatTool.ts'
 import { JOB_TOOL } from '../actions/jobs/jobCall.ts'
+import { RenewalNotice } from '../actions/PlanChangeNotice.tsx'
 import { PlanDetails } from '../actions/PlanDetails.tsx'
 import { formatProgress, parseRunReport } from '../actions/runs/runReport.ts'
 import { useRunStatus } from '../actions/runs/useRunStatus.ts'
 import { openApprovalDialog } from '../actions/store.ts'
 import { formatRequester } from '../safety/formatActor.ts'
+import { getOwnHeadline, RUN_RESULTS, withHeadline } from '../safety/runResults.ts'
 import { useGateStore } from '../safety/store.ts'
 import { formatCompletion } from '../safety/verification.ts'
 import { ApprovalReason } from './ApprovalReason.tsx'
@@ -60,6 +62,7 @@ function ApprovalDetails({ approval }: { readonly approval: ApprovalView }) {
       <div className="stack">
         <p className="dim">{formatRequester(approval)}</p>
         <ApprovalReason approval={approval} />
+        {secondsLeft > 0 && <RenewalNotice approval={approval} />}
         <PlanDetails plan={approval.plan} needsPassphrase={approval.keywordRequired} />
         {approval.state === 'requested' && secondsLeft > 0 ? (
           <p className="inline">
@@ -113,13 +116,16 @@ function RunResult({ auditId }: { readonly auditId: string }) {
   return error && `Cannot load the result: ${describeError(error).message}`
 }
 
-function describeRun({ outcome, why: reason, progress, result, verification }: ToolCallResponse): string {
+function describeRun({ outcome, why, progress, result, verification, summary }: ToolCallResponse): string {
+  const reason = why && withHeadline(why, summary)
   const withDetail = (text: string, detail: string | null) => (detail ? `${text}: ${detail}` : `${text}.`)
+  const headline = getOwnHeadline(summary)
+  const completion = headline && !verification ? `${headline}.` : formatCompletion(verification)
   switch (outcome) {
     case 'completed':
-      return [formatCompletion(verification), parseRunReport(result).summary].filter(Boolean).join(' ')
+      return [completion, parseRunReport(result).summary].filter(Boolean).join(' ')
     case 'failed':
-      return withDetail('Failed', reason)
+      return withDetail(summary?.result === 'partlyDone' ? RUN_RESULTS.partlyDone.label : 'Failed', reason)
     case 'running':
       return withDetail('Running', progress && formatProgress(progress))
     default:

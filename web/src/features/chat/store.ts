@@ -160,7 +160,10 @@ const reducers: EventReducers = {
       [callId]: share === null ? text : `${formatPercent(share)}: ${text}`,
     },
   }),
-  toolFinished: (reply, { callId, status, verdict, isError, summary, auditId, milliseconds, verification }) =>
+  toolFinished: (
+    reply,
+    { callId, status, verdict, isError, summary, auditId, milliseconds, verification, result },
+  ) =>
     updateTool(reply, callId, {
       status,
       verdict,
@@ -169,6 +172,7 @@ const reducers: EventReducers = {
       auditId,
       milliseconds,
       verification: verification ?? null,
+      result: result ?? null,
     }),
   approvalNeeded: (reply, { callId, approvalId }) => updateTool(reply, callId, { approvalId }),
   proposed: (reply, { tool, args, dialogTitle }) => ({

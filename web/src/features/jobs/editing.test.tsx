@@ -83,8 +83,8 @@ it('removes and restores a step of a request, and approves the newest plan', asy
 
   await waitFor(() =>
     expect(getPosts(requests)).toEqual([
-      { decision: 'approve', args: { title: 'Tidy up (edited)', steps: [second] } },
-      { decision: 'approve', args: { title: 'Tidy up (edited)', steps: [first, second] } },
+      { decision: 'approve', args: { title: 'Edited job', steps: [second] } },
+      { decision: 'approve', args: { title: 'Edited job', steps: [first, second] } },
       { decision: 'approve', seen: 'new' },
     ]),
   )
@@ -105,7 +105,7 @@ it('keeps a refused edit in its form, and leaves untouched values as they are', 
   expect(screen.getByLabelText('Description')).toHaveProperty('value', first.args.description)
   const edited = { ...first, args: { ...first.args, guest: 'nobody' } }
   expect(getPosts(requests)).toEqual([
-    { decision: 'approve', args: { title: 'Tidy up (edited)', steps: [edited, second] } },
+    { decision: 'approve', args: { title: 'Edited job', steps: [edited, second] } },
   ])
 })
 
@@ -152,7 +152,7 @@ it('keeps the plan of the user’s own job if a removal is refused, and confirms
   await waitFor(() =>
     expect(getPosts(requests)[2]).toEqual({
       tool: 'run_job',
-      args: { title: 'Tidy up (edited)', steps: [first] },
+      args: { title: 'Edited job', steps: [first] },
       confirmed: true,
       seen: 'new',
     }),
@@ -169,7 +169,7 @@ it('removes a step from a schedule and keeps its timing', async () => {
     expect(getPosts(requests)).toEqual([
       {
         tool: 'create_schedule',
-        args: { ...schedule, args: { title: 'Tidy up (edited)', steps: [first] } },
+        args: { ...schedule, args: { title: 'Edited job', steps: [first] } },
         dryRun: true,
       },
     ]),

@@ -1,5 +1,6 @@
 import type { BadgeTone } from '../../components/status/Badge.tsx'
 import type { JobReport, JobStepReport, JobStepState, Verification } from '../../contract/rest.gen.ts'
+import { RUN_RESULTS } from '../safety/runResults.ts'
 import { isUnconfirmed, VERIFICATION_LABELS } from '../safety/verification.ts'
 
 export interface StatusDisplay {
@@ -36,7 +37,10 @@ export function describeStep({ state, verification }: JobStepReport, job: JobRep
 const hasNotSucceeded = ({ state, verification }: JobStepReport) =>
   (state !== 'completed' && state !== 'skipped') || isUnconfirmed(verification)
 
-export function describeJob({ status, steps }: JobReport): StatusDisplay {
+export function describeJob({ status, result, steps }: JobReport): StatusDisplay {
+  if (result === 'undone' || result === 'nothingToDo') {
+    return RUN_RESULTS[result]
+  }
   const current = steps.find(hasNotSucceeded)
   if (status === 'running') {
     return { label: current ? `Running step ${current.number} of ${steps.length}` : 'Running', tone: 'info' }

@@ -3,8 +3,9 @@ import type { ToolCallRequest } from '../api.ts'
 export const JOB_TOOL = 'run_job'
 
 const SCHEDULE_TOOL = 'create_schedule'
-const MAX_TITLE_LENGTH = 80
-const EDITED_MARK = ' (edited)'
+
+/** Replaces the title of an edited job, which can name a step that no longer runs. */
+const EDITED_TITLE = 'Edited job'
 
 type Arguments = ToolCallRequest['args']
 
@@ -43,17 +44,11 @@ export function readJob(tool: string, args: unknown): Job | null {
   return isJob ? { title, steps } : null
 }
 
-// The title can name a step that no longer runs.
-function markAsEdited(title: string): string {
-  const kept = [...title].slice(0, MAX_TITLE_LENGTH - EDITED_MARK.length).join('')
-  return title.endsWith(EDITED_MARK) ? title : `${kept}${EDITED_MARK}`
-}
-
 /** Returns the arguments of a call that runs or schedules a job, with other steps. */
 export const withSteps = ({ tool, args }: ToolCallRequest, steps: Job['steps']): Arguments =>
   tool === SCHEDULE_TOOL
     ? { ...args, args: withSteps({ tool: JOB_TOOL, args: args.args as Arguments }, steps) }
-    : { ...args, title: markAsEdited(String(args.title)), steps }
+    : { ...args, title: EDITED_TITLE, steps }
 
 /** Writes out line breaks and invisible characters, as the server does in a plan. For text from parsed JSON. */
 export const escapeText = (text: string): string =>

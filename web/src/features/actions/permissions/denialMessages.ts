@@ -23,8 +23,12 @@ const advice: Readonly<Record<string, string>> = {
 const SHUTDOWN_TOOLS = new Set(['shutdown_node', 'shutdown_cluster'])
 const INCLUSION_ADVICE = 'An administrator can include protected targets in a shutdown on the Power page.'
 
-/** A blocked tool's description says where to perform the action, and an unknown tool has no next step. */
-const CAUSES_WITHOUT_ADVICE = new Set<CauseCode | null | undefined>(['forbiddenTool', 'unknownTool'])
+/** A blocked tool's description says where to perform the action, and the other causes have no next step. */
+const CAUSES_WITHOUT_ADVICE = new Set<CauseCode | null | undefined>([
+  'forbiddenTool',
+  'unknownTool',
+  'nothingToDo',
+])
 
 interface Denial {
   readonly code: string

@@ -48,7 +48,6 @@ it('leaves a lost connection to the run that ended it', async () => {
     auditId: 'run',
     message: 'The storage is full.',
     hasWarning: false,
-    steps: [],
     snapshot: null,
   })
   expect(await upload(null)).toEqual([])

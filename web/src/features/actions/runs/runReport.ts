@@ -1,17 +1,5 @@
 import type { RunProgress } from '../../../contract/rest.gen.ts'
-import { formatCount, formatPercent } from '../../../lib/format.ts'
-
-/** One guest's result in a bulk action: the server's `BulkStep` or `EvacuationStep`. */
-export interface GuestStep {
-  readonly vmid: number
-  readonly name: string
-  /** `done`, `failed`, `unknown` or `left alone`. */
-  readonly outcome: string
-  /** The task's UPID, or the error message. */
-  readonly detail: string | null
-  /** The node that the guest was migrated to. */
-  readonly target?: string | null
-}
+import { formatPercent } from '../../../lib/format.ts'
 
 /** The call that restores the settings which a run has changed. */
 export interface UndoCall {
@@ -25,7 +13,6 @@ export interface RunReport {
   readonly hasWarning: boolean
   /** The change waits, or may wait, for the guest's next start. */
   readonly isPending?: boolean
-  readonly steps: readonly GuestStep[]
   readonly undo?: UndoCall | undefined
 }
 
@@ -41,7 +28,6 @@ interface ToolResult {
   readonly task?: ToolResult
   readonly outcome?: string
   readonly exitStatus?: string
-  readonly guests?: readonly GuestStep[]
   readonly needsRestart?: boolean | null
   readonly notes?: readonly string[]
   readonly restartNotes?: readonly string[]
@@ -50,22 +36,6 @@ interface ToolResult {
     readonly detail: string
     readonly skipped?: boolean
   }[]
-}
-
-export const formatStepOutcome = (outcome: string): string => (outcome === 'left alone' ? 'skipped' : outcome)
-
-/** Counts the guests by outcome, and names those that did not succeed. */
-function summarizeSteps(steps: readonly GuestStep[]): string {
-  if (steps.every(({ outcome }) => outcome === 'done')) {
-    return `${formatCount(steps.length, 'guest')}.`
-  }
-  const summarize = (outcome: string) => {
-    const matching = steps.filter((step) => step.outcome === outcome)
-    const names =
-      outcome === 'done' ? '' : `: ${matching.map(({ name, vmid }) => `${name} (${vmid})`).join(', ')}`
-    return `${matching.length} ${formatStepOutcome(outcome)}${names}.`
-  }
-  return [...new Set(steps.map(({ outcome }) => outcome))].map(summarize).join(' ')
 }
 
 function formatPendingChange({ waitForNextStart, device, pending }: ToolResult): string | null {
@@ -95,28 +65,22 @@ const isJobReport = (value: object) => 'stepsWithoutUndo' in value
 /** Summarizes a tool's result. Lists, jobs, and results that were truncated to text have no summary. */
 export function parseRunReport(value: unknown): RunReport {
   if (typeof value !== 'object' || value === null || Array.isArray(value) || isJobReport(value)) {
-    return { summary: null, hasWarning: false, steps: [] }
+    return { summary: null, hasWarning: false }
   }
   const result: ToolResult = value
-  const { vmid, task, guests, previous, undo, steps: phases = [] } = result
-  const steps = Array.isArray(guests) && guests.every((guest) => 'outcome' in guest) ? guests : []
+  const { vmid, task, previous, undo, steps: phases = [] } = result
   const warnings = getWarnings(result)
   const sentences = [
     vmid !== undefined && task && `The new guest has ID ${vmid}.`,
     ...warnings,
     ...(result.restartNotes ?? []),
     previous && `Previous values: ${previous}.`,
-    steps.length > 0 && summarizeSteps(steps),
     ...phases.map(({ description: label, detail: message }) => `${label}: ${message}`),
   ].filter(Boolean)
   return {
     summary: sentences.join(' ') || null,
-    hasWarning:
-      warnings.length > 0 ||
-      steps.some(({ outcome }) => outcome !== 'done') ||
-      phases.some(({ skipped }) => skipped),
+    hasWarning: warnings.length > 0 || phases.some(({ skipped }) => skipped),
     isPending: formatPendingChange(result) !== null,
-    steps,
     undo: undo ?? undefined,
   }
 }

@@ -72,7 +72,6 @@ it('adds no message when every change took effect', async () => {
     outcome: 'completed',
     message: null,
     hasWarning: false,
-    steps: [],
   })
 })
 
@@ -95,28 +94,12 @@ it('reports a new guest’s ID', async () => {
   expect(await runToEnd()).toMatchObject({ message: 'The new guest has ID 120.', hasWarning: false })
 })
 
-it('counts a bulk action’s results and names the guests that failed', async () => {
-  const step = (vmid: number, outcome: string, text: string) => ({
-    vmid,
-    name: `g${vmid}`,
-    outcome,
-    detail: text,
-  })
-  const steps = [step(1, 'done', 'UPID:a'), step(2, 'failed', 'It is locked.'), step(3, 'done', 'UPID:b')]
-  mockResult({ guests: steps })
-  expect(await runToEnd()).toMatchObject({ message: '2 done. 1 failed: g2 (2).', hasWarning: true, steps })
-  useToolRunStore.setState({ runs: new Map() })
-  mockResult({ guests: steps.filter(({ outcome }) => outcome === 'done') })
-  expect(await runToEnd()).toMatchObject({ message: '2 guests.', hasWarning: false })
-})
-
 it('treats a truncated result as completed', async () => {
   mockResult('{"guests":[{"vm')
   expect(await runToEnd()).toMatchObject({
     outcome: 'completed',
     message: null,
     hasWarning: false,
-    steps: [],
   })
 })
 
@@ -171,7 +154,6 @@ const savedRun = {
   auditId: 'run',
   message: null,
   hasWarning: false,
-  steps: [],
   snapshot: null,
 }
 

@@ -2,6 +2,7 @@ import type {
   ApprovalView,
   CauseCode,
   DecisionRequest,
+  RunSummary,
   ToolCallResponse,
 } from '../../../contract/rest.gen.ts'
 import { describeError } from '../../../lib/api/errors.ts'
@@ -35,8 +36,9 @@ import {
   type ToolRun,
   useToolRunStore,
 } from '../store.ts'
-import { invalidateCluster } from './invalidateCluster.ts'
-import { parseRunReport } from './runReport.ts'
+import { planConfirmation } from './planConfirmation.ts'
+import { invalidateCluster } from './refreshAfterActions.ts'
+import { parseRunReport, type UndoCall } from './runReport.ts'
 import { restoreSavedRuns } from './savedRuns.ts'
 import { withdrawOwnRequest } from './withdrawOwnRequest.tsx'
 
@@ -60,7 +62,6 @@ function createRun({ title, tool, args }: ToolRequest): ToolRun {
     auditId: null,
     message: null,
     hasWarning: false,
-    steps: [],
     snapshot: null,
   }
 }
@@ -71,6 +72,14 @@ function createApprovedRun({ tool, plan }: ApprovalView): ToolRun {
   return createRun({ title: job ? formatJobTitle(job) : plan.summary, tool, args })
 }
 
+/** The gate also refuses a call whose result already holds, which is not a failure. */
+function refuseRun(run: ToolRun, denial: DenialText, cause: CauseCode | null | undefined): ToolRun {
+  const headline = `Nothing to do: ${denial.message.replace(/\.$/, '')}`
+  const summary: RunSummary | null =
+    cause === 'nothingToDo' ? { result: 'nothingToDo', headline, targets: [] } : null
+  return { ...run, outcome: 'refused', ...denial, ...(summary && { summary, message: null }) }
+}
+
 /** Missing SSH leads to its setup. The refusal is then shown only if it has a command to run instead. */
 function reportRefusedPlan(request: ToolRequest, denial: DenialText, cause?: CauseCode | null): void {
   const needsSsh = cause === 'sshNotSetUp'
@@ -79,7 +88,7 @@ function reportRefusedPlan(request: ToolRequest, denial: DenialText, cause?: Cau
   }
   if (!needsSsh || denial.commands.length > 0) {
     const retry = cause === 'missingPrivilege' ? request : undefined
-    setToolRun({ ...createRun(request), outcome: 'refused', ...denial, retry })
+    setToolRun({ ...refuseRun(createRun(request), denial, cause), retry })
   }
 }
 
@@ -111,6 +120,9 @@ function showStatus(
     cause,
     commands,
     step,
+    summary,
+    undo,
+    undoneBy,
   }: RunStatus,
 ): void {
   if (outcome === 'waiting' && approval?.twoPersons) {
@@ -123,9 +135,9 @@ function showStatus(
     })
     return
   }
-  const { summary, hasWarning, isPending, steps, undo } = parseRunReport(result)
+  const report = parseRunReport(result)
   // The dialog explains why a call needs approval.
-  const message = outcome === 'waiting' ? null : (progress?.text ?? reason ?? summary)
+  const message = outcome === 'waiting' ? null : (progress?.text ?? reason ?? report.summary)
   setToolRun({
     ...run,
     outcome,
@@ -133,10 +145,11 @@ function showStatus(
     message: message && withoutCommands(message, commands ?? []),
     step: progress?.step ?? step,
     commands: commands ?? [],
-    hasWarning,
-    isPending: isPending ?? false,
-    steps,
-    undo,
+    hasWarning: report.hasWarning,
+    isPending: report.isPending ?? false,
+    summary,
+    undo: undo ? { tool: undo.tool, args: undo.args as UndoCall['args'] } : report.undo,
+    isUndone: Boolean(undoneBy),
     verification,
     snapshot: snapshot ?? null,
     share: progress?.share,
@@ -166,6 +179,10 @@ async function followRun(run: ToolRun, initial: RunStatus): Promise<void> {
   }
   if (status.outcome !== 'waiting') {
     invalidateCluster(run.args.cluster)
+  }
+  if (status.outcome === 'completed' && run.tool === 'rollback_snapshot') {
+    // The run that took this safety snapshot no longer describes the guest.
+    removeToolRuns(({ snapshot, args }) => snapshot === run.args.name && args.guest === run.args.guest)
   }
   void refreshGateState()
 }
@@ -199,6 +216,16 @@ const sendCall = (request: ToolRequest, confirmation: Confirmation) =>
     }),
   )
 
+/** Opens the confirmation again with the new plan. Returns false if there is none, or another dialog is open. */
+async function showNewPlan(request: ToolRequest, refusal: unknown): Promise<boolean> {
+  const next = await planConfirmation(request).catch(() => null)
+  if (!next || useToolRunStore.getState().dialog) {
+    return false
+  }
+  setActionDialog({ ...next, changeNotice: describeError(refusal).message })
+  return true
+}
+
 async function sendAndFollow(request: ToolRequest, confirmation: Confirmation): Promise<void> {
   const run = createRun(request)
   setToolRun(run)
@@ -208,7 +235,11 @@ async function sendAndFollow(request: ToolRequest, confirmation: Confirmation): 
       await followRun(run, status)
     }
   } catch (error) {
-    setToolRun({ ...run, outcome: 'refused', ...describeDenial(error, run.tool) })
+    if (getCause(error) === 'targetsChanged' && (await showNewPlan(request, error))) {
+      removeToolRuns(({ id }) => id === run.id)
+    } else {
+      setToolRun(refuseRun(run, describeDenial(error, run.tool), getCause(error)))
+    }
   }
 }
 
@@ -317,6 +348,17 @@ export function followWaitingRuns(signal: AbortSignal): void {
   signal.addEventListener('abort', unsubscribe)
 }
 
+/** Shows the plan that has replaced a refused one. Returns whether that plan says what has changed. */
+async function showRenewedRequest({ id, seen }: ApprovalView, refusal: unknown): Promise<boolean> {
+  const latest = getCause(refusal) === 'targetsChanged' ? await getApproval(id).catch(() => null) : null
+  const { dialog } = useToolRunStore.getState()
+  if (latest?.state !== 'requested' || dialog?.kind !== 'approval' || dialog.approval.id !== id) {
+    return false
+  }
+  openApprovalDialog(latest)
+  return latest.seen !== seen && Boolean(latest.plan.whatChanged)
+}
+
 /** Approves, denies or edits a pending call. Throws a refusal, such as a wrong passphrase, and leaves the dialog open. */
 export async function submitApprovalDecision(
   approval: ApprovalView,
@@ -342,6 +384,10 @@ export async function submitApprovalDecision(
     } else {
       removeToolRuns((run) => run === waiting)
     }
+  } catch (error) {
+    if (!(await showRenewedRequest(approval, error))) {
+      throw error
+    }
   } finally {
     decidingIds.delete(approval.id)
     void refreshGateState()
@@ -355,7 +401,7 @@ async function resumeSavedRun(run: ToolRun): Promise<void> {
     setToolRun({ ...run, outcome: 'unknown', message })
   } else if (outcome === 'running') {
     await followRun(run, { outcome, auditId })
-  } else if (outcome === 'completed' && auditId !== null && run.hasUndo) {
+  } else if (auditId !== null && run.hasUndo) {
     const status = await getRun(auditId).catch(() => null)
     if (status && useToolRunStore.getState().runs.has(id)) {
       showStatus(run, status)

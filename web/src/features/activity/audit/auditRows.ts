@@ -5,6 +5,7 @@ import type {
   AuditRowView,
   Verification,
 } from '../../../contract/rest.gen.ts'
+import { RUN_RESULTS } from '../../safety/runResults.ts'
 import { VERIFICATION_LABELS } from '../../safety/verification.ts'
 import { formatVerdict } from './auditLabels.ts'
 
@@ -22,12 +23,19 @@ const ACTION_RESULTS: Readonly<Record<AuditActionResult, AuditResult>> = {
   awaitingApproval: { label: 'Awaiting approval', tone: 'warn' },
   denied: { label: 'Denied', tone: 'bad' },
   expired: { label: 'Expired', tone: 'neutral' },
+  ...RUN_RESULTS,
 }
 
 const OUTCOMES: Readonly<Record<string, AuditResult>> = {
   Completed: ACTION_RESULTS.succeeded,
   Failed: ACTION_RESULTS.failed,
   Unknown: ACTION_RESULTS.unknown,
+}
+
+const STORED_RESULTS: Readonly<Record<string, AuditResult>> = {
+  PartlyDone: ACTION_RESULTS.partlyDone,
+  NothingToDo: ACTION_RESULTS.nothingToDo,
+  Undone: ACTION_RESULTS.undone,
 }
 
 const VERIFICATION_TONES: Readonly<Record<Verification['state'], BadgeTone>> = {
@@ -63,9 +71,10 @@ function parsePayload({ text }: AuditRowView): Readonly<Record<string, unknown>>
 export function getEntryResult(entry: AuditRowView): AuditResult {
   const { part, verdict } = entry
   if (part === 'outcome' || part === 'reconciled') {
-    const { outcome, verification } = parsePayload(entry)
+    const { outcome, verification, summary } = parsePayload(entry)
     const state = STORED_STATES[String((verification as { state?: unknown } | undefined)?.state)]
-    return withVerification(OUTCOMES[String(outcome)] ?? { label: 'Ended', tone: 'neutral' }, state)
+    const result = STORED_RESULTS[String((summary as { result?: unknown } | undefined)?.result)]
+    return result ?? withVerification(OUTCOMES[String(outcome)] ?? { label: 'Ended', tone: 'neutral' }, state)
   }
   const label = formatVerdict(verdict)
   if (verdict.startsWith('DENY')) {

@@ -9,6 +9,7 @@ import { formatDate, formatTime } from '../../../lib/format.ts'
 import { jobPath } from '../../../lib/routing/paths.ts'
 import { buildPath } from '../../../lib/routing/urlPath.ts'
 import { useHasRole } from '../../auth/store.ts'
+import { RUN_RESULTS } from '../../safety/runResults.ts'
 import TaskLog from '../tasks/TaskLog.tsx'
 
 /** The sentence of the other statuses says it all. */
@@ -16,6 +17,8 @@ const BADGES: Readonly<Record<string, readonly [label: string, tone: BadgeTone]>
   running: ['Running', 'info'],
   cancelled: ['Cancelled', 'neutral'],
   unknown: ['Result unknown', 'warn'],
+  partlyDone: [RUN_RESULTS.partlyDone.label, RUN_RESULTS.partlyDone.tone],
+  undone: ['Rolled back', 'warn'],
   awaitingApproval: ['Awaiting approval', 'warn'],
   denied: ['Denied', 'neutral'],
   expired: ['Expired', 'neutral'],

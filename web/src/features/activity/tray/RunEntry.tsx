@@ -1,11 +1,18 @@
 import { Link } from '@tanstack/react-router'
-import { Ban, CircleAlert, CircleCheck, Hourglass, LoaderCircle, TriangleAlert } from 'lucide-react'
+import {
+  Ban,
+  CircleAlert,
+  CircleCheck,
+  CircleMinus,
+  Hourglass,
+  LoaderCircle,
+  TriangleAlert,
+} from 'lucide-react'
 import { CommandSnippet } from '../../../components/CommandSnippet.tsx'
 import { Details } from '../../../components/layout/Details.tsx'
 import { jobPath } from '../../../lib/routing/paths.ts'
 import { buildPath } from '../../../lib/routing/urlPath.ts'
 import { JOB_TOOL } from '../../actions/jobs/jobCall.ts'
-import { formatStepOutcome, type GuestStep } from '../../actions/runs/runReport.ts'
 import { cancelToolRun, runTool } from '../../actions/runs/runTool.ts'
 import {
   isRunFailure,
@@ -16,6 +23,7 @@ import {
   useToolRunStore,
 } from '../../actions/store.ts'
 import { useHasRole } from '../../auth/store.ts'
+import { formatTargetResult } from '../../safety/runResults.ts'
 import { useGateStore } from '../../safety/store.ts'
 import { isUnconfirmed } from '../../safety/verification.ts'
 import { formatHeadline, formatStatus, isRolledBack } from './runText.ts'
@@ -33,10 +41,15 @@ function getIcon(run: ToolRun) {
   if (run.isCancelled) {
     return <Ban size={16} role="img" aria-label="cancelled" />
   }
-  if ((run.outcome === 'failed' && !isRolledBack(run)) || run.outcome === 'refused') {
+  const result = run.summary?.result
+  if (result === 'nothingToDo') {
+    return <CircleMinus size={16} role="img" aria-label="nothing to do" />
+  }
+  const isPartial = result === 'partlyDone' || isRolledBack(run)
+  if ((run.outcome === 'failed' && !isPartial) || run.outcome === 'refused') {
     return <CircleAlert size={16} className="text-bad" role="img" aria-label="error" />
   }
-  if (run.outcome === 'unknown' || run.hasWarning || isUnconfirmed(run.verification)) {
+  if (isPartial || run.outcome === 'unknown' || run.hasWarning || isUnconfirmed(run.verification)) {
     return <TriangleAlert size={16} className="text-warn" role="img" aria-label="warning" />
   }
   if (run.outcome === 'completed') {
@@ -46,14 +59,6 @@ function getIcon(run: ToolRun) {
     return <Hourglass size={16} role="img" aria-label="waiting" />
   }
   return <LoaderCircle size={16} className="run-spinner" role="img" aria-label="running" />
-}
-
-function formatStep({ vmid, name, outcome, target, detail: message }: GuestStep): string {
-  const text = `${name} (${vmid}): ${formatStepOutcome(outcome)}`
-  if (outcome === 'done') {
-    return target ? `${text}, now on ${target}` : text
-  }
-  return message ? `${text}: ${message}` : text
 }
 
 const EntryButton = ({ label, onClick }: { readonly label: string; readonly onClick: () => unknown }) => (
@@ -92,14 +97,16 @@ function SnapshotOffer({ run }: { readonly run: ToolRun }) {
 
 function RunDetails({ run, onShowLog }: Pick<Props, 'run' | 'onShowLog'>) {
   const isAdmin = useHasRole('admin')
-  const { steps, upid, auditId } = run
+  const { upid, auditId } = run
+  const targets = run.summary?.targets ?? []
   return (
     <>
-      {steps.length > 0 && (
-        <ul aria-label="Results by guest">
-          {steps.map((step) => (
-            <li key={step.vmid}>{formatStep(step)}</li>
+      {targets.length > 0 && (
+        <ul aria-label="Results by target">
+          {targets.map((result) => (
+            <li key={result.target}>{formatTargetResult(result)}</li>
           ))}
+          {run.summary?.omittedTargets ? <li>{run.summary.omittedTargets} more</li> : null}
         </ul>
       )}
       <div className="inline">
@@ -136,13 +143,16 @@ function RunButtons({ run }: { readonly run: ToolRun }) {
   )
 }
 
-export function RunEntry({ run, hidden, isOpen, onShowLog }: Props) {
+export function RunEntry({ run: storedRun, hidden, isOpen, onShowLog }: Props) {
+  const isUndone = useToolRunStore(({ runs }) =>
+    [...runs.values()].some(
+      (later) => later.args.undo_of === storedRun.auditId && later.outcome === 'completed',
+    ),
+  )
+  const run = isUndone ? { ...storedRun, isUndone } : storedRun
   const { outcome, share, undo, retry, commands = [] } = run
   const approval = useGateStore(({ pendingApprovals }) =>
     pendingApprovals?.find(({ id }) => outcome === 'waiting' && id === run.approvalId),
-  )
-  const isUndone = useToolRunStore(({ runs }) =>
-    [...runs.values()].some((later) => later.args.undo_of === run.auditId && later.outcome === 'completed'),
   )
   const headline = formatHeadline(run)
   const hasSnapshot = isRunFinished(run) && run.snapshot !== null && Boolean(run.args.guest)
@@ -172,7 +182,7 @@ export function RunEntry({ run, hidden, isOpen, onShowLog }: Props) {
               }}
             />
           )}
-          {undo && !isUndone && (
+          {undo && !run.isUndone && (
             <span className="tray-secondary">
               <EntryButton
                 label="Undo change"

@@ -15,7 +15,6 @@ const buildRun = (change: Partial<ToolRun>): ToolRun => ({
   auditId: 'run',
   message: null,
   hasWarning: false,
-  steps: [],
   snapshot: null,
   ...change,
 })
@@ -42,20 +41,43 @@ it.each([
   expect(entry?.querySelector(`[aria-label="${icon}"]`)).toBeTruthy()
 })
 
-it('lists the result for each guest of a bulk action', async () => {
-  const step = { vmid: 7, name: 'db', outcome: 'done', detail: 'UPID:x' }
+it('says that a run is partly done, and lists the result of each target', async () => {
+  const message = 'Started 1 of 2 guests. Failed: web (8): It is locked. Done: db (7).'
   showRun({
-    message: '1 done. 1 failed: web (8).',
-    steps: [
-      { ...step, target: 'pve2' },
-      { vmid: 8, name: 'web', outcome: 'failed', detail: 'It is locked.' },
-    ],
+    outcome: 'failed',
+    message,
+    summary: {
+      result: 'partlyDone',
+      headline: 'Started 1 of 2 guests',
+      targets: [
+        { target: 'db (7)', outcome: 'done', detail: null },
+        { target: 'web (8)', outcome: 'failed', detail: 'It is locked.' },
+      ],
+    },
   })
-  await waitFor(() => expect(screen.getByText('Done. 1 done. 1 failed: web (8).')).toBeTruthy())
+  const entry = (await screen.findByText(message)).closest('li')
+  expect(entry?.querySelector('b')?.textContent).toBe('Partly done: Start all guests of pve1')
   fireEvent.click(screen.getByRole('button', { name: /^Tasks/ }))
   expect(screen.getAllByRole('listitem', { hidden: true }).map(({ textContent }) => textContent)).toEqual(
-    expect.arrayContaining(['db (7): done, now on pve2', 'web (8): failed: It is locked.']),
+    expect.arrayContaining(['db (7): done', 'web (8): failed (It is locked)']),
   )
+})
+
+it.each(['completed', 'refused'] as const)(
+  'shows a %s call with nothing to do as neutral',
+  async (outcome) => {
+    const headline = 'Nothing to do: web is running'
+    showRun({ title: 'Start web', outcome, summary: { result: 'nothingToDo', headline, targets: [] } })
+    const entry = (await screen.findByText(`${headline}.`)).closest('li')
+    expect(entry?.querySelector('b')?.textContent).toBe('Start web')
+    expect(entry?.querySelector('[aria-label="nothing to do"]')).toBeTruthy()
+  },
+)
+
+it('does not offer the undo of a change that was undone', async () => {
+  showRun({ title: 'Edit web', isUndone: true, undo: { tool: 'update_guest', args: {} } })
+  await screen.findByText('Undone: Edit web')
+  expect(screen.queryByRole('button', { name: 'Undo change' })).toBeNull()
 })
 
 it('shows a warning icon for a change that has not taken effect', async () => {
@@ -174,6 +196,7 @@ it('reports a rollback in one line, with the rest under Details', async () => {
     outcome: 'failed',
     message,
     verification: { state: 'notConfirmed', detail },
+    summary: { result: 'undone', headline: null, targets: [] },
   })
   expect((await screen.findByText('Could not update ci (104)')).parentElement?.textContent).toBe(
     'Could not update ci (104) The update broke ci (104), which was rolled back.',

@@ -1,20 +1,28 @@
 import { Badge, type BadgeTone } from '../../../components/status/Badge.tsx'
 import type { ScheduleRunStatus, ScheduleRunView } from '../../../contract/rest.gen.ts'
-import { capitalize, formatCount } from '../../../lib/format.ts'
+import { formatCount } from '../../../lib/format.ts'
 import { formatToolName } from '../../actions/formatTool.ts'
 import { escapeText, type Job } from '../../actions/jobs/jobCall.ts'
+import { RUN_RESULTS } from '../../safety/runResults.ts'
 import { formatFieldLabel } from '../../tools/schema.ts'
 
 export const SNAPSHOT_TOOL = 'create_scheduled_snapshot'
 export const EXPIRY_TOOL = 'expire_safety_snapshots'
 
-const TONES: Record<ScheduleRunStatus, BadgeTone> = {
-  running: 'info',
-  succeeded: 'ok',
-  failed: 'bad',
-  refused: 'bad',
-  missed: 'warn',
-  unknown: 'warn',
+interface RunDisplay {
+  readonly label: string
+  readonly tone: BadgeTone
+}
+
+const STATUSES: Record<ScheduleRunStatus, RunDisplay> = {
+  running: { label: 'Running', tone: 'info' },
+  succeeded: { label: 'Succeeded', tone: 'ok' },
+  failed: { label: 'Failed', tone: 'bad' },
+  refused: { label: 'Refused', tone: 'bad' },
+  missed: { label: 'Missed', tone: 'warn' },
+  unknown: { label: 'Unknown', tone: 'warn' },
+  partlyDone: RUN_RESULTS.partlyDone,
+  nothingToDo: RUN_RESULTS.nothingToDo,
 }
 
 export const formatAction = (tool: string): string =>
@@ -51,17 +59,14 @@ export const describeJob = ({ title, steps }: Job): string =>
 
 type RunState = Pick<ScheduleRunView, 'status' | 'waitingUntil' | 'warning'>
 
-export function describeRunState({ status, waitingUntil, warning }: RunState): {
-  readonly label: string
-  readonly tone: BadgeTone
-} {
+export function describeRunState({ status, waitingUntil, warning }: RunState): RunDisplay {
   if (waitingUntil !== null) {
     return { label: 'Waiting', tone: 'info' }
   }
   if (status === 'succeeded' && warning !== null) {
     return { label: 'Incomplete', tone: 'warn' }
   }
-  return { label: capitalize(status), tone: TONES[status] }
+  return STATUSES[status]
 }
 
 export function RunStatusBadge({ run }: { readonly run: RunState }) {

@@ -17,7 +17,6 @@ const startTest = (cluster: string, outcome: ToolRun['outcome']) =>
       auditId: null,
       message: null,
       hasWarning: false,
-      steps: [],
       snapshot: null,
     }),
   )

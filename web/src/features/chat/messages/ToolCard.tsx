@@ -6,9 +6,11 @@ import { formatElapsed } from '../../../lib/format.ts'
 import { buildPath } from '../../../lib/routing/urlPath.ts'
 import { formatToolArguments, formatToolName } from '../../actions/formatTool.ts'
 import { JOB_TOOL } from '../../actions/jobs/jobCall.ts'
+import { RenewalNotice } from '../../actions/PlanChangeNotice.tsx'
 import { PlanDetails } from '../../actions/PlanDetails.tsx'
 import { openApprovalDialog } from '../../actions/store.ts'
 import { TierBadge } from '../../actions/TierBadge.tsx'
+import { RUN_RESULTS } from '../../safety/runResults.ts'
 import { isUpdateCheck, VERIFICATION_LABELS } from '../../safety/verification.ts'
 import { JobReportLink } from './JobReportLink.tsx'
 import { RunProgress } from './RunProgress.tsx'
@@ -31,6 +33,12 @@ const callStatuses: Readonly<Record<string, StatusDisplay>> = {
   unknown: ['Result unknown', 'question', 'warn'],
 }
 
+const resultStatuses: Readonly<Record<string, StatusDisplay>> = {
+  partlyDone: [RUN_RESULTS.partlyDone.label, 'cross', 'warn'],
+  nothingToDo: [RUN_RESULTS.nothingToDo.label, 'ring', 'off'],
+  undone: ['Rolled back', 'cross', 'warn'],
+}
+
 const verificationStatuses: Readonly<Record<keyof typeof VERIFICATION_LABELS, StatusDisplay>> = {
   verified: [VERIFICATION_LABELS.verified, 'disc', 'good'],
   notConfirmed: [VERIFICATION_LABELS.notConfirmed, 'question', 'warn'],
@@ -49,7 +57,7 @@ const approvalStatuses: Readonly<Record<NonNullable<ApprovalStatus['state']>, St
 }
 
 function getStatusDisplay(
-  { name, status, verdict, verification }: ChatToolLine,
+  { name, status, verdict, verification, result }: ChatToolLine,
   { state }: ApprovalStatus,
 ): StatusDisplay {
   if (verdict === 'SKIPPED') {
@@ -61,7 +69,7 @@ function getStatusDisplay(
   if (status === 'completed' && verification && !isUpdateCheck(name)) {
     return verificationStatuses[verification]
   }
-  return callStatuses[status ?? ''] ?? ['Started', 'spin', 'info']
+  return resultStatuses[result ?? ''] ?? callStatuses[status ?? ''] ?? ['Started', 'spin', 'info']
 }
 
 // The yellow tier's label says that a call runs immediately, which is wrong for one that asks.
@@ -138,6 +146,7 @@ function ApprovalRows({ tool, status }: { readonly tool: ChatToolLine; readonly 
   return (
     isAwaiting && (
       <>
+        {status.approval && <RenewalNotice approval={status.approval} />}
         {status.approval?.plan.steps && (
           <PlanDetails plan={status.approval.plan} needsPassphrase={status.approval.keywordRequired} />
         )}

@@ -20,8 +20,8 @@ export function applyToolOutcomes(lines: readonly ChatLine[]): readonly ChatLine
       return tool
     }
     // The stored time and summary describe only the part of the call that the answer waited for.
-    const { status, verdict, isError, verification = null } = outcome
-    return { ...tool, status, verdict, isError, verification, summary: null, milliseconds: null }
+    const { status, verdict, isError, verification = null, result = null } = outcome
+    return { ...tool, status, verdict, isError, verification, result, summary: null, milliseconds: null }
   }
   return lines.map((line) =>
     line.role === 'assistant' ? { ...line, tools: line.tools.map(applyOutcome) } : line,
