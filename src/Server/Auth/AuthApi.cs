@@ -110,7 +110,7 @@ internal static class AuthApi
             result,
             "WALL_TOKEN",
             "The link is no longer valid",
-            "This wall token is invalid, expired, suspended or deleted. Ask an administrator to create a new one."
+            "This wall link is invalid, expired, suspended or deleted. Ask an administrator to create a new one."
         );
     }
 

@@ -69,7 +69,7 @@ public sealed class WallTokenTests(SharedServers shared) : IClassFixture<SharedS
         );
         var all = await UsersTests.GetAsync(server, "/api/auth/sessions?all=true", admin);
         Assert.Single(all.EnumerateArray(), s => s.GetProperty("wall").GetBoolean());
-        await UsersTests.AssertEventAsync(server, "wall.added", "admin", "admin added the wall token Kitchen");
+        await UsersTests.AssertEventAsync(server, "wall.added", "admin", "admin added the wall link Kitchen");
         await UsersTests.GetAsync(server, "/api/events", renewed);
     }
 
@@ -93,7 +93,7 @@ public sealed class WallTokenTests(SharedServers shared) : IClassFixture<SharedS
         await UsersTests.GetAsync(server, "/api/clusters", other);
         using var removedAgain = await server.SendAsync(HttpMethod.Delete, $"/api/wall/{id}", admin.Access);
         await Problem.AssertAsync(HttpStatusCode.NotFound, "WALL_UNKNOWN", removedAgain);
-        await UsersTests.AssertEventAsync(server, "wall.removed", "admin", "admin removed the wall token Kitchen");
+        await UsersTests.AssertEventAsync(server, "wall.removed", "admin", "admin removed the wall link Kitchen");
     }
 
     [Fact]

@@ -160,7 +160,7 @@ test('the link of a wall display opens the wall until it is revoked', async ({ p
   await expect(display.getByText('This display is not signed in')).toBeVisible()
   await display.goto('about:blank')
   await display.goto(link)
-  await expect(display.getByText(/This wall token is invalid, expired, suspended or deleted/)).toBeVisible()
+  await expect(display.getByText(/This wall link is invalid, expired, suspended or deleted/)).toBeVisible()
   await display.context().close()
 })
 

@@ -16,6 +16,7 @@ internal sealed class MatchCoverage
     private readonly Candidate _match;
     private readonly IReadOnlyList<Token> _tokens;
     private readonly string _values;
+    private readonly List<int> _ignored;
 
     public MatchCoverage(Candidate match)
     {
@@ -33,12 +34,12 @@ internal sealed class MatchCoverage
             .. remaining.Intersect(FindUnusedPeriods()),
             .. remaining.Where(index => IsUnusedName(_tokens[index]) || IsUnusedVerb(_tokens[index])),
         ];
-        var ignored = remaining
+        _ignored = remaining
             .Where(index => IsUnknown(_tokens[index]) || IsSecondValue(index))
             .Union(essential)
             .ToList();
-        var ignoredWords = ignored.Select(index => _tokens[index].Text).ToHashSet();
-        IgnoredWords = Quotation.Create(_tokens, ignored);
+        var ignoredWords = _ignored.Select(index => _tokens[index].Text).ToHashSet();
+        IgnoredWords = Quotation.Create(_tokens, _ignored);
         var knowsSubject =
             request.ContentWords.Count > 0
                 ? !ignoredWords.IsSupersetOf(request.ContentWords)
@@ -53,6 +54,13 @@ internal sealed class MatchCoverage
     public bool IsSufficient { get; }
 
     private Utterance Message => _match.Request.Message;
+
+    /// <summary>Like <see cref="IgnoredWords"/>, without the words that have selected a row with this text.</summary>
+    public string? GetWordsIgnoredBy(string row) =>
+        Quotation.Create(
+            _tokens,
+            _ignored.FindAll(index => !row.Contains(_tokens[index].Text, StringComparison.OrdinalIgnoreCase))
+        );
 
     private HashSet<int> FindFillers()
     {

@@ -250,7 +250,7 @@ public sealed partial class SessionService(
             {
                 await EndAsync(
                     await FindOrphanedAsync(cancellationToken),
-                    "the account or wall token was changed or deleted"
+                    "the account or wall link was changed or deleted"
                 );
             }
         }

@@ -45,7 +45,7 @@ public sealed class WallTokenService(
             return null;
         }
 
-        events.PostUserEvent("wall.added", Severity.Warning, actor, $"{actor} added the wall token {name}");
+        events.PostUserEvent("wall.added", Severity.Warning, actor, $"{actor} added the wall link {name}");
         return new(row.Id, name, token);
     }
 
@@ -58,8 +58,8 @@ public sealed class WallTokenService(
             return false;
         }
 
-        events.PostUserEvent("wall.removed", Severity.Warning, actor, $"{actor} removed the wall token {name}");
-        await sessionService.EndWhereAsync(s => s.Row.Wall?.Id == id, "the wall token was removed");
+        events.PostUserEvent("wall.removed", Severity.Warning, actor, $"{actor} removed the wall link {name}");
+        await sessionService.EndWhereAsync(s => s.Row.Wall?.Id == id, "the wall link was removed");
         return true;
     }
 
@@ -70,7 +70,7 @@ public sealed class WallTokenService(
     {
         if (await FindAsync(token, cancellationToken) is not { } wall)
         {
-            if (throttle.Attempt("a wall token", client) is { } wait)
+            if (throttle.Attempt("a wall link", client) is { } wait)
             {
                 return new SignInOutcome.Throttled(wait);
             }
@@ -79,7 +79,7 @@ public sealed class WallTokenService(
                 "session.refused",
                 Severity.Warning,
                 null,
-                $"An invalid wall token from {client.Address} was rejected"
+                $"An invalid wall link from {client.Address} was rejected"
             );
             return new SignInOutcome.InvalidCredentials();
         }
@@ -92,7 +92,7 @@ public sealed class WallTokenService(
         );
         if (await FindAsync(token, CancellationToken.None) is null)
         {
-            await sessionService.EndAsync(session.Id, "the wall token was removed");
+            await sessionService.EndAsync(session.Id, "the wall link was removed");
             return new SignInOutcome.InvalidCredentials();
         }
 

@@ -34,8 +34,8 @@ internal static class WallTokensApi
             : AuthApi.Problem(
                 409,
                 "WALL_FULL",
-                "Too many wall tokens",
-                $"The limit of {WallTokenService.MaxTokens} wall tokens has been reached. Remove one first."
+                "Too many wall links",
+                $"The limit of {WallTokenService.MaxTokens} wall links has been reached. Remove one first."
             );
 
     private static async Task<Results<NoContent, ProblemHttpResult>> RemoveAsync(
@@ -49,7 +49,7 @@ internal static class WallTokensApi
             : AuthApi.Problem(
                 404,
                 "WALL_UNKNOWN",
-                "Wall token not found",
+                "Wall link not found",
                 "The token may already have been removed. GET /api/wall lists all tokens."
             );
 }

@@ -82,9 +82,10 @@ internal sealed class DependencyMapReader(
         var needsDependents =
             request.Parts.HasFlag(MapParts.Dependents)
             && request.Guests.SelectMany(map.ListServedStorages).Any(StorageCanHoldGuestData);
+        var usesServer =
+            facts.Storages?.Any(s => s.Host is not null && used.Exists(storage => storage.Name == s.Name)) is true;
         var needsProviders =
-            request.Parts.HasFlag(MapParts.Providers)
-            && facts.Storages?.Any(s => s.Host is not null && used.Exists(storage => storage.Name == s.Name)) is true;
+            request.Parts.HasFlag(MapParts.AllProviders) || (request.Parts.HasFlag(MapParts.Providers) && usesServer);
         var needsVolumes = request.Parts.HasFlag(MapParts.SharedVolumes);
         var hasSharedVolumes = request.Guests.Any(guest => HasVolumeOnSharedStorage(map, facts, guest));
         var needed = others.FindAll(guest =>

@@ -114,6 +114,29 @@ internal sealed class DependencyService(DependencyMapReader maps, LookupService 
             cancellationToken
         );
 
+    /// <summary>Returns the VMIDs of the guests that provide each storage, by its name, whatever the caller's scope.</summary>
+    public Task<Result<ILookup<string, int>, ApiError>> FindStorageServersAsync(
+        LiveCluster cluster,
+        CancellationToken cancellationToken
+    ) =>
+        lookupService.QueryAsync(
+            cluster,
+            "storage servers",
+            MaxConfigAge,
+            1,
+            async _ =>
+            {
+                var request = new MapRequest([], MapParts.AllProviders) { MaxAge = MaxConfigAge };
+                var map = await maps.ReadAsync(cluster, request, CancellationToken.None);
+                var served =
+                    from guest in cluster.Unfiltered.View.Guests
+                    from storage in map.ListServedStorages(guest)
+                    select (storage.Name, guest.Vmid);
+                return served.Distinct().ToLookup(pair => pair.Name, pair => pair.Vmid, StringComparer.Ordinal);
+            },
+            cancellationToken
+        );
+
     private static List<DependencyItem> ToItems(LiveCluster cluster, IEnumerable<MapResource> resources) =>
         [
             .. resources

@@ -22,6 +22,9 @@ internal enum MapParts
 
     /// <summary>The DNS servers of the nodes.</summary>
     Dns = 1 << 4,
+
+    /// <summary>The guests that provide any storage.</summary>
+    AllProviders = 1 << 5,
 }
 
 /// <summary>Selects what to read. Proxmox has one call per guest, so a map covers only the surroundings of its guests.</summary>

@@ -4,10 +4,12 @@ using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
+using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Workers;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 using GuestConfig = Jarvis.Proxmox.GuestConfig;
@@ -24,6 +26,7 @@ internal sealed class GuestTracker(
     ClusterClients clients,
     VmidRecordStore store,
     GuestDataCleaner cleaner,
+    EventLog events,
     TimeProvider clock,
     WorkerSupervisor supervisor
 ) : Worker(supervisor, "tracking of guests")
@@ -74,6 +77,12 @@ internal sealed class GuestTracker(
                 tracking.HistoryReads.Clear();
             }
 
+            if (!tracking.HasListing && view.Guests.Count > 0)
+            {
+                ReportGoneGuests(cluster, view);
+            }
+
+            tracking.HasListing = true;
             cluster.Ledger.ObserveGuests(new(0, view), isContinuous ? tracking.ListedAt : null, reading.At);
             tracking.PollAge.Touch();
             // Guests that follow an empty list were hidden from the token, and are not new.
@@ -151,6 +160,28 @@ internal sealed class GuestTracker(
                 .Select(LifecycleTask.From)
                 .OfType<LifecycleTask>(),
         ];
+
+    /// <summary>The first poll has no earlier one to compare with, but the ledger knows the guests from before it.</summary>
+    private void ReportGoneGuests(LiveCluster cluster, ClusterView view)
+    {
+        var listed = view.Guests.Select(guest => guest.Vmid).ToHashSet();
+        foreach (var record in cluster.Ledger.Records.Where(r => r.Last.GoneAt is null && !listed.Contains(r.Vmid)))
+        {
+            var guest = ResourceRef.FormatGuest(record.Last.Name ?? "guest", record.Vmid);
+            events.TryPost(
+                new()
+                {
+                    Type = "guest.destroyed",
+                    Severity = Severity.Warning,
+                    Source = Source.Monitor,
+                    Cluster = cluster.Key,
+                    Target = ResourceRef.Guest(record.Vmid),
+                    Summary = $"{guest} was destroyed or hidden from the API token while Jarvis was not monitoring it.",
+                    Data = new StateChangeData("gone", Name: record.Last.Name).ToData(),
+                }
+            );
+        }
+    }
 
     private Tracking GetTracking(LiveCluster cluster) => _tracking.GetValue(cluster, _ => new(clock));
 
@@ -299,6 +330,7 @@ internal sealed class GuestTracker(
     private sealed class Tracking(TimeProvider clock)
     {
         public bool IsLoaded { get; set; }
+        public bool HasListing { get; set; }
         public Freshness PollAge { get; } = new(clock);
         public DateTimeOffset? ListedAt { get; set; }
         public List<UnclaimedSetting>? Unclaimed { get; set; }

@@ -13,6 +13,18 @@ internal static class GuestIds
     private const int DefaultUpper = 1_000_000;
     private const int MaxSearched = 50;
 
+    /// <summary>Says why a restored guest gets another VMID, given Proxmox's objection to its own.</summary>
+    public static string DescribeChange(int vmid, string? obstacle, int newVmid)
+    {
+        var reason = obstacle switch
+        {
+            null => "goes to another guest of this restore",
+            _ when ProxmoxClient.IsIdPolicyError(obstacle) => $"is forbidden by the datacenter's options ({obstacle})",
+            _ => "is in use",
+        };
+        return FormattableString.Invariant($"The ID {vmid} {reason}, so the guest gets the ID {newVmid}.");
+    }
+
     /// <summary>Returns the requested VMID, or else a free one without backups.</summary>
     /// <exception cref="WrongStateException">The option forbids the requested VMID.</exception>
     public static async Task<int> ChooseAsync(

@@ -1,3 +1,4 @@
+using Jarvis.Server.Clusters.Dependencies;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.Queries;
@@ -22,6 +23,7 @@ internal sealed class DiagnosisService(
     AppFactsReader apps,
     HardwareFactsReader hardware,
     NodeStorageProbe probe,
+    DependencyService dependencies,
     ErrorCatalog catalog,
     TimeProvider time
 )
@@ -90,6 +92,7 @@ internal sealed class DiagnosisService(
             new(reader, new(reader, stopAnalyzer), probe, time),
             history,
             _guestFacts,
+            dependencies,
             time
         );
         var facts = query.ReadState() with

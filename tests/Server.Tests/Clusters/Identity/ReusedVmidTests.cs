@@ -204,6 +204,24 @@ public sealed class ReusedVmidTests
         Assert.Single((await rig.GetAsync("/api/service-checks")).List());
     }
 
+    [Fact]
+    public async Task A_guest_that_is_destroyed_while_Jarvis_is_stopped_gets_one_event()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.AdvanceOneMinuteAsync();
+
+        await rig.RestartAsync(() => rig.DestroyAsync(Vm));
+        await rig.AdvanceOneMinuteAsync();
+        await rig.RestartAsync(() => Task.CompletedTask);
+        await rig.AdvanceOneMinuteAsync();
+
+        var events = (await rig.GetAsync("/api/events?type=guest.destroyed")).GetProperty("items");
+        Assert.Equal(
+            "spare (105) was destroyed or hidden from the API token while Jarvis was not monitoring it.",
+            Assert.Single(events.EnumerateArray()).GetProperty("summary").GetString()
+        );
+    }
+
     [Theory]
     [InlineData(true, 1)]
     [InlineData(false, 0)]

@@ -40,6 +40,28 @@ public sealed class LiveDiagnosisTests
     }
 
     [Fact]
+    public async Task The_advice_for_a_lost_share_names_the_guest_that_provides_it()
+    {
+        await using var rig = await RemediationRig.StartAsync(level: 1);
+        var host = await rig.AddHomeLabAsync("home", level: 1);
+        var cluster = rig.Cluster.Clusters.Find("home")!;
+        await host.AddFaultAsync(
+            "storage-offline",
+            "nas",
+            new Dictionary<string, string>(),
+            RemediationRig.Cancellation
+        );
+        await rig.WaitUntilAsync(
+            () => cluster.Current.Storage("nas")!.Status is not StorageStatus.Available,
+            "the fault"
+        );
+
+        var diagnosis = await rig.Tools.ReadAsync("diagnose", new { target = "storage/nas", cluster = "home" });
+
+        Assert.Matches(@"Check that nas \(\d+\), which is the server 192\.168\.10\.20, can be reached", $"{diagnosis}");
+    }
+
+    [Fact]
     public async Task The_chat_names_the_guest_and_the_error_of_a_failed_backup_job()
     {
         const string error = "the flux capacitor is not charged";

@@ -54,6 +54,6 @@ export const deleteUser = (name: string, takeWallLinks: boolean): Promise<void> 
 export const getWallTokens = (): Promise<readonly WallTokenView[]> => api.get('/api/wall')
 
 export const createWallToken = (name: string, days: number | null): Promise<NewWallToken> =>
-  confirmingApi('create a wall token').post('/api/wall', { body: days === null ? { name } : { name, days } })
+  confirmingApi('create a wall link').post('/api/wall', { body: days === null ? { name } : { name, days } })
 
 export const deleteWallToken = (id: string): Promise<void> => api.delete('/api/wall/{id}', { path: { id } })

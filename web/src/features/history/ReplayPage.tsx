@@ -20,9 +20,14 @@ import './replay-page.css'
 
 const HOUR_MS = 3_600_000
 const DAY_MS = 24 * HOUR_MS
-const RANGES = ['day', 'week', 'month'] as const
+const RANGES = ['day', 'week', 'month', 'quarter'] as const
 type Range = (typeof RANGES)[number]
-const RANGE_MS: Readonly<Record<Range, number>> = { day: DAY_MS, week: 7 * DAY_MS, month: 30 * DAY_MS }
+const RANGE_MS: Readonly<Record<Range, number>> = {
+  day: DAY_MS,
+  week: 7 * DAY_MS,
+  month: 30 * DAY_MS,
+  quarter: 90 * DAY_MS,
+}
 const SLIDER_STEPS = 288
 
 /** The state of the nodes and guests at a time in the past. */
@@ -41,7 +46,7 @@ export default function ReplayPage({ cluster, params }: PageProps) {
 function Replay({ cluster, initialTime }: { readonly cluster: string; readonly initialTime: number }) {
   const [now] = useState(() => Date.now())
   const [time, setTime] = useState(Number.isNaN(initialTime) ? now - HOUR_MS : Math.min(initialTime, now))
-  const [range, setRange] = useState(RANGES.find((option) => now - time <= RANGE_MS[option]) ?? 'month')
+  const [range, setRange] = useState(RANGES.find((option) => now - time <= RANGE_MS[option]) ?? 'quarter')
   const stepMs = RANGE_MS[range] / SLIDER_STEPS
   const isoTime = new Date(useDebouncedValue(time)).toISOString()
   const query = useQuery({

@@ -191,6 +191,9 @@ internal sealed record StorageFacts
     /// <summary><c>VG/LV</c> for LVM-thin, the volume group for LVM, the dataset for ZFS.</summary>
     public string? Pool { get; init; }
     public string? Server { get; init; }
+
+    /// <summary>The guest that is the server. Only looked up while a share is unavailable.</summary>
+    public int? ServerVmid { get; init; }
     public string? Path { get; init; }
     public double? UsedPercent { get; init; }
     public long? UsedBytes { get; init; }

@@ -1,3 +1,4 @@
+using Jarvis.Server.Clusters.Dependencies;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Rules;
@@ -11,6 +12,7 @@ internal sealed class FaultFactsQuery(
     NodeFactsQuery nodeQuery,
     MetricHistory history,
     GuestFactsCache guestFacts,
+    DependencyService dependencies,
     TimeProvider time
 )
 {
@@ -71,7 +73,7 @@ internal sealed class FaultFactsQuery(
             client => client.GetStorageConfigAsync(CancellationToken.None),
             cancellationToken
         );
-        return
+        List<StorageFacts> storages =
         [
             .. from storage in _snapshot.View.Storages
             let status = storage.Node is null && node is not null ? storage.StatusOn(node) : storage.Status
@@ -92,6 +94,24 @@ internal sealed class FaultFactsQuery(
                 Available = IsAvailable(status, storage.Node ?? node),
             },
         ];
+        return storages.Exists(storage => storage is { Server: not null, Available: false })
+            ? await AddServerGuestsAsync(storages, cancellationToken)
+            : storages;
+    }
+
+    /// <summary>Without an answer, a storage's server is still known by its address.</summary>
+    private async Task<List<StorageFacts>> AddServerGuestsAsync(
+        List<StorageFacts> storages,
+        CancellationToken cancellationToken
+    )
+    {
+        var servers = await reader.TryReadAsync<ILookup<string, int>>(
+            async token => ((await dependencies.FindStorageServersAsync(reader.Cluster, token)).Value, "unknown"),
+            cancellationToken
+        );
+        return storages.ConvertAll(storage =>
+            servers.Value?[storage.Name].ToList() is [var vmid] ? storage with { ServerVmid = vmid } : storage
+        );
     }
 
     private async Task<IReadOnlyList<GuestFacts>> ReadGuestsAsync(

@@ -30,7 +30,7 @@ internal static partial class ShareRules
         // QEMU's monitor socket and the guest agent refuse connections too.
         var isLocalSocket = line.Contains("qmp socket", StringComparison.Ordinal);
         return share?.IsNetworkShare() is true && !isLocalSocket
-            ? Describe(share, [failure.Quote(line), .. RuleMatch.Quote(FindOutage(fault, share))])
+            ? Describe(fault, share, [failure.Quote(line), .. RuleMatch.Quote(FindOutage(fault, share))])
             : null;
     }
 
@@ -50,7 +50,7 @@ internal static partial class ShareRules
                 : entries.Count > 0 || share.Available is false;
             if (isProven)
             {
-                return Describe(share, [.. RuleMatch.Quote(entries)]);
+                return Describe(fault, share, [.. RuleMatch.Quote(entries)]);
             }
         }
 
@@ -83,23 +83,33 @@ internal static partial class ShareRules
             // One NAS often provides several kinds of share.
             && !text.StartsWith(share.Type is "cifs" ? "nfs:" : "CIFS", StringComparison.Ordinal);
 
-    private static RuleMatch Describe(StorageFacts share, List<DiagnosisEvidence> evidence)
+    private static RuleMatch Describe(Fault fault, StorageFacts share, List<DiagnosisEvidence> evidence)
     {
         if (share.Available is false)
         {
             evidence.Add(RuleMatch.State($"Storage {share.Name} is unavailable."));
         }
 
-        var server = share.Server is null ? "the storage server" : $"the server {share.Server}";
         return new(
             Causes.ShareLost,
             $"The {share.Type.ToUpperInvariant()} storage {share.Name} could not be reached or mounted.",
-            $"Check that {server} is running, can be reached from the node and still provides the share. "
-                + "Then run pvesm status on the node.",
+            $"{DescribeNextStep(fault, share)} Then run pvesm status on the node.",
             evidence
         )
         {
             Storage = share.Name,
+        };
+    }
+
+    private static string DescribeNextStep(Fault fault, StorageFacts share)
+    {
+        const string Checks = "can be reached from the node and still provides the share";
+        var server = share.Server is null ? "the storage server" : $"the server {share.Server}";
+        return fault.Facts.Guests.FirstOrDefault(guest => guest.Vmid == share.ServerVmid) switch
+        {
+            null => $"Check that {server} is running, {Checks}.",
+            { Status: "stopped" } guest => $"Start {guest}, which provides the share.",
+            var guest => $"Check that {guest}, which is {server}, {Checks}.",
         };
     }
 

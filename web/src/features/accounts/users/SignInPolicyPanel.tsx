@@ -28,7 +28,7 @@ export function SignInPolicyPanel() {
             )}
             <Switch
               label="Require a recent sign-in to change access"
-              description="Applies to users, passwords, API keys, wall tokens, connected apps and single sign-on. A confirmation is valid for 10 minutes. Scripts that sign in first keep working."
+              description="Applies to users, passwords, API keys, wall links, connected apps and single sign-on. A confirmation is valid for 10 minutes. Scripts that sign in first keep working."
               checked={requireRecentSignIn}
               disabled={save.isPending}
               onChange={(checked) => save.mutate({ requireRecentSignIn: checked })}
