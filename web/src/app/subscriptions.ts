@@ -1,3 +1,4 @@
+import { refreshAfterActions } from '../features/actions/runs/refreshAfterActions.ts'
 import { followWaitingRuns, resumeToolRuns } from '../features/actions/runs/runTool.ts'
 import { subscribeToChat } from '../features/chat/live.ts'
 import { subscribeToHealth } from '../features/clusters/healthLive.ts'
@@ -24,5 +25,6 @@ export function startSubscriptions(
   subscribeToTerminals(signal, ensureSession)
   subscribeToVoice(signal, ensureSession)
   followWaitingRuns(signal)
+  refreshAfterActions(signal)
   void resumeToolRuns()
 }

@@ -9,7 +9,7 @@ import type { StandingRequestList, StandingRequestView } from '../../contract/re
 import { api } from '../../lib/api/request.ts'
 import { formatTimestamp } from '../../lib/format.ts'
 
-const QUERY_KEY = ['standingRequests']
+const QUERY_KEY = ['standingRequests', '']
 const REFRESH_MS = 10_000
 
 const formatRequest = ({ kind, description }: StandingRequestView) =>

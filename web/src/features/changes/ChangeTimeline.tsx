@@ -8,7 +8,6 @@ import { EmptyState } from '../../components/status/EmptyState.tsx'
 import { QueryBoundary } from '../../components/status/QueryBoundary.tsx'
 import type { ChangeTimelineResponse } from '../../contract/rest.gen.ts'
 import { useRefetchOnTasks } from '../clusters/useRefetchOnTasks.ts'
-import { useOnEvent } from '../events/useOnEvent.ts'
 import { type ChangeTarget, getChanges } from './api.ts'
 import { ChangeItem } from './ChangeItem.tsx'
 import './changes.css'
@@ -34,8 +33,6 @@ export function ChangeTimeline({ cluster, target }: Props) {
   useRefetchOnTasks(queryKey, cluster, (task) =>
     'vmid' in target ? task.target === String(target.vmid) : task.node === target.node,
   )
-  // An edit has no task.
-  useOnEvent('', ['run.'], () => void changes.refetch())
   return (
     <Panel title="Changes">
       <div className="stack">

@@ -14,7 +14,7 @@ export function AutonomyStatus({ cluster }: { readonly cluster: string }) {
 
 function UnscopedStatus({ cluster }: { readonly cluster: string }) {
   const { data: status } = useLiveQuery({
-    queryKey: ['monitorStatus'],
+    queryKey: ['monitorStatus', ''],
     queryFn: getMonitorStatus,
     cluster,
     refreshOn: ['monitor.'],

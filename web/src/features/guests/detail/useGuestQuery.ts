@@ -1,5 +1,4 @@
-import { useQuery, useQueryClient } from '@tanstack/react-query'
-import { useOnToolRunFinished } from '../../actions/runs/useOnToolRunFinished.ts'
+import { useQuery } from '@tanstack/react-query'
 import { useRefetchOnTasks } from '../../clusters/useRefetchOnTasks.ts'
 
 /** Loads data of one guest, and loads it again after an action or a Proxmox task of that guest. */
@@ -9,9 +8,7 @@ export function useGuestQuery<T>(
   vmid: number,
   load: (cluster: string, vmid: number) => Promise<T>,
 ) {
-  const client = useQueryClient()
   const queryKey = [name, cluster, vmid]
-  useOnToolRunFinished(() => void client.invalidateQueries({ queryKey }))
   useRefetchOnTasks(queryKey, cluster, (task) => task.target === String(vmid))
   // Changes made while the tab was closed are not tracked, so cached data is always refreshed.
   return useQuery({ queryKey, queryFn: () => load(cluster, vmid), staleTime: 0 })

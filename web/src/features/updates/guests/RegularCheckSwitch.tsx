@@ -3,7 +3,6 @@ import { Switch } from '../../../components/forms/Switch.tsx'
 import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
 import { getTimeZone } from '../../../lib/timeZone.ts'
 import { runTool } from '../../actions/runs/runTool.ts'
-import { useOnToolRunFinished } from '../../actions/runs/useOnToolRunFinished.ts'
 import { deleteSchedule, setSchedulePaused, useSchedules } from '../../automation/schedules/api.ts'
 import { CHECK_TOOL } from './useGuestCheckRuns.ts'
 
@@ -16,7 +15,6 @@ export function RegularCheckSwitch({ cluster }: { readonly cluster: string }) {
   const { data } = useSchedules(cluster)
   const schedules = data?.items.filter(({ tool }) => tool === CHECK_TOOL) ?? []
   const refresh = () => client.invalidateQueries({ queryKey: ['schedules'] })
-  useOnToolRunFinished(() => void refresh())
   const turnOff = useMutation({
     mutationFn: () => Promise.all(schedules.map(({ id }) => deleteSchedule(id))),
     onSettled: refresh,

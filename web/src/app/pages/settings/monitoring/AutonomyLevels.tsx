@@ -21,7 +21,7 @@ const LEVEL_OPTIONS = AUTONOMY_LEVELS.map(({ name, description }, level) => ({
 const OVERRIDE_OPTIONS = [{ value: '', label: 'Same as cluster' }, ...LEVEL_OPTIONS]
 
 export function AutonomyLevels() {
-  const status = useQuery({ queryKey: ['monitorStatus'], queryFn: getMonitorStatus })
+  const status = useQuery({ queryKey: ['monitorStatus', ''], queryFn: getMonitorStatus })
   return (
     <QueryBoundary subject="the settings for automatic fixes" query={status}>
       {({ clusters }) =>
@@ -48,7 +48,7 @@ function ClusterAutonomy({
   )
   const update = useMutation({
     mutationFn: (change: AutonomyRequest) => updateAutonomy({ cluster, ...change }),
-    onSuccess: () => client.invalidateQueries({ queryKey: ['monitorStatus'] }),
+    onSuccess: () => client.invalidateQueries({ queryKey: ['monitorStatus', ''] }),
   })
   return (
     <div className="stack">

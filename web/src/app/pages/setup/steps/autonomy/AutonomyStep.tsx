@@ -9,7 +9,7 @@ import type { StepProps } from '../../step.ts'
 
 /** Sets the autonomy level of every cluster except the demo. */
 export default function AutonomyStep({ onDone, onBack }: StepProps) {
-  const query = useQuery({ queryKey: ['monitorStatus'], queryFn: () => getMonitorStatus() })
+  const query = useQuery({ queryKey: ['monitorStatus', ''], queryFn: () => getMonitorStatus() })
   const realClusters = query.data?.clusters.filter(({ demo }) => !demo) ?? []
   const hasRealClusters = realClusters.length > 0
   const currentLevels = new Set(realClusters.map(({ level }) => AUTONOMY_LEVELS[level]?.name))
