@@ -5,14 +5,14 @@ using Jarvis.Server.Monitoring.HealthChecks.Reports;
 namespace Jarvis.Server.Capacity;
 
 /// <summary>Adds each storage's growth and forecast to the weekly report.</summary>
-internal sealed class StorageTrendSection(StorageOutlookService outlook, TimeProvider time) : IWeeklyReportSection
+internal sealed class StorageTrendSection(StorageOutlookService outlook) : IWeeklyReportSection
 {
     private static readonly TimeSpan MinHistory = TimeSpan.FromDays(1);
 
     public async Task<WeeklyClusterReport> AddToAsync(
         WeeklyClusterReport report,
         LiveCluster cluster,
-        DateTimeOffset from,
+        ReportPeriod period,
         CancellationToken cancellationToken
     )
     {
@@ -24,7 +24,7 @@ internal sealed class StorageTrendSection(StorageOutlookService outlook, TimePro
             rows.Add(
                 series is null || storage is null
                     ? row
-                    : AddTrend(row, storage, series.Times, series.Values[Metric.Disk], from, time.GetUtcNow())
+                    : AddTrend(row, storage, series.Times, series.Values[Metric.Disk], period.From, period.To)
             );
         }
 

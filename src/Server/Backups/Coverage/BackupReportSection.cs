@@ -13,12 +13,15 @@ internal sealed class BackupReportSection(BackupCoverageService coverage, Backup
     public async Task<WeeklyClusterReport> AddToAsync(
         WeeklyClusterReport report,
         LiveCluster cluster,
-        DateTimeOffset from,
+        ReportPeriod period,
         CancellationToken cancellationToken
     )
     {
         var guests = (await coverage.GetAsync([cluster], cancellationToken)).Items;
-        var runs = history.GetRuns(cluster).Where(run => run.Task.StartedAt >= from && !run.WasCancelled).ToList();
+        var runs = history
+            .GetRuns(cluster)
+            .Where(run => run.Task.StartedAt >= period.From && !run.WasCancelled)
+            .ToList();
         var startsBySuccess = runs.ToLookup(run => run.Succeeded, run => run.Task.StartedAt);
         return report with
         {
@@ -27,8 +30,8 @@ internal sealed class BackupReportSection(BackupCoverageService coverage, Backup
                 .. report.Days.Select(day =>
                     day with
                     {
-                        BackupsSucceeded = WeeklyDays.Count(startsBySuccess[true], day.Date),
-                        BackupsFailed = WeeklyDays.Count(startsBySuccess[false], day.Date),
+                        BackupsSucceeded = period.Count(startsBySuccess[true], day.Date),
+                        BackupsFailed = period.Count(startsBySuccess[false], day.Date),
                     }
                 ),
             ],

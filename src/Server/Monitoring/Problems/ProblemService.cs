@@ -19,6 +19,9 @@ internal sealed class ProblemService(
     [Limit("Cleared alerts whose problems are listed as resolved")]
     private const int MaxRecords = 200;
 
+    [Limit("Cleared alerts whose problems the weekly report counts")]
+    private const int MaxPeriodRecords = 2_000;
+
     [Limit("Latest alerts and incidents in the history of a problem")]
     private const int MaxHistoryRecords = 40;
     private const int MaxEventsPerRecord = 100;
@@ -41,33 +44,19 @@ internal sealed class ProblemService(
     }
 
     /// <summary>Returns the problems of the most recent cleared alerts, the last to end first.</summary>
-    public async Task<IReadOnlyList<Problem>> ListResolvedAsync(
-        LiveCluster? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var cleared = await alerts.Entries.ListAsync(cluster?.Key, false, null, MaxRecords, cancellationToken);
-        if (cluster is not null)
-        {
-            foreach (var owner in Alert.DeviceClusters)
-            {
-                var ofDevices = await alerts.Entries.ListAsync(owner, false, null, MaxRecords, cancellationToken);
-                cleared = [.. cleared, .. ofDevices.Where(alert => health.IsShownWith(alert, cluster))];
-            }
-        }
+    public Task<IReadOnlyList<Problem>> ListResolvedAsync(LiveCluster? cluster, CancellationToken cancellationToken) =>
+        ListResolvedAsync(cluster, DateTimeOffset.MinValue, MaxRecords, cancellationToken);
 
-        var resolved = await incidents.Entries.ListAsync(null, false, null, MaxRecords, cancellationToken);
-        var openIds = alerts.Active.Select(a => a.ProblemId).Concat(incidents.Open.Select(i => i.ProblemId));
-        return
+    /// <summary>Returns the open problems of a cluster, and those that have ended since a time.</summary>
+    public async Task<IReadOnlyList<Problem>> ListSinceAsync(
+        LiveCluster cluster,
+        DateTimeOffset since,
+        CancellationToken cancellationToken
+    ) =>
         [
-            .. cleared
-                .Where(alert => alert.Cause is null)
-                .Select(alert => alert.ProblemId)
-                .Except(openIds)
-                .Select(id => Describe(Collect(id, cleared, resolved)))
-                .OrderByDescending(problem => problem.ResolvedAt),
+            .. await ListOpenAsync(cluster, cancellationToken),
+            .. await ListResolvedAsync(cluster, since, MaxPeriodRecords, cancellationToken),
         ];
-    }
 
     /// <summary>Finds a problem by its own ID, or by that of an alert or incident. Returns null if there is none.</summary>
     public async Task<ProblemHistory?> FindAsync(string id, CancellationToken cancellationToken)
@@ -103,6 +92,36 @@ internal sealed class ProblemService(
             .Union(open.Select(incident => incident.Cluster))
             .SelectMany(key => ProblemGroup.FromOpen([.. active[key]], [.. open.Where(i => i.Cluster == key)]))
             .FirstOrDefault(group => group.Contains(id));
+    }
+
+    private async Task<IReadOnlyList<Problem>> ListResolvedAsync(
+        LiveCluster? cluster,
+        DateTimeOffset since,
+        int limit,
+        CancellationToken cancellationToken
+    )
+    {
+        var cleared = await alerts.Entries.ListAsync(cluster?.Key, false, null, limit, cancellationToken);
+        if (cluster is not null)
+        {
+            foreach (var owner in Alert.DeviceClusters)
+            {
+                var ofDevices = await alerts.Entries.ListAsync(owner, false, null, limit, cancellationToken);
+                cleared = [.. cleared, .. ofDevices.Where(alert => health.IsShownWith(alert, cluster))];
+            }
+        }
+
+        var resolved = await incidents.Entries.ListAsync(null, false, null, limit, cancellationToken);
+        var openIds = alerts.Active.Select(a => a.ProblemId).Concat(incidents.Open.Select(i => i.ProblemId));
+        return
+        [
+            .. cleared
+                .Where(alert => alert.Cause is null && alert.ClearedAt >= since)
+                .Select(alert => alert.ProblemId)
+                .Except(openIds)
+                .Select(id => Describe(Collect(id, cleared, resolved)))
+                .OrderByDescending(problem => problem.ResolvedAt),
+        ];
     }
 
     private static ProblemGroup Collect(

@@ -1,6 +1,8 @@
 using System.Globalization;
 using System.Net;
+using System.Text.Json;
 using Jarvis.Server.Capacity;
+using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Monitoring.HealthChecks.Audit;
 using Jarvis.Server.Monitoring.HealthChecks.Reports;
@@ -9,6 +11,7 @@ using Jarvis.Server.Notifications;
 using Jarvis.Server.Tests.Clusters;
 using Jarvis.Server.Tests.Notifications;
 using Jarvis.Server.Tests.Operations;
+using Jarvis.Server.Ups;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Monitoring.HealthChecks;
@@ -34,16 +37,73 @@ public sealed class WeeklyReportTests
         Assert.Equal(isDue ? new DateOnly(2026, 11, 30) : null, date);
     }
 
-    [Fact]
-    public void Problems_are_counted_by_their_date_in_UTC()
+    [Theory]
+    [InlineData("Etc/UTC", new[] { 2, 0, 0, 0, 0, 0, 0, 1 })]
+    [InlineData("Europe/Berlin", new[] { 1, 1, 0, 0, 0, 0, 0, 1 })]
+    public void Problems_are_counted_by_their_date_in_the_zone_of_the_reader(string zone, int[] expected)
     {
         var from = new DateTimeOffset(2026, 11, 23, 8, 0, 0, TimeSpan.Zero);
-        var lateOnMonday = new DateTimeOffset(2026, 11, 24, 0, 30, 0, TimeSpan.FromHours(1));
+        var lateOnMonday = new DateTimeOffset(2026, 11, 23, 23, 30, 0, TimeSpan.Zero);
+        var period = new ReportPeriod(from, from.AddDays(7), TimeZoneInfo.FindSystemTimeZoneById(zone));
 
-        var days = WeeklyDays.Create(from, from.AddDays(7), [from, lateOnMonday, from.AddDays(7)]);
+        var days = period.CreateDays([from, lateOnMonday, from.AddDays(7)]);
 
-        Assert.Equal([2, 0, 0, 0, 0, 0, 0, 1], days.Select(day => day.NewProblems));
+        Assert.Equal(expected, days.Select(day => day.NewProblems));
         Assert.Equal(("2026-11-23", "2026-11-30"), (days[0].Date, days[^1].Date));
+    }
+
+    [Fact]
+    public void Outages_count_only_within_the_period()
+    {
+        StatusChange[] changes =
+        [
+            new(From.AddHours(-1), true),
+            new(From.AddHours(1), false),
+            new(From.AddHours(2), false),
+            new(From.AddHours(6), true),
+        ];
+
+        Assert.Equal(TimeSpan.FromHours(3), AvailabilityCalculator.SumOutages(changes, From, From.AddHours(8)));
+    }
+
+    [Fact]
+    public async Task The_report_has_the_problems_of_the_page_and_one_fix_for_each()
+    {
+        await using var rig = await RemediationRig.StartAsync(settings: [("Auth:AccessMinutes", "60")]);
+        for (var crash = 0; crash < 2; crash++)
+        {
+            await rig.FaultAsync("guest-crash", "102");
+            await rig.WaitForIncidentAsync("guest/102", i => i.IsOpen);
+            await rig.WaitForIncidentAsync("guest/102", i => !i.IsOpen);
+        }
+
+        await rig.Alerts.RaiseAsync(
+            new()
+            {
+                Id = rig.Alerts.NewId(),
+                Kind = UpsAlertKinds.OnBattery,
+                Cluster = Alert.UpsCluster,
+                Target = "ups/rack",
+                Name = "UPS rack",
+                Severity = AlertSeverity.Warning,
+                Summary = "UPS rack is on battery.",
+                RaisedAt = rig.Now,
+            },
+            Cancellation
+        );
+
+        var report = (await rig.SendAsync(HttpMethod.Get, "/api/findings/report")).GetProperty("clusters")[0];
+
+        var open = await rig.SendAsync(HttpMethod.Get, $"/api/problems?cluster={rig.Lab}");
+        var ended = await rig.SendAsync(HttpMethod.Get, $"/api/problems?cluster={rig.Lab}&state=resolved");
+        Assert.Equal(
+            ListIds(open, "items").Concat(ListIds(ended, "items")).Order(),
+            ListIds(report, "problems").Order()
+        );
+        Assert.Equal((2, 1), (report.GetProperty("newProblems").GetInt32(), report.GetProperty("fixCount").GetInt32()));
+
+        static IEnumerable<string?> ListIds(JsonElement parent, string list) =>
+            parent.GetProperty(list).EnumerateArray().Select(item => item.GetProperty("id").GetString());
     }
 
     [Fact]
@@ -68,8 +128,8 @@ public sealed class WeeklyReportTests
             Health = "All is well.",
             CheckedAt = AuditFixture.Now,
             NewProblems = 1,
-            IncidentsOpened = 1,
-            IncidentsResolved = 1,
+            Problems = [new("p1", "Lab is unreachable", From, From.AddHours(3))],
+            UnreachableSeconds = 3 * 3600,
             RecommendationsFixed = 0,
             Storages =
             [
@@ -91,7 +151,7 @@ public sealed class WeeklyReportTests
             Ignored = [new("f1", "No DNS server: pve1.", "ann", "Offline\nlab")],
             NotChecked = [new("users", 1, "The API token lacks Sys.Audit on /access/groups.")],
         };
-        var report = new WeeklyReport(From, AuditFixture.Now, [cluster]);
+        var report = new WeeklyReport(From, AuditFixture.Now, [cluster]) { NewProblems = 1 };
 
         var lines = WeeklyReportText.Format(report).Split('\n');
 
@@ -103,7 +163,9 @@ public sealed class WeeklyReportTests
         Assert.Contains("- and 5 more", lines);
         Assert.Single(lines, $"How to fix it: {recommendation.Fix}");
         Assert.Contains("- nas: unknown", lines);
-        Assert.Contains($"- tank: 50%, +3 GiB since {From:yyyy-MM-dd}, full in 40 days", lines);
+        Assert.Contains($"- tank: 50%, +3 GiB since {From:yyyy-MM-dd HH:mm}\u00a0UTC, full in 40 days", lines);
+        Assert.Contains($"- {From:yyyy-MM-dd HH:mm}\u00a0UTC: Lab is unreachable (3 hours)", lines);
+        Assert.Contains("- The cluster was unreachable for 3 hours, which is not counted below.", lines);
         Assert.Contains("- pve1: 99.99%", lines);
         Assert.Contains("- pve2: 100% (data for 50% of the week)", lines);
         Assert.Contains("- pve3: unknown", lines);
@@ -257,10 +319,9 @@ public sealed class WeeklyReportTests
             smtp.Received[0].GetProperty("subject").GetString(),
             StringComparison.Ordinal
         );
-        Assert.Contains(
-            "2026-11-23 to 2026-11-30",
-            smtp.Received[0].GetProperty("text").GetString(),
-            StringComparison.Ordinal
+        Assert.Matches(
+            @"2026-11-23 \d\d:\d\d \S+ to 2026-11-30 \d\d:\d\d ",
+            smtp.Received[0].GetProperty("text").GetString()
         );
     }
 }

@@ -2,7 +2,7 @@ import { Details } from '../../components/layout/Details.tsx'
 import { Panel } from '../../components/layout/Panel.tsx'
 import { UsageBar } from '../../components/status/UsageBar.tsx'
 import type { WeeklyClusterReport } from '../../contract/rest.gen.ts'
-import { formatDate, formatShortTime } from '../../lib/format.ts'
+import { formatDate, formatDuration, formatShortTime } from '../../lib/format.ts'
 import { DayChart } from './DayChart.tsx'
 import { NodeTrends } from './NodeTrends.tsx'
 import { ReportDetails } from './ReportDetails.tsx'
@@ -31,6 +31,11 @@ export function ClusterReport({ report }: Props) {
           <span className="dim">Now:</span> {report.health}
         </p>
         <ReportFigures report={report} />
+        {report.unreachableSeconds > 0 && (
+          <p className="text-warn">
+            Unreachable for {formatDuration(report.unreachableSeconds)}, which the availability leaves out.
+          </p>
+        )}
         <div className="report-columns">
           <DayChart title="Backup tasks" days={days} series={BACKUP_SERIES} />
           <DayChart title="New problems" days={days} series={PROBLEM_SERIES} />

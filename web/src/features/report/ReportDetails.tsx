@@ -4,7 +4,7 @@ import type {
   WeeklyClusterReport,
   WeeklyRecommendationGroup,
 } from '../../contract/rest.gen.ts'
-import { formatDate, formatPercent } from '../../lib/format.ts'
+import { formatDate, formatDuration, formatPercent, formatShortTime } from '../../lib/format.ts'
 import { formatAvailability, formatMeasured, formatTrend } from './reportText.ts'
 
 const toAvailabilityRow = (item: WeeklyAvailability) => [
@@ -18,6 +18,18 @@ export function ReportDetails({ report }: { readonly report: WeeklyClusterReport
   const { nodes, services, backups, storages, fixes, fixCount, recommendations, notChecked, ignored } = report
   return (
     <div className="report-body">
+      <TableSection
+        title="New problems"
+        headers={['Problem', 'Began', 'Lasted']}
+        rows={report.problems.map(({ title, since, endedAt }) => [
+          title,
+          `${formatDate(since)} ${formatShortTime(since)}`,
+          endedAt === null ? 'Still open' : formatDuration((Date.parse(endedAt) - Date.parse(since)) / 1_000),
+        ])}
+      />
+      {report.newProblems > report.problems.length && (
+        <p>and {report.newProblems - report.problems.length} more</p>
+      )}
       <TableSection
         title="Node availability"
         headers={['Node', 'Available', 'Measured']}
@@ -106,7 +118,7 @@ function TableSection({ title, headers, rows }: TableProps) {
         </thead>
         <tbody>
           {rows.map(([name, value, detail]) => (
-            <tr key={name}>
+            <tr key={`${name} ${value}`}>
               <th scope="row">{name}</th>
               <td>{value}</td>
               <td className="dim">{detail}</td>

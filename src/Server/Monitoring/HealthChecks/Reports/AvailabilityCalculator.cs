@@ -8,8 +8,8 @@ namespace Jarvis.Server.Monitoring.HealthChecks.Reports;
 /// <param name="WasOnline">The node was online for at least one poll.</param>
 internal sealed record ObservedInterval(DateTimeOffset Start, DateTimeOffset End, bool WasOnline);
 
-/// <summary>A change of a node's status.</summary>
-internal sealed record NodeStatusChange(DateTimeOffset At, bool IsOffline);
+/// <summary>A node or cluster has gone offline, or has come back.</summary>
+internal sealed record StatusChange(DateTimeOffset At, bool IsOffline);
 
 /// <summary>Calculates availability over the time that has data.</summary>
 internal static class AvailabilityCalculator
@@ -22,7 +22,7 @@ internal static class AvailabilityCalculator
     public static WeeklyAvailability ForNode(
         string name,
         IReadOnlyList<ObservedInterval> observed,
-        IReadOnlyList<NodeStatusChange> changes,
+        IReadOnlyList<StatusChange> changes,
         TimeSpan period
     )
     {
@@ -46,6 +46,15 @@ internal static class AvailabilityCalculator
 
         return Create(name, up, down, (up + down) / period.TotalSeconds);
     }
+
+    /// <summary>Returns the time offline within a period. The changes are ordered from oldest to newest.</summary>
+    public static TimeSpan SumOutages(IReadOnlyList<StatusChange> changes, DateTimeOffset from, DateTimeOffset to) =>
+        TimeSpan.FromSeconds(
+            changes
+                .Zip(changes.Skip(1).Select(next => next.At).Append(to))
+                .Where(span => span.First.IsOffline)
+                .Sum(span => GetOverlapSeconds(new(from, to, WasOnline: true), span.First.At, span.Second))
+        );
 
     /// <summary>The share of passed runs among those that passed or failed.</summary>
     public static WeeklyAvailability ForService(string name, IReadOnlyList<ServiceCheckHour> hours, TimeSpan period) =>

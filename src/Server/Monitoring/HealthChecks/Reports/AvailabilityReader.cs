@@ -18,6 +18,7 @@ internal sealed class AvailabilityReader(
     private const int MaxPoints = 700;
 
     private static readonly string[] StatusEvents = ["node.offline", "node.online", "node.unknown", "node.missing"];
+    private static readonly string[] ContactEvents = ["cluster.blind", "cluster.sighted", "cluster.observed"];
 
     public async Task<IReadOnlyList<WeeklyAvailability>> ReadNodesAsync(
         LiveCluster cluster,
@@ -64,7 +65,7 @@ internal sealed class AvailabilityReader(
                 at + halfStep > to ? to : at + halfStep,
                 onlineAt[node.Name].Contains(at)
             ));
-            var changes = await ReadChangesAsync(cluster.Key, node, from, cancellationToken);
+            var changes = await ReadChangesAsync(cluster.Key, node.Ref, StatusEvents, from, cancellationToken);
             rows.Add(AvailabilityCalculator.ForNode(node.Name, observed, changes, to - from));
         }
 
@@ -96,15 +97,30 @@ internal sealed class AvailabilityReader(
         return [.. rows.OrderBy(row => row.Availability).ThenBy(row => row.Name, StringComparer.Ordinal)];
     }
 
-    private async Task<List<NodeStatusChange>> ReadChangesAsync(
+    /// <summary>Returns how long the cluster was reported as unreachable, for example during a power cut.</summary>
+    public async Task<TimeSpan> ReadUnreachableTimeAsync(
         string cluster,
-        NodeView node,
+        DateTimeOffset from,
+        DateTimeOffset to,
+        CancellationToken cancellationToken
+    ) =>
+        AvailabilityCalculator.SumOutages(
+            await ReadChangesAsync(cluster, null, ContactEvents, from, cancellationToken),
+            from,
+            to
+        );
+
+    /// <summary>The first of the event types begins an outage, and the others end it.</summary>
+    private async Task<List<StatusChange>> ReadChangesAsync(
+        string cluster,
+        string? target,
+        string[] types,
         DateTimeOffset from,
         CancellationToken cancellationToken
     )
     {
         List<EventRow> rows = [];
-        foreach (var type in StatusEvents)
+        foreach (var type in types)
         {
             // Newest first. The last change before the period tells the status at its start.
             await foreach (
@@ -113,7 +129,7 @@ internal sealed class AvailabilityReader(
                     {
                         Type = type,
                         Cluster = cluster,
-                        Target = node.Ref,
+                        Target = target,
                     },
                     cancellationToken
                 )
@@ -127,10 +143,6 @@ internal sealed class AvailabilityReader(
             }
         }
 
-        return
-        [
-            .. rows.OrderBy(row => row.At)
-                .Select(row => new NodeStatusChange(row.At, row.Event.Type == "node.offline")),
-        ];
+        return [.. rows.OrderBy(row => row.Id).Select(row => new StatusChange(row.At, row.Event.Type == types[0]))];
     }
 }

@@ -71,14 +71,14 @@ internal sealed class DailyDigest(
         {
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"Incidents in the last 24 hours: {opened.Count} opened, {resolved.Count} resolved, {escalated.Count} escalated."
+                $"Incidents in the last 24 hours: {opened.Count} opened, {resolved.Count} ended, {escalated.Count} escalated."
             ),
         };
         // Quiet fixes are reported only here.
         if (resolved.Count > 0)
         {
             lines.Add(
-                $"Resolved:\n{string.Join('\n', resolved.Take(MaxListed).Select(FormatItem))}"
+                $"Ended:\n{string.Join('\n', resolved.Take(MaxListed).Select(FormatItem))}"
                     + (resolved.Count > MaxListed ? "\n- and more" : "")
             );
         }

@@ -5,11 +5,11 @@ namespace Jarvis.Server.Monitoring.HealthChecks.Reports;
 /// <summary>A part of the weekly report that a feature in a higher layer provides. Register it as a singleton.</summary>
 internal interface IWeeklyReportSection
 {
-    /// <summary>Returns the report with this section's figures for the time since <paramref name="from"/>.</summary>
+    /// <summary>Returns the report with this section's figures for the period.</summary>
     Task<WeeklyClusterReport> AddToAsync(
         WeeklyClusterReport report,
         LiveCluster cluster,
-        DateTimeOffset from,
+        ReportPeriod period,
         CancellationToken cancellationToken
     );
 }

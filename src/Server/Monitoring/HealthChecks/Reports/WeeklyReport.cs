@@ -5,7 +5,15 @@ using Jarvis.Server.Platform.Tools;
 namespace Jarvis.Server.Monitoring.HealthChecks.Reports;
 
 /// <summary>The state of every cluster, and what happened in the last seven days.</summary>
-public sealed record WeeklyReport(DateTimeOffset From, DateTimeOffset To, IReadOnlyList<WeeklyClusterReport> Clusters);
+public sealed record WeeklyReport(DateTimeOffset From, DateTimeOffset To, IReadOnlyList<WeeklyClusterReport> Clusters)
+{
+    /// <summary>The time zone of the days.</summary>
+    public string TimeZone { get; init; } = TimeZoneInfo.Utc.Id;
+
+    /// <summary>The new problems of all clusters. That of a UPS or backup server is listed with each, and counted once.</summary>
+    [Unit(UnitKind.Count)]
+    public int NewProblems { get; init; }
+}
 
 /// <summary>One cluster in the weekly report.</summary>
 public sealed record WeeklyClusterReport
@@ -26,11 +34,12 @@ public sealed record WeeklyClusterReport
     /// <summary>The problems and backup tasks by day, oldest first.</summary>
     public IReadOnlyList<WeeklyDay> Days { get; init; } = [];
 
-    [Unit(UnitKind.Count)]
-    public required int IncidentsOpened { get; init; }
+    /// <summary>The worst of the new problems. <c>NewProblems</c> can exceed their number.</summary>
+    public IReadOnlyList<WeeklyProblem> Problems { get; init; } = [];
 
-    [Unit(UnitKind.Count)]
-    public required int IncidentsResolved { get; init; }
+    /// <summary>How long Jarvis could not reach the cluster. The availability of the nodes leaves this time out.</summary>
+    [Unit(UnitKind.Seconds)]
+    public long UnreachableSeconds { get; init; }
 
     [Unit(UnitKind.Count)]
     public required int RecommendationsFixed { get; init; }
@@ -48,7 +57,7 @@ public sealed record WeeklyClusterReport
     /// <summary>Null if the backups cannot be read.</summary>
     public required WeeklyBackups? Backups { get; init; }
 
-    /// <summary>The incidents that were resolved after a fix by Jarvis, newest first. <c>FixCount</c> can exceed their number.</summary>
+    /// <summary>The problems that a fix by Jarvis resolved, newest first. <c>FixCount</c> can exceed their number.</summary>
     public required IReadOnlyList<WeeklyFix> Fixes { get; init; }
 
     [Unit(UnitKind.Count)]
@@ -89,13 +98,16 @@ public sealed record WeeklyBackups(
     public int UnknownGuests { get; init; }
 }
 
-/// <summary>The problems and backup tasks that began on one day. <c>Date</c> is in UTC, such as 2026-01-31.</summary>
+/// <summary>The problems and backup tasks that began on one day. <c>Date</c> is a date such as 2026-01-31.</summary>
 public sealed record WeeklyDay(
     string Date,
     [Unit(UnitKind.Count)] int NewProblems,
     [Unit(UnitKind.Count)] int BackupsSucceeded,
     [Unit(UnitKind.Count)] int BackupsFailed
 );
+
+/// <summary>A problem that began in the period. <c>EndedAt</c> is null while it is open.</summary>
+public sealed record WeeklyProblem(string Id, string Title, DateTimeOffset Since, DateTimeOffset? EndedAt);
 
 /// <summary>An incident, and the action that resolved it.</summary>
 public sealed record WeeklyFix(string Incident, DateTimeOffset At, string Problem, string Action);

@@ -1,5 +1,8 @@
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Scheduling;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Jarvis.Server.Monitoring.HealthChecks.Reports;
@@ -16,7 +19,7 @@ internal static class WeeklyReportApi
         report
             .MapGet("", GetAsync)
             .RequireAuthorization("viewer")
-            .WithSummary("Returns the report of the last seven days.");
+            .WithSummary("Returns the report of the last seven days, with the days of a time zone.");
         report
             .MapPost("/send", SendAsync)
             .RequireAuthorization("admin")
@@ -26,8 +29,15 @@ internal static class WeeklyReportApi
 
     private static async Task<Ok<WeeklyReport>> GetAsync(
         WeeklyReportBuilder builder,
+        LiveClusters clusters,
+        [MaxLength(64)] string? timeZone,
         CancellationToken cancellationToken
-    ) => TypedResults.Ok(await builder.CreateAsync(cancellationToken));
+    )
+    {
+        // The report names its zone, so one that this server does not know need not fail it.
+        var zone = TimeZones.Find(timeZone) ?? TimeZoneInfo.Utc;
+        return TypedResults.Ok(await builder.CreateAsync(clusters.All, zone, cancellationToken));
+    }
 
     private static async Task<Results<Ok<WeeklyReportRecipients>, ProblemHttpResult>> SendAsync(
         WeeklyReportMailer mailer,

@@ -1,19 +1,18 @@
+using System.Data.Common;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Problems;
 using Jarvis.Server.Monitoring.Storage;
 
 namespace Jarvis.Server.Monitoring.HealthChecks.Reports;
 
 /// <summary>Builds the weekly report for the page, the tool and the e-mail.</summary>
 internal sealed class WeeklyReportBuilder(
-    LiveClusters clusters,
     HealthScanWorker scans,
     HealthScanReporter scanReports,
     HealthSource health,
     EventLog events,
-    IncidentStore incidents,
+    ProblemService problemService,
     AvailabilityReader availability,
     IEnumerable<IWeeklyReportSection> sections,
     TimeProvider time
@@ -24,17 +23,15 @@ internal sealed class WeeklyReportBuilder(
     [Limit("Fullest storages in the weekly report")]
     private const int MaxStorages = 10;
 
-    [Limit("Fixes in the weekly report")]
-    private const int MaxFixes = 20;
+    [Limit("Problems, and fixes, that the weekly report lists")]
+    private const int MaxListed = 20;
     private const int MaxTopRecommendations = 3;
     private static readonly TimeSpan Period = TimeSpan.FromDays(7);
-
-    public Task<WeeklyReport> CreateAsync(CancellationToken cancellationToken) =>
-        CreateAsync(clusters.All, cancellationToken);
 
     /// <exception cref="EventStoreUnavailableException">The recommendations or events cannot be read.</exception>
     public async Task<WeeklyReport> CreateAsync(
         IReadOnlyList<LiveCluster> selected,
+        TimeZoneInfo zone,
         CancellationToken cancellationToken
     )
     {
@@ -46,29 +43,24 @@ internal sealed class WeeklyReportBuilder(
         }
 
         var now = time.GetUtcNow();
+        var period = new ReportPeriod(now - Period, now, zone);
         List<WeeklyClusterReport> reports = [];
+        HashSet<string> newProblems = new(StringComparer.Ordinal);
         try
         {
             foreach (var cluster in selected)
             {
-                reports.Add(await CreateAsync(cluster, now - Period, now, cancellationToken));
+                var problems = await problemService.ListSinceAsync(cluster, period.From, cancellationToken);
+                newProblems.UnionWith(problems.Where(p => p.Since >= period.From).Select(p => p.Id));
+                reports.Add(await CreateAsync(cluster, problems, period, cancellationToken));
             }
         }
-        catch (EventLogUnavailableException e)
+        catch (Exception e) when (e is EventLogUnavailableException or DbException)
         {
             throw new EventStoreUnavailableException(e.Message, e);
         }
 
-        return new(now - Period, now, reports);
-    }
-
-    public async Task<(string Headline, string Text)> CreateTextAsync(CancellationToken cancellationToken)
-    {
-        var report = await CreateAsync(cancellationToken);
-        // Beside a real cluster, the demo is not mailed. Alone, it marks the whole message.
-        var real = report.Clusters.Where(cluster => clusters.Find(cluster.Cluster)?.Entry.IsDemo is not true).ToList();
-        report = real.Count > 0 ? report with { Clusters = real } : report;
-        return (WeeklyReportText.GetHeadline(report), WeeklyReportText.Format(report));
+        return new(period.From, period.To, reports) { TimeZone = zone.Id, NewProblems = newProblems.Count };
     }
 
     /// <summary>Groups the recommendations that are not ignored. New recommendations come first within a kind.</summary>
@@ -108,43 +100,40 @@ internal sealed class WeeklyReportBuilder(
                 .Select(g => new WeeklyTopRecommendation(g.Title, g.Items[0].Summary, g.Count, g.Impact, g.Fix)),
         ];
 
-    /// <summary>Returns when each problem began.</summary>
-    private static ValueTask<List<DateTimeOffset>> ListProblemStartsAsync(
-        IAsyncEnumerable<EventRow> raised,
-        CancellationToken cancellationToken
-    ) =>
-        raised
-            .Select(row => (row.At, Alert: AlertStore.Projection.ReadChange(row)))
-            .Where(item => item.Alert is { Cause: null })
-            .GroupBy(item => item.Alert!.ProblemId)
-            .Select(problem => problem.Min(item => item.At))
-            .ToListAsync(cancellationToken);
-
     private async Task<WeeklyClusterReport> CreateAsync(
         LiveCluster cluster,
-        DateTimeOffset from,
-        DateTimeOffset to,
+        IReadOnlyList<Problem> problems,
+        ReportPeriod period,
         CancellationToken cancellationToken
     )
     {
+        var (from, to, _) = period;
         var recommendations = scans
             .Recommendations.Open.Where(recommendation => recommendation.Cluster == cluster.Key)
             .ToList();
         var lastScan = await scanReports.GetLatestAsync(cluster.Key, cancellationToken);
         var groups = Group(recommendations, from);
-        var resolved = await ReadEvents("incident.resolved").ToListAsync(cancellationToken);
-        var fixes = await ReadFixesAsync(resolved, cancellationToken);
-        var problemStarts = await ListProblemStartsAsync(ReadEvents("alert.raised"), cancellationToken);
+        var newProblems = problems
+            .Where(problem => problem.Since >= from)
+            .OrderByDescending(problem => problem.Level)
+            .ThenByDescending(problem => (problem.ResolvedAt ?? to) - problem.Since)
+            .Select(problem => new WeeklyProblem(problem.Id, problem.Title, problem.Since!.Value, problem.ResolvedAt))
+            .ToList();
+        var fixes = problems
+            .Where(problem => problem.ResolvedAt is not null && problem.Fix.State is ProblemFixState.Applied)
+            .Select(p => new WeeklyFix(p.IncidentId!, p.ResolvedAt!.Value, p.Summary, p.Fix.Action ?? "Automatic fix"))
+            .ToList();
+        var unreachable = await availability.ReadUnreachableTimeAsync(cluster.Key, from, to, cancellationToken);
         var report = new WeeklyClusterReport
         {
             Cluster = cluster.Key,
             Name = cluster.Entry.Name,
             Health = health.GetHealth(cluster).State.Summary,
             CheckedAt = lastScan?.At,
-            NewProblems = problemStarts.Count,
-            Days = WeeklyDays.Create(from, to, problemStarts),
-            IncidentsOpened = await ReadEvents("incident.opened").CountAsync(cancellationToken),
-            IncidentsResolved = resolved.Count,
+            NewProblems = newProblems.Count,
+            Days = period.CreateDays(newProblems.ConvertAll(problem => problem.Since)),
+            Problems = [.. newProblems.Take(MaxListed)],
+            UnreachableSeconds = (long)unreachable.TotalSeconds,
             RecommendationsFixed = await ReadEvents("finding.changed").CountAsync(IsFixed, cancellationToken),
             Storages =
             [
@@ -165,13 +154,13 @@ internal sealed class WeeklyReportBuilder(
             Nodes = await availability.ReadNodesAsync(cluster, from, to, cancellationToken),
             Services = await availability.ReadServicesAsync(cluster, from, to, cancellationToken),
             Backups = null,
-            Fixes = [.. fixes.Take(MaxFixes)],
+            Fixes = [.. fixes.Take(MaxListed)],
             FixCount = fixes.Count,
             TopRecommendations = Recommend(groups),
         };
         foreach (var section in sections)
         {
-            report = await section.AddToAsync(report, cluster, from, cancellationToken);
+            report = await section.AddToAsync(report, cluster, period, cancellationToken);
         }
 
         return report;
@@ -186,25 +175,6 @@ internal sealed class WeeklyReportBuilder(
                 },
                 cancellationToken
             );
-    }
-
-    /// <summary>An incident counts if one of its fixes completed, whether it ran automatically or after an approval.</summary>
-    private async Task<List<WeeklyFix>> ReadFixesAsync(List<EventRow> resolved, CancellationToken cancellationToken)
-    {
-        List<WeeklyFix> fixes = [];
-        foreach (var id in resolved.Select(row => row.Event.Correlation).OfType<string>().Distinct())
-        {
-            var incident = await incidents.Entries.FindAsync(id, cancellationToken);
-            if (
-                incident is { ResolvedAt: { } at }
-                && incident.Attempts.Any(a => a.Outcome is RemediationAttempt.Completed)
-            )
-            {
-                fixes.Add(new(id, at, incident.Summary, incident.Proposal?.Description ?? "Automatic fix"));
-            }
-        }
-
-        return fixes;
     }
 
     private static bool IsFixed(EventRow row) =>

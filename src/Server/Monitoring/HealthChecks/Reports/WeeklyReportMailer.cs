@@ -62,15 +62,18 @@ internal sealed class WeeklyReportMailer(
             return [];
         }
 
-        var (headline, text) = await builder.CreateTextAsync(cancellationToken);
+        // Beside a real cluster, the demo is not mailed. Alone, it marks the whole message.
+        var real = clusters.All.Where(cluster => !cluster.Entry.IsDemo).ToList();
+        var zone = NotificationRouter.GetTimeZone(await store.ReadSettingsAsync(cancellationToken));
+        var report = await builder.CreateAsync(real.Count > 0 ? real : clusters.All, zone, cancellationToken);
         var notification = new Notification
         {
             Thread = thread,
             Kind = NotificationKind.Digest,
             Severity = Severity.Info,
-            Title = headline,
-            Document = text,
-            Simulated = clusters.All.Count > 0 && clusters.All.All(cluster => cluster.Entry.IsDemo),
+            Title = WeeklyReportText.GetHeadline(report),
+            Document = WeeklyReportText.Format(report),
+            Simulated = real.Count == 0 && report.Clusters.Count > 0,
             Path = DashboardLinks.WeeklyReport,
             At = time.GetUtcNow(),
         };

@@ -22,7 +22,7 @@ internal static class WeeklyReportText
             report.Clusters.Sum(c => c.Recommendations.Sum(group => group.Count)),
             "recommendation"
         );
-        var problems = Plural.Format(report.Clusters.Sum(c => c.NewProblems), "new problem");
+        var problems = Plural.Format(report.NewProblems, "new problem");
         var isIncomplete = report.Clusters.Any(c => c.CheckedAt is null || c.NotChecked.Count > 0);
         return $"Weekly report: {problems}, {recommendations}{(isIncomplete ? ", checks incomplete" : "")}";
     }
@@ -32,7 +32,7 @@ internal static class WeeklyReportText
             '\n',
             report
                 .Clusters.SelectMany(GetLines)
-                .Prepend($"{Timestamps.FormatDate(report.From)} to {Timestamps.FormatDate(report.To)}")
+                .Prepend($"{Timestamps.Format(report.From)} to {Timestamps.Format(report.To)}")
         );
 
     private static IEnumerable<string> GetLines(WeeklyClusterReport cluster) =>
@@ -47,7 +47,8 @@ internal static class WeeklyReportText
                 ? $"Last health check: {Timestamps.Format(at)}."
                 : "No health check has run yet.",
             .. GetSection("Top recommendations", cluster.TopRecommendations.Select(FormatTopRecommendation)),
-            .. GetSection("Node availability", cluster.Nodes.Select(FormatAvailability)),
+            .. GetSection("New problems", AddRemainder(cluster.Problems.Select(FormatProblem), cluster.NewProblems)),
+            .. GetSection("Node availability", FormatNodes(cluster)),
             .. GetSection("Service availability", cluster.Services.Select(FormatAvailability)),
             .. GetSection("Backups", FormatBackups(cluster.Backups)),
             .. GetSection("Fullest storages", cluster.Storages.Select(FormatStorage)),
@@ -60,15 +61,32 @@ internal static class WeeklyReportText
             ),
         ];
 
-    private static IEnumerable<string> GetLines(WeeklyRecommendationGroup group)
-    {
-        var items = group.Items.Select(FormatRecommendation).ToList();
-        if (group.Count > items.Count)
-        {
-            items.Add(Invariant($"and {group.Count - items.Count} more"));
-        }
+    private static IEnumerable<string> GetLines(WeeklyRecommendationGroup group) =>
+        [
+            .. GetSection(group.Title, AddRemainder(group.Items.Select(FormatRecommendation), group.Count)),
+            $"Why it matters: {group.Impact}",
+            $"How to fix it: {group.Fix}",
+        ];
 
-        return [.. GetSection(group.Title, items), $"Why it matters: {group.Impact}", $"How to fix it: {group.Fix}"];
+    private static List<string> AddRemainder(IEnumerable<string> items, int total)
+    {
+        var lines = items.ToList();
+        return total > lines.Count ? [.. lines, Invariant($"and {total - lines.Count} more")] : lines;
+    }
+
+    private static string FormatProblem(WeeklyProblem problem)
+    {
+        var duration = problem.EndedAt is { } end ? Durations.Format(end - problem.Since) : "still open";
+        return $"{Timestamps.Format(problem.Since)}: {problem.Title} ({duration})";
+    }
+
+    private static IEnumerable<string> FormatNodes(WeeklyClusterReport cluster)
+    {
+        var lines = cluster.Nodes.Select(FormatAvailability);
+        var unreachable = Durations.Format(TimeSpan.FromSeconds(cluster.UnreachableSeconds));
+        return cluster.UnreachableSeconds > 0
+            ? lines.Prepend($"The cluster was unreachable for {unreachable}, which is not counted below.")
+            : lines;
     }
 
     private static string FormatTopRecommendation(WeeklyTopRecommendation item) =>
@@ -102,7 +120,7 @@ internal static class WeeklyReportText
         if (storage.ChangeBytes is { } change)
         {
             text +=
-                $", {(change < 0 ? "-" : "+")}{Sizes.FormatGib(Math.Abs(change))} since {Timestamps.FormatDate(storage.ChangeSince)}";
+                $", {(change < 0 ? "-" : "+")}{Sizes.FormatGib(Math.Abs(change))} since {Timestamps.Format(storage.ChangeSince)}";
         }
 
         return storage.DaysUntilFull is { } days and <= MaxForecastDays
@@ -112,9 +130,8 @@ internal static class WeeklyReportText
 
     private static IEnumerable<string> FormatFixes(WeeklyClusterReport cluster)
     {
-        var lines = cluster.Fixes.Select(fix => $"{Timestamps.FormatDate(fix.At)}: {fix.Problem} Fix: {fix.Action}.");
-        var unlisted = cluster.FixCount - cluster.Fixes.Count;
-        return unlisted > 0 ? lines.Append(Invariant($"and {unlisted} more")) : lines.DefaultIfEmpty("No fixes");
+        var lines = cluster.Fixes.Select(fix => $"{Timestamps.Format(fix.At)}: {fix.Problem} Fix: {fix.Action}.");
+        return AddRemainder(lines, cluster.FixCount).DefaultIfEmpty("No fixes");
     }
 
     private static string FormatRecommendation(WeeklyRecommendation recommendation)

@@ -1,11 +1,13 @@
 using System.ComponentModel;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Notifications.Channels;
+using Jarvis.Server.Notifications.Routing;
 
 namespace Jarvis.Server.Monitoring.HealthChecks.Reports;
 
 /// <summary>The read-only tool for the weekly report.</summary>
-internal sealed class WeeklyReportTools(WeeklyReportBuilder builder, TargetResolver resolver)
+internal sealed class WeeklyReportTools(WeeklyReportBuilder builder, TargetResolver resolver, ChannelStore store)
 {
     [
         Tool(Tier.Green, Outside = true),
@@ -28,7 +30,8 @@ internal sealed class WeeklyReportTools(WeeklyReportBuilder builder, TargetResol
         CancellationToken cancellationToken = default
     )
     {
-        var report = await builder.CreateAsync(resolver.GetClusters(cluster), cancellationToken);
+        var zone = NotificationRouter.GetTimeZone(await store.ReadSettingsAsync(cancellationToken));
+        var report = await builder.CreateAsync(resolver.GetClusters(cluster), zone, cancellationToken);
         // The individual recommendations would not fit a model's context. Their kinds and counts stay.
         var clusters = report.Clusters.Select(c =>
             c with
