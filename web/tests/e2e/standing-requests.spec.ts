@@ -40,18 +40,18 @@ for (const [size, viewport] of [
     await page.setViewportSize(viewport)
     await signIn(page, server.url, '/chat')
     await say(page, 'how is cache?', 'cache is running')
-    await say(page, 'tell me if its memory goes over 90 % before Monday', '00:00 (Europe/Berlin)')
+    await say(page, 'tell me if its memory goes over 90 % before Monday', '00:00. The report will appear')
     await say(page, 'every Sunday, tell me what needs attention', 'every Sunday at 09:00')
     await say(page, 'remind me in 2 hours to swap the tape', 'Set a reminder')
 
-    await page.getByRole('link', { name: 'standing request 1' }).click()
+    await page.getByRole('link', { name: 'Automation → Standing requests' }).first().click()
     const list = page.getByRole('table', { name: 'Standing requests' })
     await expect(list).toContainText('Reminder: Swap the tape')
     await expect(list).toContainText(/The peak was [\d.]+% memory usage/)
     await checkAccessibility(page, 'the list of standing requests')
     await list.getByRole('button', { name: /^Cancel reminder/ }).click()
     await expect(list).not.toContainText('Swap the tape')
-    await list.getByRole('button', { name: /^Cancel request: Answer/ }).click()
+    await list.getByRole('button', { name: /^Cancel request: Report every/ }).click()
     await expect(list).not.toContainText('every Sunday')
 
     await list.getByRole('link', { name: 'Report if the memory usage of cache (103) goes over 90%' }).click()
@@ -60,7 +60,7 @@ for (const [size, viewport] of [
       'The memory usage of cache (103) is 94%, which is over 90%.',
     )
 
-    await page.getByRole('link', { name: 'standing request 1' }).click()
+    await page.getByRole('link', { name: 'Automation → Standing requests' }).first().click()
     await expect(page.getByText('No standing requests')).toBeVisible()
     expect(pageErrors).toEqual([])
   })

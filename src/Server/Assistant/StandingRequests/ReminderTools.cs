@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
@@ -7,13 +8,18 @@ using Jarvis.Server.Platform.Tools;
 namespace Jarvis.Server.Assistant.StandingRequests;
 
 /// <summary>A message that a user has scheduled for later.</summary>
-public sealed record Reminder([Unit(UnitKind.Identifier)] long Id, DateTimeOffset At, string Text, string By);
+public sealed record Reminder([Unit(UnitKind.Identifier)] long Id, DateTimeOffset At, string Text, string By)
+{
+    /// <summary>Where the reminder will appear. Only for a new reminder.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Delivery { get; init; }
+}
 
 /// <summary>
 /// Tools for the caller's reminders, which are standing requests with a time and no question. Administrators can also
 /// list and cancel those of other users.
 /// </summary>
-internal sealed class ReminderTools(StandingRequestStore store, TimeProvider time)
+internal sealed class ReminderTools(StandingRequestStore store, DeliveryDescriber delivery, TimeProvider time)
 {
     [
         Tool(Tier.Yellow, Outside = false, Sends = true, Plan = nameof(PlanSetReminder)),
@@ -48,7 +54,10 @@ internal sealed class ReminderTools(StandingRequestStore store, TimeProvider tim
         }
 
         await VerifyPendingAsync(run, request.Id, expected: true);
-        return ToReminder(request);
+        return ToReminder(request) with
+        {
+            Delivery = await delivery.DescribeAsync(request, run.Caller, cancellationToken),
+        };
     }
 
     [Tool(Tier.Green, Outside = false), Description("Lists the user's pending reminders, soonest first.")]
@@ -116,9 +125,9 @@ internal sealed class ReminderTools(StandingRequestStore store, TimeProvider tim
 
     private Plan PlanSetReminder(string text, Moment at) =>
         at.At > time.GetUtcNow()
-            ? new() { Summary = $"Set a reminder for {at}: {text}", Undo = "cancel the reminder" }
+            ? new() { Summary = $"Set a reminder for {Timestamps.Format(at.At)}: {text}", Undo = "cancel the reminder" }
             : throw new WrongStateException(
-                $"{at} is in the past. The current time is {Timestamps.FormatExact(time.GetUtcNow())}."
+                $"{Timestamps.FormatExact(at.At)} is in the past. The current time is {Timestamps.FormatExact(time.GetUtcNow())}."
             );
 
     /// <summary>A plan has no caller, so it cannot show a reminder, which only its owner may see.</summary>

@@ -32,7 +32,7 @@ public sealed record StandingRequestView(
 
 public sealed record StandingRequestList(IReadOnlyList<StandingRequestView> Items);
 
-/// <summary>A request that was set. <c>Summary</c> has its times in the request's time zone.</summary>
+/// <summary>A request that was set. <c>Summary</c> also says where its reports will appear.</summary>
 public sealed record StandingRequestResult(
     [Unit(UnitKind.Identifier)] long Id,
     string Summary,

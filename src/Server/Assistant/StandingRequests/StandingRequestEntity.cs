@@ -1,5 +1,4 @@
 using Jarvis.Server.Assistant.StandingRequests.Conditions;
-using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Scheduling;
 using Microsoft.EntityFrameworkCore;
@@ -78,10 +77,8 @@ internal sealed class StandingRequestEntity : IUserOwned, IClusterOwned
             NextRunAt = at,
         };
 
-    public string FormatTime(DateTimeOffset time) => $"{Timestamps.FormatLocal(time, GetZone())} ({GetZone().Id})";
-
     /// <summary>Falls back to UTC, because an update of the system can remove a time zone.</summary>
-    public TimeZoneInfo GetZone() => TimeZones.FindId(TimeZone) is { } id ? TimeZones.Parse(id) : TimeZoneInfo.Utc;
+    public TimeZoneInfo GetZone() => TimeZones.Find(TimeZone) ?? TimeZoneInfo.Utc;
 
     internal sealed class Configuration : IEntityTypeConfiguration<StandingRequestEntity>
     {

@@ -4,6 +4,7 @@ using Jarvis.Server.Assistant.StandingRequests.Conditions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Notifications.Routing;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Scheduling;
 
 namespace Jarvis.Server.Assistant.StandingRequests;
@@ -76,7 +77,7 @@ internal sealed class StandingRequestFactory(LiveClusters clusters, ChannelStore
         if (runs[0] > request.ExpiresAt)
         {
             throw new WrongStateException(
-                $"The first report would be due after the request ends on {request.FormatTime(request.ExpiresAt)}.",
+                $"The first report would be due after the request ends on {Timestamps.Format(request.ExpiresAt)}.",
                 "schedule"
             );
         }
@@ -85,7 +86,8 @@ internal sealed class StandingRequestFactory(LiveClusters clusters, ChannelStore
         request.TimeZone = timing.Zone.Id;
         request.NextRunAt = runs[0];
         request.ExpiresAt = timing.IsRecurring ? request.ExpiresAt : runs[0];
-        request.Description = $"Answer “{request.Question}” {timing.Describe()} ({timing.Zone.Id})";
+        request.Description =
+            $"Report {timing.Describe()} ({timing.Zone.Id}): “{DisplayFormat.Capitalize(request.Question!)}”";
         return request;
     }
 

@@ -14,6 +14,9 @@ internal sealed class StandingRequestIntentSource(TimeProvider time) : IIntentSo
         "# Later reports (from the server)\nIf the user wants to be notified later, call the tool "
         + $"{StandingRequestParser.ConditionTool} for a condition, or {StandingRequestParser.ScheduledTool} for a time.";
 
+    private static string CancelHint =>
+        $"To cancel a request, open [Automation → Standing requests]({DashboardLinks.StandingRequests}).";
+
     public Task<Intent?> ResolveAsync(
         Utterance message,
         Intent parsed,
@@ -37,9 +40,11 @@ internal sealed class StandingRequestIntentSource(TimeProvider time) : IIntentSo
             }
         );
 
+    /// <summary>Every summary begins with "Report".</summary>
     private static string DescribeResult(ToolAnswer answer, Intent.ToolCalls intent, Utterance message) =>
-        answer is { Status: ToolStatus.Completed, IsUnconfirmed: false, Result: { } result }
-            ? $"Set [standing request {result.ReadNumber("id")}]({DashboardLinks.StandingRequests}): {result.ReadString("summary")}"
+        answer is { Status: ToolStatus.Completed, IsUnconfirmed: false }
+        && answer.Result?.ReadString("summary") is [var first, .. var rest]
+            ? $"I will {char.ToLowerInvariant(first)}{rest}\n\n{CancelHint}"
             : new ActionFormatter(intent, message.Clusters).DescribeOutcome(answer, intent.Requests[0]);
 
     private string DescribeList(ToolAnswer answer)
@@ -54,8 +59,6 @@ internal sealed class StandingRequestIntentSource(TimeProvider time) : IIntentSo
             let end = Timestamps.FormatRelative(row.ReadTimestamp("expiresAt")!.Value, time.GetUtcNow())
             select $"- Number {row.ReadNumber("id")}: {row.ReadString("description")}. It ends {end}. {row.ReadString("status")}".TrimEnd()
         ).ToList();
-        return lines.Count == 0
-            ? "You have no standing requests."
-            : $"{string.Join('\n', lines)}\n\nCancel them under [Automation → Standing requests]({DashboardLinks.StandingRequests}).";
+        return lines.Count == 0 ? "You have no standing requests." : $"{string.Join('\n', lines)}\n\n{CancelHint}";
     }
 }

@@ -13,6 +13,7 @@ namespace Jarvis.Server.Assistant.StandingRequests;
 internal sealed class StandingRequestTools(
     StandingRequestFactory factory,
     StandingRequestService requests,
+    DeliveryDescriber delivery,
     LiveClusters clusters
 )
 {
@@ -154,12 +155,9 @@ internal sealed class StandingRequestTools(
     }
 
     private static string Summarize(StandingRequestEntity request) =>
-        request switch
-        {
-            { NextRunAt: null } => $"{request.Description}, until {request.FormatTime(request.ExpiresAt)}.",
-            _ when request.NextRunAt == request.ExpiresAt => $"{request.Description}.",
-            _ => $"{request.Description}, until {Timestamps.FormatLocal(request.ExpiresAt, request.GetZone())}.",
-        };
+        request.NextRunAt == request.ExpiresAt
+            ? $"{request.Description}."
+            : $"{request.Description}. The request ends on {Timestamps.Format(request.ExpiresAt)}.";
 
     private static Plan CreatePlan(StandingRequestEntity request) =>
         new()
@@ -238,7 +236,8 @@ internal sealed class StandingRequestTools(
     {
         await requests.AddAsync(request, run.Caller, run.Turn, cancellationToken);
         await VerifyStoredAsync(run, request.Id, expected: true);
-        return new(request.Id, Summarize(request), request.ExpiresAt);
+        var place = await delivery.DescribeAsync(request, run.Caller, cancellationToken);
+        return new(request.Id, $"{Summarize(request)} {place}", request.ExpiresAt);
     }
 
     private Task<Verification> VerifyStoredAsync(ToolRun run, long id, bool expected) =>

@@ -16,6 +16,7 @@ internal static class StandingRequestsSetup
             .AddSingleton<StandingRequestService>()
             .AddSingleton<StandingQuestionRunner>()
             .AddSingleton<ReminderPublisher>()
+            .AddSingleton<DeliveryDescriber>()
             .AddSingleton<IIntentSource, StandingRequestIntentSource>()
             .AddWorker<StandingRequestChecker>()
             .AddWorker<StandingReportWorker>();

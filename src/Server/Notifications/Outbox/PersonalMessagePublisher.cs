@@ -1,4 +1,5 @@
 using Jarvis.Server.Notifications.Channels;
+using Jarvis.Server.Notifications.Routing;
 
 namespace Jarvis.Server.Notifications.Outbox;
 
@@ -21,13 +22,7 @@ internal sealed class PersonalMessagePublisher(
         CancellationToken cancellationToken
     )
     {
-        List<(long Id, ChannelOwner? Owner)> channels = [];
-        foreach (var channel in await store.ReadAsync(cancellationToken))
-        {
-            channels.Add((channel.Id, await recipients.FindOwnerAsync(channel, cancellationToken)));
-        }
-
-        var own = channels.FindAll(channel => channel.Owner?.User == notification.Owner);
+        var (own, shared) = await ReadChannelsAsync(notification.Owner, cancellationToken);
         if (own.Count > 0)
         {
             own.RemoveAll(channel => conversation is not null && channel.Owner!.RelayedConversation == conversation);
@@ -35,8 +30,44 @@ internal sealed class PersonalMessagePublisher(
         }
         else if (mayUseSharedChannels)
         {
-            var shared = channels.Where(channel => channel.Owner is null).Select(channel => channel.Id).ToHashSet();
-            await consumer.EnqueueAsync(a => a.Add(notification), null, shared.Contains, cancellationToken);
+            bool IsShared(long id) => shared.Exists(channel => channel.Id == id);
+            await consumer.EnqueueAsync(a => a.Add(notification), null, IsShared, cancellationToken);
         }
     }
+
+    /// <summary>Returns the names of the channels that <see cref="PublishAsync"/> would send the message to now.</summary>
+    public async Task<List<string>> ListChannelNamesAsync(
+        Notification notification,
+        bool mayUseSharedChannels,
+        CancellationToken cancellationToken
+    )
+    {
+        var (own, shared) = await ReadChannelsAsync(notification.Owner, cancellationToken);
+        if (own.Count > 0 || !mayUseSharedChannels)
+        {
+            return own.ConvertAll(channel => channel.Name);
+        }
+
+        var settings = await store.ReadSettingsAsync(cancellationToken);
+        return NotificationRouter
+            .GetPaths(settings, shared.ConvertAll(channel => channel.Id), notification, [], notification.At)
+            .Select(path => shared.First(channel => channel.Id == path.Channels[0]).Name)
+            .ToList();
+    }
+
+    private async Task<(List<OwnedChannel> Own, List<OwnedChannel> Shared)> ReadChannelsAsync(
+        string? user,
+        CancellationToken cancellationToken
+    )
+    {
+        List<OwnedChannel> channels = [];
+        foreach (var channel in await store.ReadAsync(cancellationToken))
+        {
+            channels.Add(new(channel.Id, channel.Name, await recipients.FindOwnerAsync(channel, cancellationToken)));
+        }
+
+        return (channels.FindAll(c => c.Owner?.User == user), channels.FindAll(c => c.Owner is null));
+    }
+
+    private sealed record OwnedChannel(long Id, string Name, ChannelOwner? Owner);
 }

@@ -85,11 +85,15 @@ public sealed class MemoryChatTests
     {
         await using var rig = await LlmRig.StartAsync();
 
-        Assert.StartsWith(
-            "Set a reminder for 1 Jun 2026 at ",
-            Text(await rig.AskAsync("remind me in 2 hours to look at the backup")),
-            StringComparison.Ordinal
+        Assert.Matches(
+            @"^Set a reminder for 2026-06-01 \d\d:\d\d\u00a0UTC\. The reminder will appear under Activity only, "
+                + @"because no notification channel is set up for it\.",
+            Text(await rig.AskAsync("remind me in 2 hours to look at the backup"))
         );
+        await rig.AskAsync("remind me in 3 hours to water the plants");
+        var offer = Text(await rig.AskAsync("cancel my reminder about the plants"));
+        Assert.StartsWith("I found “Water the plants”.", offer, StringComparison.Ordinal);
+        Assert.DoesNotContain("I ignored", offer, StringComparison.Ordinal);
         Assert.Contains(
             ": Look at the backup.",
             Text(await rig.AskAsync("what reminders do I have?")),

@@ -14,8 +14,9 @@ public sealed class StandingConditionTests
         await using var rig = await StandingRig.StartAsync();
 
         Assert.Equal(
-            "Set [standing request 1](/automation/requests): Report if the memory usage of cache (103) goes over 90%, "
-                + "until Fri 2026-06-05 00:00 (Europe/Berlin).",
+            "I will report if the memory usage of cache (103) goes over 90%. The request ends on 2026-06-04 22:00\u00a0UTC. "
+                + "The report will appear in this conversation, and be sent to Phone.\n\n"
+                + "To cancel a request, open [Automation → Standing requests](/automation/requests).",
             await rig.SayAsync("tell me if the memory of cache goes over 90 % before Friday")
         );
         await rig.Tools.Cluster.RestartAsync();
@@ -39,7 +40,7 @@ public sealed class StandingConditionTests
 
         Assert.Matches(
             @"^The request “Report if the memory usage of cache \(103\) goes over 90%” has ended\. "
-                + @"The peak was 87% memory usage on Mon 2026-06-01 14:0\d \(Europe/Berlin\)\.$",
+                + @"The peak was 87% memory usage on 2026-06-01 12:0\d\u00a0UTC\.$",
             (await rig.WaitForEndAsync()).Text
         );
     }

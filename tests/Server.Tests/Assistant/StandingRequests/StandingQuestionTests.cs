@@ -18,7 +18,7 @@ public sealed class StandingQuestionTests
     {
         await using var rig = await StandingRig.StartAsync();
         Assert.Contains(
-            "Answer “tell me what needs attention” every Sunday at 09:00 (Europe/Berlin), until ",
+            "I will report every Sunday at 09:00 (Europe/Berlin): “Tell me what needs attention”. The request ends on ",
             await rig.SayAsync("every Sunday, tell me what needs attention"),
             StringComparison.Ordinal
         );
@@ -146,7 +146,7 @@ public sealed class StandingQuestionTests
         var answer = await rig.Chat.AskAsync("how is the disk of db holding up?", provider: "Claude");
         var plan = Assert.Single(rig.Get<SafetyKernel>().Approvals.List()).Plan;
         Assert.NotEmpty(plan.UntrustedSources);
-        Assert.EndsWith("until Tue 2026-06-02 21:50 (Europe/Berlin).", plan.Summary, StringComparison.Ordinal);
+        Assert.EndsWith("ends on 2026-06-02 19:50\u00a0UTC.", plan.Summary, StringComparison.Ordinal);
 
         await rig.RunForAsync(1);
         await rig.Chat.AskAsync("yes please", answer);

@@ -1,4 +1,5 @@
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Assistant.StandingRequests.Conditions;
 
@@ -41,7 +42,7 @@ internal sealed class StateCheck(StandingRequestEntity request, IReadOnlyList<Li
         )
         {
             return CheckResult.Met(
-                $"{cluster.Entry.Name} has been unreachable since {Request.FormatTime(since)}, so the state of {TargetName} is unknown."
+                $"{cluster.Entry.Name} has been unreachable since {Timestamps.Format(since)}, so the state of {TargetName} is unknown."
             );
         }
 
@@ -61,7 +62,7 @@ internal sealed class StateCheck(StandingRequestEntity request, IReadOnlyList<Li
         return
             isUp && (Guest?.StartedAt ?? Node?.StartedAt) is { } start && start > Request.CreatedAt + StartTimeTolerance
             ? CheckResult.Met(
-                $"{CapitalizedTargetName} is {UpWord}, but was restarted{(Guest is null ? "" : " or migrated")} on {Request.FormatTime(start)}."
+                $"{CapitalizedTargetName} is {UpWord}, but was restarted{(Guest is null ? "" : " or migrated")} on {Timestamps.Format(start)}."
             )
             : CheckResult.NotMet;
     }

@@ -108,7 +108,7 @@ internal sealed class UsageCheck(StandingRequestEntity request, IReadOnlyList<Li
     protected override string DescribeSeen()
     {
         var peaks = Seen.Peaks.Select(peak =>
-            $"{Format(peak.Value.Percent)} {peak.Key} usage on {Timestamps.FormatLocal(peak.Value.At, Request.GetZone())}"
+            $"{Format(peak.Value.Percent)} {peak.Key} usage on {Timestamps.Format(peak.Value.At)}"
         );
         var subject = Seen.Peaks.Count == 1 ? "The peak was" : "The peaks were";
         return $"{subject} {DisplayFormat.List(peaks)} ({Request.GetZone().Id}).";
