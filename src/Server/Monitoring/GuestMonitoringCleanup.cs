@@ -83,8 +83,7 @@ internal sealed class GuestMonitoringCleanup(
 
         await RevokeAsync(guest, cancellationToken);
         string target = ResourceRef.Guest(guest.Vmid);
-        var summary = $"{ResourceRef.FormatGuest(guest.Name, guest.Vmid)} was deleted.";
-        await alerts.ClearDeletedTargetAsync(guest.Cluster, target, summary, cancellationToken);
+        await alerts.CloseDeletedGuestAsync(guest.Cluster, target, cancellationToken);
         await recommendations.CloseAsync(f => f.Cluster == guest.Cluster && f.Target == target, cancellationToken);
     }
 

@@ -134,7 +134,7 @@ internal sealed partial class DirectNotifier(
                     visible,
                     PreviousMessageId: report.Sent.GetValueOrDefault(channelId)
                 );
-                return await sender.SendUnrecordedAsync(channel, message, cancellationToken);
+                return await sender.SendUnrecordedAsync(channel, message.Localize(_settings), cancellationToken);
             }
         }
         catch (Exception e) when (e is ChannelException or DbException)

@@ -77,8 +77,12 @@ internal sealed record Notification
     public DateTimeOffset? ExpiresAt { get; init; }
     public required DateTimeOffset At { get; init; }
 
-    /// <summary>The problem is resolved, or the approval is decided.</summary>
+    /// <summary>The problem has ended, or the approval is decided.</summary>
     public bool IsResolved { get; init; }
+
+    /// <summary>The problem ended without a recovery, for example because its cluster was removed.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsClosed { get; init; }
 
     /// <summary>An operator is needed now, so notify even if the severity is unchanged.</summary>
     public bool Urgent { get; init; }
@@ -92,6 +96,10 @@ internal sealed record Notification
 
     /// <summary>The notification is acknowledged or needs no reminder.</summary>
     public bool NeedsNoReminder { get; init; }
+
+    /// <summary>The thread's last message was a reminder.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool WasReminded { get; init; }
 
     /// <summary>The time until which the thread is silenced.</summary>
     public DateTimeOffset? SilencedUntil { get; init; }
@@ -171,6 +179,7 @@ internal sealed record Notification
     private string TitleWithState =>
         (Kind, IsResolved, Severity) switch
         {
+            (NotificationKind.Problem, true, _) when IsClosed => $"Closed: {Title}",
             (NotificationKind.Problem, true, _) => $"Resolved: {Title}",
             (NotificationKind.Problem, _, Severity.Critical) => $"Critical: {Title}",
             (NotificationKind.Problem, _, > Severity.Info) => $"Warning: {Title}",

@@ -7,6 +7,7 @@ using Jarvis.Server.Platform.Editing;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Inputs;
 using Jarvis.Server.Platform.References;
+using Jarvis.Server.Platform.Scheduling;
 
 namespace Jarvis.Server.Notifications;
 
@@ -73,10 +74,15 @@ internal sealed class NotificationConfigService(
         }
 
         var settings = await store.ReadSettingsAsync(cancellationToken);
-        // Links in messages default to the address at which the first channel was set up.
-        if (settings.Address is null && channels.Count == 0)
+        // Links and times in messages default to the address and the time zone in which the first channel was set up.
+        var completed = settings with
         {
-            await store.SaveAsync(settings with { Address = serverAddress }, CancellationToken.None);
+            Address = settings.Address ?? serverAddress,
+            TimeZone = settings.TimeZone ?? TimeZones.FindId(request.TimeZone),
+        };
+        if (completed != settings && channels.Count == 0)
+        {
+            await store.SaveAsync(completed, CancellationToken.None);
         }
 
         return await SaveChannelAsync(kind, null, request, channels, actor);
@@ -385,7 +391,7 @@ internal sealed class NotificationConfigService(
             return "The server address must contain only a scheme, host and port, such as https://jarvis.example:5443.";
         }
 
-        if (settings.TimeZone is { } zone && !TimeZoneInfo.TryFindSystemTimeZoneById(zone, out _))
+        if (settings.TimeZone is { } zone && TimeZones.FindId(zone) is null)
         {
             return $"Unknown time zone {PlainText.Shown(zone, 64)}. Use a name such as Europe/Berlin.";
         }
@@ -395,7 +401,7 @@ internal sealed class NotificationConfigService(
             { } duplicate
         )
         {
-            return $"Two routes are named {PlainText.Shown(duplicate.Key, 60)}. Route names must be unique.";
+            return $"Two routing rules are named {PlainText.Shown(duplicate.Key, 60)}. Rename one of them.";
         }
 
         foreach (var route in settings.Routes)
@@ -410,7 +416,7 @@ internal sealed class NotificationConfigService(
 
             if (route.Channels.Except(channels.Select(c => c.Id)).ToList() is [var missing, ..])
             {
-                return $"The route {PlainText.Shown(route.Name, 60)} refers to channel {missing}, which does not exist.";
+                return $"The routing rule {PlainText.Shown(route.Name, 60)} refers to channel {missing}, which does not exist.";
             }
         }
 

@@ -29,6 +29,10 @@ public sealed record ChannelRequest
     /// <summary>The IDs of stored secrets to delete.</summary>
     [Length(0, 8)]
     public IReadOnlyList<string> Forget { get; set; } = [];
+
+    /// <summary>The user's time zone. With the first channel, it becomes that of all messages, unless one is set.</summary>
+    [StringLength(64)]
+    public string? TimeZone { get; init; }
 }
 
 /// <summary>The heartbeat URL of an external monitoring service. Null disables the heartbeat.</summary>
@@ -97,7 +101,7 @@ internal static class NotificationsApi
         write
             .MapPut("/settings", SaveSettingsAsync)
             .CheckReferences<NotificationReferences>()
-            .WithSummary("Sets the notification routes and schedule.");
+            .WithSummary("Sets the routing rules and the schedule of notifications.");
         write.MapPut("/heartbeat", SetHeartbeatAsync).WithSummary("Sets the heartbeat URL.");
     }
 

@@ -1,3 +1,6 @@
+using Jarvis.Server.Notifications.Routing;
+using Jarvis.Server.Platform.Formatting;
+
 namespace Jarvis.Server.Notifications;
 
 /// <summary>A notification prepared for one channel.</summary>
@@ -29,4 +32,19 @@ internal sealed record OutboundMessage(
     public string Body => $"{Text}\n{Link}".Trim();
 
     private string Content => Notification.Document ?? Notification.Details;
+
+    /// <summary>Converts the times in the message to the time zone of the settings.</summary>
+    public OutboundMessage Localize(NotificationSettings settings)
+    {
+        var zone = NotificationRouter.GetTimeZone(settings);
+        return this with
+        {
+            Notification = Notification with
+            {
+                Title = Timestamps.Localize(Notification.Title, zone),
+                Text = Timestamps.Localize(Notification.Text, zone),
+                Document = Notification.Document is { } document ? Timestamps.Localize(document, zone) : null,
+            },
+        };
+    }
 }

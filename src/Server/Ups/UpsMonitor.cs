@@ -73,6 +73,9 @@ internal sealed class UpsMonitor(
             .. registry.Entries.SelectMany(entry => CreateConditions(entry, active)),
         ]);
 
+    protected override Task<bool> IsMonitoredAsync(Alert alert, CancellationToken cancellationToken) =>
+        Task.FromResult(registry.Entries.Any(entry => entry.Status.Target == alert.Target));
+
     private IEnumerable<AlertCondition> CreateConditions(MonitoredUps ups, IReadOnlyList<Alert> active)
     {
         var isSilenceExpected = !ups.Status.HasContact && plans.Any(plan => plan.ExplainsSilence(ups.Status));

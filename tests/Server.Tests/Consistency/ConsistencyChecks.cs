@@ -39,6 +39,7 @@ internal sealed partial class ConsistencyChecks(ConsistencyWorld world, Measurem
             .. await CheckCountsAsync(problems),
             .. await StatusSummaryCheck.RunAsync(world, problems, _texts),
             .. await CheckMessagesAsync(problems, messages),
+            .. await MessageCountCheck.RunAsync(world, messages),
             .. CheckSeverities(messages),
             .. await CheckLinksAsync(problems, messages),
             .. await CheckBackupsAsync(),

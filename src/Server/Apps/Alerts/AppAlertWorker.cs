@@ -50,6 +50,9 @@ internal sealed class AppAlertWorker(
         await UpdateAlertsAsync(cancellationToken);
     }
 
+    protected override Task<bool> IsMonitoredAsync(Alert alert, CancellationToken cancellationToken) =>
+        Task.FromResult(settings.Get(alert.Cluster).Enabled);
+
     protected override async Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(
         string cluster,
         IReadOnlyList<Alert> active,

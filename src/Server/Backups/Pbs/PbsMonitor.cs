@@ -67,4 +67,7 @@ internal sealed class PbsMonitor(PbsRegistry registry, MonitorSettingsStore sett
             .DistinctBy(condition => condition.Key);
         return [.. conditions];
     }
+
+    protected override async Task<bool> IsMonitoredAsync(Alert alert, CancellationToken cancellationToken) =>
+        (await registry.ListAsync(cancellationToken)).Any(server => alert.Target.Split('/')[1] == server.Settings.Key);
 }

@@ -51,6 +51,10 @@ public sealed record Alert : IProjectedEntry<Alert>
     public IReadOnlyList<string>? CauseKeys { get; init; }
     public required DateTimeOffset RaisedAt { get; init; }
     public DateTimeOffset? ClearedAt { get; init; }
+
+    /// <summary>Why the alert ended without a recovery, such as "No longer monitored".</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? ClosedReason { get; init; }
     public string? AcknowledgedBy { get; init; }
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

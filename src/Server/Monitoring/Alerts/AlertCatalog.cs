@@ -20,6 +20,8 @@ internal static class AlertCatalog
             .ToHashSet(StringComparer.Ordinal);
 
     public static string GetClearedSummary(Alert alert) =>
-        Kinds.GetValueOrDefault(alert.Kind)?.Cleared?.Replace("{name}", alert.Name, StringComparison.Ordinal)
-        ?? $"Cleared: {alert.Summary}";
+        alert.ClosedReason is { } reason
+            ? $"{alert.Name}: {reason}."
+            : Kinds.GetValueOrDefault(alert.Kind)?.Cleared?.Replace("{name}", alert.Name, StringComparison.Ordinal)
+                ?? $"Cleared: {alert.Summary}";
 }

@@ -75,6 +75,7 @@ internal sealed class AlertNotifier() : EventNotifier("alert")
                 FormatEvidence(alert.Evidence, alert.Summary)
             ),
             IsResolved = alert.ClearedAt is not null || row.Event.Type is "alert.cleared",
+            IsClosed = alert.ClosedReason is not null,
             NeedsNoReminder = alert.AcknowledgedBy is not null || alert.IsNotChecked,
             SilencedUntil = alert.SilencedUntil,
         };

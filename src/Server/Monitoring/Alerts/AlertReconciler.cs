@@ -29,17 +29,12 @@ internal sealed class AlertReconciler(
     public void Dispose() => _raiseLock.Dispose();
 
     /// <exception cref="EventStoreUnavailableException">A change could not be stored.</exception>
-    public async Task ClearDeletedTargetAsync(
-        string cluster,
-        string target,
-        string summary,
-        CancellationToken cancellationToken
-    )
+    public async Task CloseDeletedGuestAsync(string cluster, string target, CancellationToken cancellationToken)
     {
         _deletedAt[(cluster, target)] = time.GetUtcNow();
         foreach (var alert in alerts.Active.Where(a => a.Cluster == cluster && a.Target == target).ToList())
         {
-            await alerts.ClearAsync(alert.Id, summary, cancellationToken);
+            await alerts.CloseAsync(alert, CloseReasons.Deleted, cancellationToken);
         }
     }
 
@@ -62,7 +57,7 @@ internal sealed class AlertReconciler(
         var active = clusterAlerts.DistinctBy(a => (a.Kind, a.Target)).ToDictionary(a => (a.Kind, a.Target));
         foreach (var duplicate in clusterAlerts.Except(active.Values).ToList())
         {
-            await alerts.ClearAsync(duplicate.Id, "Cleared as a duplicate of another alert.", cancellationToken);
+            await alerts.CloseAsync(duplicate, CloseReasons.Duplicate, cancellationToken);
         }
 
         var outages = active.Values.Where(a => ProblemKind.Get(a.Kind).IsNodeOutage).ToList();
@@ -147,10 +142,24 @@ internal sealed class AlertReconciler(
             var measurement = FindGap(alert) ?? measurements[(alert.Kind, alert.Target)].FirstOrDefault();
             await (
                 measurement is null
-                    ? alerts.ClearAsync(alert.Id, AlertCatalog.GetClearedSummary(alert), cancellationToken)
+                    ? EndAsync(alert, conditions, cancellationToken)
                     : MarkAsync(alert, measurement.Value, cancellationToken)
             );
         }
+    }
+
+    private async Task EndAsync(
+        Alert alert,
+        IReadOnlyList<AlertCondition> conditions,
+        CancellationToken cancellationToken
+    )
+    {
+        var hasOtherCondition = conditions.Any(condition => condition.Target == alert.Target);
+        await (
+            CloseReasons.Find(alert, clusters.Find(alert.Cluster)?.Current, hasOtherCondition) is { } reason
+                ? alerts.CloseAsync(alert, reason, cancellationToken)
+                : alerts.ClearAsync(alert.Id, AlertCatalog.GetClearedSummary(alert), cancellationToken)
+        );
     }
 
     /// <summary>The steps to repair a pool follow its state, and the advice in a power cut follows the power plan.</summary>

@@ -91,6 +91,24 @@ internal sealed class AlertStore(AppDb db, EventLog events, RecordMigration migr
     /// <param name="cancellationToken">Cancels waiting for the store's lock.</param>
     /// <exception cref="EventStoreUnavailableException">The change could not be stored, so the alert stays active.</exception>
     public Task<Alert?> ClearAsync(string id, string summary, CancellationToken cancellationToken) =>
+        EndAsync(id, summary, null, cancellationToken);
+
+    /// <summary>Ends an alert without a recovery, for one of the <see cref="CloseReasons"/>.</summary>
+    /// <exception cref="EventStoreUnavailableException">The change could not be stored, so the alert stays active.</exception>
+    public Task<Alert?> CloseAsync(Alert alert, string reason, CancellationToken cancellationToken) =>
+        EndAsync(
+            alert.Id,
+            AlertCatalog.GetClearedSummary(alert with { ClosedReason = reason }),
+            reason,
+            cancellationToken
+        );
+
+    private Task<Alert?> EndAsync(
+        string id,
+        string summary,
+        string? closedReason,
+        CancellationToken cancellationToken
+    ) =>
         Entries.ChangeAsync(
             id,
             current =>
@@ -102,6 +120,7 @@ internal sealed class AlertStore(AppDb db, EventLog events, RecordMigration migr
                     current with
                     {
                         ClearedAt = time.GetUtcNow(),
+                        ClosedReason = closedReason,
                     }
                 ),
             cancellationToken

@@ -39,6 +39,10 @@ internal abstract class AlertWorker(AlertWorkerServices services, string job) : 
         CancellationToken cancellationToken
     );
 
+    /// <summary>Whether the subject of an alert is still monitored. If not, the alert ends without a recovery.</summary>
+    protected virtual Task<bool> IsMonitoredAsync(Alert alert, CancellationToken cancellationToken) =>
+        Task.FromResult(true);
+
     /// <summary>Runs after a cluster's alerts have been matched to an evaluation.</summary>
     protected virtual Task OnReconciledAsync(string cluster, CancellationToken cancellationToken) => Task.CompletedTask;
 
@@ -60,6 +64,15 @@ internal abstract class AlertWorker(AlertWorkerServices services, string job) : 
         var active = services.Alerts.Active.Where(alert => alert.Cluster == cluster).ToList();
         if (await EvaluateAsync(cluster, active, cancellationToken) is { } conditions)
         {
+            var current = conditions.Select(condition => condition.Key).ToHashSet();
+            foreach (var ended in active.Where(a => Kinds.Contains(a.Kind) && !current.Contains((a.Kind, a.Target))))
+            {
+                if (!await IsMonitoredAsync(ended, cancellationToken))
+                {
+                    await services.Alerts.CloseAsync(ended, CloseReasons.Unmonitored, cancellationToken);
+                }
+            }
+
             await services.Reconciler.ReconcileAsync(cluster, Kinds, conditions, cancellationToken);
             await OnReconciledAsync(cluster, cancellationToken);
         }

@@ -28,7 +28,7 @@ internal sealed class MonitorCleanup(
             var clusterAlerts = alerts.Active.Where(a => !Alert.IsDeviceCluster(a.Cluster));
             foreach (var alert in clusterAlerts.Where(a => clusters.Find(a.Cluster) is null).ToList())
             {
-                await alerts.ClearAsync(alert.Id, $"{alert.Cluster} is no longer monitored.", cancellationToken);
+                await alerts.CloseAsync(alert, CloseReasons.Unmonitored, cancellationToken);
             }
 
             if (recommendations is not null)

@@ -74,7 +74,7 @@ internal sealed class MonitorStateRegistry(
             old.State.Dispose();
             foreach (var alert in alerts.Active.Where(a => a.Cluster == removed.Key).ToList())
             {
-                await alerts.ClearAsync(alert.Id, $"{removed.Entry.Name} is no longer monitored.", cancellationToken);
+                await alerts.CloseAsync(alert, CloseReasons.Unmonitored, cancellationToken);
             }
         }
 

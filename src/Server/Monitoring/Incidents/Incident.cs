@@ -36,6 +36,14 @@ public sealed record Incident : IProjectedEntry<Incident>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? RemainingWarning { get; init; }
 
+    /// <summary>The incident ended without a recovery. See <see cref="Alert.ClosedReason"/>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsClosed { get; init; }
+
+    /// <summary>The incident was waiting for an operator when it ended, so an earlier fix did not end it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasOutlastedFix { get; init; }
+
     /// <summary>A fix was proposed or the incident was escalated, which ends a silence that the autonomy level set.</summary>
     public bool HasNeededOperator { get; init; }
 
@@ -89,6 +97,13 @@ public sealed record Incident : IProjectedEntry<Incident>
 
     [JsonIgnore]
     public bool IsOpen => ResolvedAt is null;
+
+    /// <summary>Whether a fix ran to its end, and the target then recovered.</summary>
+    internal bool IsFixed =>
+        State is IncidentState.Resolved
+        && !IsClosed
+        && !HasOutlastedFix
+        && Attempts is [.., { Outcome: RemediationAttempt.Completed }];
 
     internal bool IsEscalatedWithoutFix =>
         State is IncidentState.Escalated && EscalationReason is Incidents.EscalationReason.NoFix;

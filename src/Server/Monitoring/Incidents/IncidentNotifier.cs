@@ -56,6 +56,7 @@ internal sealed class IncidentNotifier(AlertStore alerts, IncidentStore incident
             Incident = true,
             Text = Describe(row.Event, incident, evidence),
             IsResolved = row.Event.Type is "incident.resolved",
+            IsClosed = incident.IsClosed,
             Urgent = row.Event.Type is "incident.proposed" or "incident.escalated",
             IsNews = IsNews(row.Event, evidence),
             IsAfterFix = incident.Attempts.Count > 0,

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
-using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Storage;
@@ -218,7 +217,7 @@ internal sealed partial class IncidentReconciler(
         {
             return await remediation.IsAwaitingReadinessAsync(incident, cancellationToken)
                 ? null
-                : await ResolveAsync(incident, DescribeEnd(incident), [], null, cancellationToken);
+                : await ResolveAsync(incident, DescribeRecovery(incident), [], null, cancellationToken);
         }
 
         // A guest that crashes again before its fix is verified has a new alert.
@@ -289,38 +288,30 @@ internal sealed partial class IncidentReconciler(
             : null;
     }
 
-    /// <summary>An alert also clears when its target is removed or turned off on purpose, which is not a recovery.</summary>
-    private string DescribeEnd(Incident incident)
+    /// <summary>An app may also have been stopped or removed, or have another problem now.</summary>
+    private static string DescribeRecovery(Incident incident) =>
+        incident.Kind switch
+        {
+            AlertKinds.AppEngineDown => "Docker is no longer reported as down",
+            AlertKinds.AppFailed => "Its apps are no longer reported as failed",
+            AlertKinds.AppRestarting => "Its apps are no longer reported as restarting",
+            AlertKinds.AppUnhealthy => "Its apps are no longer reported as unhealthy",
+            _ => "Recovered",
+        };
+
+    /// <summary>The last alert of the incident's own target to end tells whether that has recovered.</summary>
+    private async Task<string?> FindClosedReasonAsync(Incident incident, CancellationToken cancellationToken)
     {
-        if (Alert.IsDeviceCluster(incident.Cluster))
+        List<Alert> own = [];
+        foreach (var id in incident.Alerts)
         {
-            return "Recovered";
-        }
-
-        if (runbookResolver.CreateContext(incident) is not { } context)
-        {
-            return "No longer monitored";
-        }
-
-        if (context.Guest is null && ResourceRef.Parse(incident.Target).Kind is ResourceKind.Guest)
-        {
-            return "The guest was deleted";
-        }
-
-        // The app may also have been stopped or removed, or have another problem now.
-        if (AlertKinds.IsApp(incident.Kind))
-        {
-            return incident.Kind switch
+            if (await alerts.FindAsync(id, cancellationToken) is { } alert && alert.Target == incident.Target)
             {
-                AlertKinds.AppEngineDown => "Docker is no longer reported as down",
-                AlertKinds.AppFailed => "Its apps are no longer reported as failed",
-                AlertKinds.AppRestarting => "Its apps are no longer reported as restarting",
-                _ => "Its apps are no longer reported as unhealthy",
-            };
+                own.Add(alert);
+            }
         }
 
-        var isStillDown = IsCrashKind(incident.Kind) && context.Guest is not { Status: GuestStatus.Running };
-        return isStillDown ? "Now off on purpose" : "Recovered";
+        return own.MaxBy(alert => alert.ClearedAt)?.ClosedReason;
     }
 
     private async Task<Alert> GetPrimaryAlertAsync(Incident incident, CancellationToken cancellationToken) =>
@@ -336,17 +327,20 @@ internal sealed partial class IncidentReconciler(
     )
     {
         remediation.ClearState(incident.Id);
-        var lastAttempt = incident.Attempts is [.., var last] ? last : null;
+        var closedReason = remainingWarning is null ? await FindClosedReasonAsync(incident, cancellationToken) : null;
+        var lastAttempt = closedReason is null && incident.Attempts is [.., var last] ? last : null;
         await incidents.ChangeAsync(
             incident.Id,
             "incident.resolved",
-            IncidentSummaries.Resolved(incident.Name, resolution, lastAttempt, stillAffected),
+            IncidentSummaries.Resolved(incident.Name, closedReason ?? resolution, lastAttempt, stillAffected),
             i =>
                 i with
                 {
                     State = IncidentState.Resolved,
                     ResolvedAt = time.GetUtcNow(),
                     RemainingWarning = remainingWarning,
+                    IsClosed = closedReason is not null,
+                    HasOutlastedFix = i.State is IncidentState.Proposed or IncidentState.Escalated,
                     Blocked = null,
                     Approval = null,
                 },

@@ -74,6 +74,10 @@ public sealed record Problem
 
     public DateTimeOffset? ResolvedAt { get; init; }
 
+    /// <summary>Why the problem ended without a recovery, such as "No longer monitored".</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? ClosedReason { get; init; }
+
     /// <summary>Why the problem cannot be measured now. It stays open until a new measurement ends it.</summary>
     public string? NotChecked { get; init; }
 

@@ -30,6 +30,7 @@ internal static class ProblemFactory
             .DistinctBy(resource => (resource.Cluster, resource.Target))
             .ToList();
         var title = ProblemTitles.Create(snapshot, lead.Kind, lead.Target);
+        var lastToEnd = lead.IsOpen || alerts.Exists(a => a.IsOpen) ? null : alerts.MaxBy(alert => alert.ClearedAt);
         var problem = new Problem
         {
             Id = group.Id,
@@ -59,7 +60,8 @@ internal static class ProblemFactory
                 snapshot?.View
             ),
             Since = alerts.Append(lead).Min(alert => alert.RaisedAt),
-            ResolvedAt = alerts.Append(lead).All(alert => !alert.IsOpen) ? alerts.Max(alert => alert.ClearedAt) : null,
+            ResolvedAt = lastToEnd?.ClearedAt,
+            ClosedReason = lastToEnd?.ClosedReason,
             NotChecked = MeasurementGaps.Describe(lead, snapshot),
             AlertId = alerts.FirstOrDefault()?.Id,
             IncidentId = incident?.Id,
@@ -178,8 +180,7 @@ internal static class ProblemFactory
             IncidentState.Proposed => ProblemFixState.Proposed,
             IncidentState.Acting => ProblemFixState.Running,
             IncidentState.Verifying => ProblemFixState.Verifying,
-            IncidentState.Resolved when incident.Attempts.Any(a => a.Outcome is RemediationAttempt.Completed) =>
-                ProblemFixState.Applied,
+            IncidentState.Resolved when incident.IsFixed => ProblemFixState.Applied,
             _ => ProblemFixState.Manual,
         };
         var hasAction = state is not (ProblemFixState.Manual or ProblemFixState.Planning);

@@ -101,6 +101,7 @@ internal sealed partial class AppriseChannel(ChannelHttpClient http) : Notificat
             ["format"] = "text",
             ["type"] = notification switch
             {
+                { IsClosed: true } => "info",
                 { IsResolved: true } => "success",
                 { Severity: Severity.Critical or Severity.Error } => "failure",
                 { Severity: Severity.Warning } => "warning",

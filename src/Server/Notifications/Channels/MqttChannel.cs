@@ -17,7 +17,7 @@ internal sealed class MqttChannel : NotificationChannel
 
     public override string Kind => "mqtt";
     public override string Title => "MQTT";
-    public override MessageUpdateMode UpdateMode => MessageUpdateMode.Live;
+    public override MessageUpdateMode UpdateMode => MessageUpdateMode.Stream;
 
     public override IReadOnlyList<ChannelField> Fields =>
         [

@@ -9,8 +9,11 @@ public enum MessageUpdateMode
     /// <summary>The next message of the same thread replaces the previous one on the device.</summary>
     Replaced,
 
-    /// <summary>Every change is sent immediately, as an edit or for a program to consume.</summary>
+    /// <summary>Every change is sent immediately, as an edit of the message.</summary>
     Live,
+
+    /// <summary>Messages cannot be changed, and a program reads them. They wait only seconds, and are never combined.</summary>
+    Stream,
 }
 
 /// <summary>

@@ -13,7 +13,7 @@ internal sealed class WebhookChannel(ChannelHttpClient http, TimeProvider time) 
 
     public override string Kind => "webhook";
     public override string Title => "Webhook";
-    public override MessageUpdateMode UpdateMode => MessageUpdateMode.Live;
+    public override MessageUpdateMode UpdateMode => MessageUpdateMode.Stream;
 
     public override IReadOnlyList<ChannelField> Fields =>
         [
@@ -75,6 +75,8 @@ internal sealed class WebhookChannel(ChannelHttpClient http, TimeProvider time) 
             ["kind"] = message.Notification.Kind.ToString().ToLowerInvariant(),
             ["severity"] = message.Notification.Severity.ToString().ToLowerInvariant(),
             ["over"] = message.Notification.IsResolved,
+            ["resolved"] =
+                message.Notification is { Kind: NotificationKind.Problem, IsResolved: true, IsClosed: false },
             ["simulated"] = message.Notification.Simulated,
             ["title"] = Notification.MarkSimulated(message.Notification.Title, message.Notification.Simulated),
             ["text"] = message.Notification.Details,

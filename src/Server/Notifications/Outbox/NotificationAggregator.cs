@@ -25,8 +25,8 @@ internal sealed class NotificationAggregator(
     [Limit("Time for which an e-mail waits for a running fix")]
     private static readonly TimeSpan MaxHold = TimeSpan.FromMinutes(5);
 
-    /// <summary>How long the first push of a problem waits for its cause and fix.</summary>
-    [Limit("Time for which a push waits for the cause and the fix")]
+    /// <summary>How long the first push or webhook call of a problem waits for its cause and fix.</summary>
+    [Limit("Time for which a push or webhook waits for the cause and the fix")]
     private const int PushHoldSeconds = 10;
 
     /// <summary>How long the push of a problem that has returned waits for its fix, unless an operator is needed.</summary>
@@ -94,7 +94,11 @@ internal sealed class NotificationAggregator(
         var mustAlert = isWorse || previous!.SilencedUntil > now;
         var canAlert = !isSilenced && !notification.IsResolved && !update.IsReportedElsewhere;
         var shouldAlert = canAlert && (mustAlert || notification.Urgent);
-        var isFollowUp = !mustAlert && !notification.IsAfterFix && (now - row!.NotifiedAt).Duration() < FollowUpWindow;
+        var isFollowUp =
+            !mustAlert
+            && !notification.IsAfterFix
+            && !previous!.WasReminded
+            && (now - row!.NotifiedAt).Duration() < FollowUpWindow;
         if (!isFirst && notification.Title != previous!.Title)
         {
             notification = notification with { IsNews = true };
@@ -145,7 +149,7 @@ internal sealed class NotificationAggregator(
             .ConvertAll(Deserialize);
         foreach (var notification in due.Where(n => !(n.SilencedUntil > now)))
         {
-            SaveThread(notification, now);
+            SaveThread(notification with { WasReminded = true }, now);
             Enqueue(notification with { Title = $"Still open: {notification.Title}" }, shouldAlert: true);
         }
     }
@@ -154,7 +158,7 @@ internal sealed class NotificationAggregator(
     public void Enqueue(Notification notification, long channel) =>
         Insert(notification, new([channel], null), shouldAlert: true, now);
 
-    private Notification CompleteApproval(Notification notification, Notification? request)
+    private static Notification CompleteApproval(Notification notification, Notification? request)
     {
         // The decision replaces the request's message, which must still say what was requested.
         if (notification.IsResolved && request is not null)
@@ -162,17 +166,13 @@ internal sealed class NotificationAggregator(
             return request with { Text = notification.Title, At = notification.At, IsResolved = true };
         }
 
-        var zone = NotificationRouter.GetTimeZone(_settings).Id;
         return notification.ExpiresAt is { } expiry
             ? notification with
             {
-                Text = $"{notification.Text}\nExpires at {FormatTime(expiry)} ({zone}).",
+                Text = $"{notification.Text}\nExpires at {Timestamps.Format(expiry)}.",
             }
             : notification;
     }
-
-    private string FormatTime(DateTimeOffset time) =>
-        Timestamps.FormatLocalTimeOfDay(time, NotificationRouter.GetTimeZone(_settings));
 
     private void Enqueue(Notification thread, bool shouldAlert, bool isFollowUp = false)
     {
@@ -193,17 +193,16 @@ internal sealed class NotificationAggregator(
                 ? notification
                 : notification with
                 {
-                    Text = $"{notification.Text}\nOccurred at {FormatTime(notification.At)}.",
+                    Text = $"{notification.Text}\nOccurred at {Timestamps.Format(notification.At)}.",
                 };
             var updateMode = channels.First(c => c.Key == path.Channels[0]).Value;
             var isDecided = notification is { Kind: NotificationKind.Approval, IsResolved: true };
-            var isHeldPush =
-                updateMode is MessageUpdateMode.Replaced
-                && notification.Part is not null
-                && (!notification.IsResolved || notification.HasReturned);
-            var pushDue = now + GetPushHold(notification);
+            var heldUntil = now + GetHold(notification, updateMode);
+            var canChange = updateMode is MessageUpdateMode.Live or MessageUpdateMode.Replaced;
+
+            // Where a message cannot be changed, only a fix to approve is worth a second one so soon.
             var isUpdate =
-                isFollowUp && updateMode is not MessageUpdateMode.Immutable && WasSent(notification.Thread, path.Key);
+                isFollowUp && (canChange || !notification.AwaitsApproval) && WasSent(notification.Thread, path.Key);
             if (FindPending(notification.Thread, path.Key) is { } pending)
             {
                 if (isDecided)
@@ -223,12 +222,7 @@ internal sealed class NotificationAggregator(
                 {
                     var due =
                         notification.IsResolved || notification.Urgent ? now : now.AddSeconds(_settings.GroupSeconds);
-                    UpdatePending(
-                        pending,
-                        message,
-                        shouldAlert && !isUpdate,
-                        path.QuietUntil ?? (isHeldPush ? pushDue : due)
-                    );
+                    UpdatePending(pending, message, shouldAlert && !isUpdate, path.QuietUntil ?? heldUntil ?? due);
                 }
             }
             else if (shouldAlert && !isUpdate)
@@ -239,32 +233,40 @@ internal sealed class NotificationAggregator(
                     || notification.Kind is NotificationKind.Problem or NotificationKind.Visitor
                         && updateMode is MessageUpdateMode.Immutable
                         && !notification.Urgent;
-                var earliest = isHeldPush ? pushDue : now;
-                var due = isDelayed ? now.AddSeconds(_settings.GroupSeconds) : earliest;
+                var due = isDelayed ? now.AddSeconds(_settings.GroupSeconds) : heldUntil ?? now;
                 Insert(message, path, shouldAlert, path.QuietUntil > due ? path.QuietUntil.Value : due);
             }
             else if (
                 (
                     updateMode is MessageUpdateMode.Live
-                    || (notification.IsResolved && !isDecided)
-                    || (isHeldPush && notification.IsNews)
+                    || (notification.IsResolved && (!isDecided || updateMode is MessageUpdateMode.Stream))
+                    || (canChange && heldUntil is not null && notification.IsNews)
                 ) && WasSent(notification.Thread, path.Key)
             )
             {
-                Insert(message, path, shouldAlert: false, path.QuietUntil ?? (isHeldPush ? pushDue : now));
+                Insert(message, path, shouldAlert: false, path.QuietUntil ?? heldUntil ?? now);
             }
         }
     }
 
-    /// <summary>A problem that comes and goes gets one push for each return, with its fix or its outcome.</summary>
-    private TimeSpan GetPushHold(Notification notification)
+    /// <summary>
+    /// Returns how long the message of a problem waits for its cause and fix, or null if the channel has no such wait.
+    /// A problem that comes and goes gets one push for each return, with its fix or its outcome.
+    /// </summary>
+    private TimeSpan? GetHold(Notification notification, MessageUpdateMode updateMode)
     {
-        if (notification.IsResolved)
+        if (notification.Part is null || updateMode is not (MessageUpdateMode.Replaced or MessageUpdateMode.Stream))
         {
-            return ReturnedResolutionHold;
+            return null;
         }
 
-        var canWait = notification.HasReturned && !notification.Urgent;
+        var isReturningPush = notification.HasReturned && updateMode is MessageUpdateMode.Replaced;
+        if (notification.IsResolved)
+        {
+            return isReturningPush ? ReturnedResolutionHold : null;
+        }
+
+        var canWait = isReturningPush && !notification.Urgent;
         return TimeSpan.FromSeconds(
             Math.Min(canWait ? ReturnedPushHoldSeconds : PushHoldSeconds, _settings.GroupSeconds)
         );

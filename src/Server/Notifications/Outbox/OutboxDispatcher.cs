@@ -96,11 +96,13 @@ internal sealed partial class OutboxDispatcher(
         )
         {
             var channel = channels.FirstOrDefault(c => c.Id == group.Key);
-            // Combine a burst, including messages that are almost due, into one message. Live channels get each message
-            // separately.
+            // Combine a burst, including messages that are almost due, into one message. Edits and programs need each
+            // message separately.
             var combine =
                 channel is not null
-                && sender.GetImplementation(channel).UpdateMode is not MessageUpdateMode.Live
+                && sender.GetImplementation(channel).UpdateMode
+                    is MessageUpdateMode.Immutable
+                        or MessageUpdateMode.Replaced
                 && group.Count() >= BatchThreshold;
             var work = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
             _activeSends[group.Key] = work.Task;
@@ -111,7 +113,7 @@ internal sealed partial class OutboxDispatcher(
                     {
                         await SendAllAsync(
                             channel,
-                            settings.Address,
+                            settings,
                             [.. group.Where(d => combine || d.DueAt <= now)],
                             combine,
                             cancellationToken
@@ -136,7 +138,7 @@ internal sealed partial class OutboxDispatcher(
 
     private async Task SendAllAsync(
         StoredChannel? channel,
-        Uri? address,
+        NotificationSettings settings,
         IReadOnlyList<Delivery> due,
         bool combine,
         CancellationToken stopping
@@ -174,13 +176,11 @@ internal sealed partial class OutboxDispatcher(
 
             try
             {
-                var receipt = await sender.SendAsync(
-                    channel,
-                    combine && batch.Count > 1
-                        ? CreateCombinedMessage(batch, address)
-                        : CreateMessage(batch[0], address),
-                    CancellationToken.None
-                );
+                var message =
+                    batch.Count > 1
+                        ? CreateCombinedMessage(batch, settings.Address)
+                        : CreateMessage(batch[0], settings.Address);
+                var receipt = await sender.SendAsync(channel, message.Localize(settings), CancellationToken.None);
                 await outbox.MarkSentAsync(
                     batch,
                     receipt.Response,

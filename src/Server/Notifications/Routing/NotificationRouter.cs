@@ -1,5 +1,6 @@
 using Jarvis.Server.Demo;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Scheduling;
 
 namespace Jarvis.Server.Notifications.Routing;
 
@@ -100,9 +101,7 @@ internal static class NotificationRouter
             : null;
 
     public static TimeZoneInfo GetTimeZone(NotificationSettings settings) =>
-        settings.TimeZone is { } name && TimeZoneInfo.TryFindSystemTimeZoneById(name, out var zone)
-            ? zone
-            : TimeZoneInfo.Local;
+        TimeZones.Find(settings.TimeZone) ?? TimeZoneInfo.Local;
 
     private static List<NotificationRoute> FindRoutes(
         IEnumerable<NotificationRoute> routes,

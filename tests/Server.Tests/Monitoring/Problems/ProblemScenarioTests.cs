@@ -86,6 +86,62 @@ public sealed class ProblemScenarioTests
     }
 
     [Fact]
+    public async Task A_crash_sends_one_message_with_its_fix_and_one_at_its_end_on_every_kind_of_channel()
+    {
+        await using var hook = await FakeWebhookServer.StartAsync();
+        await using var phone = await FakeWebhookServer.StartAsync();
+        await using var gotify = await FakeWebhookServer.StartAsync();
+        await using var rig = await RemediationRig.StartAsync(level: 2, settings: [("Auth:AccessMinutes", "60")]);
+        await AddWebhookAsync(rig, hook);
+        await AddPhoneAsync(rig, phone);
+        await rig.SendAsync(
+            HttpMethod.Post,
+            "/api/notifications/channels",
+            new
+            {
+                kind = "gotify",
+                name = "Gotify",
+                values = new { url = gotify.Address, token = "secret" },
+            }
+        );
+
+        await rig.FaultAsync("guest-crash", "102");
+        var incident = await rig.WaitForIncidentAsync("guest/102", i => i.State is IncidentState.Proposed);
+        await rig.AdvanceAsync(TimeSpan.FromSeconds(90), 3);
+        await rig.ApproveAsync(incident.Id);
+        await rig.WaitForIncidentAsync("guest/102", i => i.State is IncidentState.Resolved);
+        await rig.AdvanceAsync(TimeSpan.FromSeconds(90), 5);
+
+        Assert.All([hook, phone, gotify], channel =>
+        {
+            Assert.Equal(2, channel.Requests.Count);
+            Assert.Contains("Proposed fix", $"{channel.Requests[0].Body}", StringComparison.Ordinal);
+        });
+        Assert.Equal([false, true], hook.Requests.Select(request => (bool)request.Body!["resolved"]!));
+    }
+
+    [Fact]
+    public async Task A_crashed_guest_that_may_stay_off_is_closed_instead_of_resolved()
+    {
+        await using var hook = await FakeWebhookServer.StartAsync();
+        await using var rig = await RemediationRig.StartAsync(level: 1, settings: [("Auth:AccessMinutes", "60")]);
+        await AddWebhookAsync(rig, hook);
+        await rig.FaultAsync("guest-crash", "102");
+        await rig.WaitUntilAsync(() => hook.Requests.Count > 0, "the message");
+
+        var window = new { cluster = rig.Lab, target = "guest/102" };
+        await rig.SendAsync(HttpMethod.Post, "/api/monitor/windows", window, HttpStatusCode.Created);
+        await rig.WaitUntilAsync(() => (bool)hook.Requests[^1].Body!["over"]!, "the end");
+
+        Assert.False((bool)hook.Requests[^1].Body!["resolved"]!);
+        Assert.StartsWith(
+            "db (102): Now off on purpose.",
+            $"{hook.Requests[^1].Body!["text"]}",
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_crash_loop_with_automatic_restarts_sends_one_push_for_each_return()
     {
@@ -229,11 +285,8 @@ public sealed class ProblemScenarioTests
 
         await rig.RemoveFaultAsync(fault);
         fault = await rig.FaultAsync("guest-load", "103", ("root", "91"));
-        await rig.WaitUntilAsync(
-            () => hook.Requests.Any(r => $"{r.Body!["text"]}".Contains("No longer critical", StringComparison.Ordinal)),
-            "the update",
-            5
-        );
+        await rig.WaitForIncidentAsync("guest/103", i => i.RemainingWarning is not null, step: 5);
+        await rig.AdvanceAsync(TimeSpan.FromSeconds(30), 5);
         Assert.DoesNotContain(hook.Requests, r => (bool)r.Body!["over"]!);
 
         await rig.RemoveFaultAsync(fault);
@@ -244,7 +297,9 @@ public sealed class ProblemScenarioTests
     [Fact]
     public async Task Removing_a_cluster_ends_its_problems_and_recommendations_without_claiming_a_recovery()
     {
+        await using var phone = await FakeWebhookServer.StartAsync();
         await using var rig = await RemediationRig.StartAsync(level: 1, settings: [("Auth:AccessMinutes", "60")]);
+        await AddPhoneAsync(rig, phone);
         var host = await rig.Cluster.SimulateAsync(2);
         var cluster = await rig.Cluster.AddAsync("added", host);
         await rig.WaitUntilAsync(
@@ -259,6 +314,7 @@ public sealed class ProblemScenarioTests
         await rig.Tools.WithClockAsync(scans.ScanAsync(requested: true, RemediationRig.Cancellation));
         Assert.Contains(scans.Recommendations.Open, recommendation => recommendation.Cluster is "added");
 
+        await rig.WaitUntilAsync(() => phone.Requests.Count > 0, "the push");
         await rig.SendAsync(HttpMethod.Delete, "/api/clusters/added", expected: HttpStatusCode.NoContent);
         await rig.WaitUntilAsync(() => rig.Incidents.Open.Count == 0, "the end of the incident");
 
@@ -266,6 +322,12 @@ public sealed class ProblemScenarioTests
             .GetProperty("events")
             .ListStrings();
         Assert.Contains("db (102): No longer monitored.", history);
+        Assert.Equal(
+            "No longer monitored",
+            Assert.Single(await ListAsync(rig, "?state=resolved")).GetText("closedReason")
+        );
+        await rig.AdvanceAsync(TimeSpan.FromSeconds(5));
+        Assert.Equal("Closed: db (102) stopped unexpectedly.", $"{phone.Requests[^1].Body!["title"]}");
         Assert.Equal([rig.Lab], scans.Recommendations.Open.Select(recommendation => recommendation.Cluster).Distinct());
     }
 

@@ -493,7 +493,7 @@ public sealed class OutboxTests
         await restarted.AdvanceAsync(30 * Minute);
         var digest = Assert.Single(hook.Requests, IsDigest).Body!;
         Assert.Equal("Daily digest: 1 problem needs attention", $"{digest["title"]}");
-        Assert.Contains("2 opened, 1 resolved", $"{digest["text"]}", StringComparison.Ordinal);
+        Assert.Contains("2 opened, 1 ended", $"{digest["text"]}", StringComparison.Ordinal);
         Assert.Contains(
             "- web (101): Recovered after restart-crashed-vm.",
             $"{digest["text"]}",

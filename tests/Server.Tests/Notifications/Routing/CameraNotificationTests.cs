@@ -38,8 +38,8 @@ public sealed class CameraNotificationTests
 
         Assert.Equal(
             [
-                "visitor info Anna is at the camera Front door. Occurred at 23:00.",
-                "problem warning An unknown person is at the camera Front door. Occurred at 23:00.",
+                "visitor info Anna is at the camera Front door. Occurred at 2026-06-01 23:00 UTC.",
+                "problem warning An unknown person is at the camera Front door. Occurred at 2026-06-01 23:00 UTC.",
             ],
             hook.Requests.Select(h => $"{h.Body!["kind"]} {h.Body["severity"]} {h.Body["title"]} {h.Body["text"]}")
         );

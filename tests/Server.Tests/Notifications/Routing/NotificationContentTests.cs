@@ -37,7 +37,7 @@ public sealed class NotificationContentTests
         var expiry = approval.ExpiresAt.AddHours(2);
         Assert.Equal("Force stop db (102) on pve2.", $"{message["title"]}");
         Assert.Equal(
-            $"Requested by the MCP client “laptop” of admin.\nExpires at {expiry:HH:mm} (Europe/Berlin).\nCluster: {rig.Cluster.Clusters.Only!.Entry.Name}",
+            $"Requested by the MCP client “laptop” of admin.\nExpires at {expiry:yyyy-MM-dd HH:mm} (Europe/Berlin).\nCluster: {rig.Cluster.Clusters.Only!.Entry.Name}",
             $"{message["text"]}"
         );
         Assert.Equal(

@@ -24,9 +24,12 @@ import { ProblemFacts } from './ProblemFacts.tsx'
 import { FIX_STATE_LABELS, getOwnCluster, problemPath } from './problemDisplay.ts'
 import { PROBLEMS_KEY, useProblems } from './useProblems.ts'
 
-function getState({ resolvedAt, level, fix, notChecked }: Problem): { label: string; tone: BadgeTone } {
+function getState({ resolvedAt, closedReason, level, fix, notChecked }: Problem): {
+  label: string
+  tone: BadgeTone
+} {
   if (resolvedAt !== null) {
-    return { label: 'Resolved', tone: 'ok' }
+    return closedReason ? { label: 'Closed', tone: 'neutral' } : { label: 'Resolved', tone: 'ok' }
   }
   const label = notChecked ? 'Not checked' : FIX_STATE_LABELS[fix.state]
   return { label, tone: level === 'critical' ? 'bad' : 'warn' }
@@ -89,14 +92,15 @@ export function ProblemDetail({ scope, id }: { readonly scope: string; readonly 
 }
 
 function Period({ problem }: { readonly problem: Problem }) {
-  const { level, since, resolvedAt } = problem
+  const { level, since, resolvedAt, closedReason } = problem
   const cluster = getOwnCluster(problem)
   const hasWholeClusters = useHasWholeClusters()
   return (
     <p>
       Severity: {level}
       {since !== null && ` · Started ${formatTimestamp(since)}`}
-      {resolvedAt !== null && ` · Resolved ${formatTimestamp(resolvedAt)}`}
+      {resolvedAt !== null && ` · ${closedReason ? 'Closed' : 'Resolved'} ${formatTimestamp(resolvedAt)}`}
+      {closedReason && ` · ${closedReason}`}
       {hasWholeClusters && cluster !== null && since !== null && (
         <>
           {' · '}

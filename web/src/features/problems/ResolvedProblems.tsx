@@ -40,13 +40,14 @@ export function ResolvedProblems({ scope }: { readonly scope: string }) {
 }
 
 function ResolvedRow({ scope, problem }: { readonly scope: string; readonly problem: Problem }) {
-  const { title, since, resolvedAt, fix } = problem
+  const { title, since, resolvedAt, closedReason, fix } = problem
   const details = [
     useClusterLabel(scope, problem.cluster),
     since && formatTimestamp(since),
     since &&
       resolvedAt &&
-      `Resolved after ${formatDuration((Date.parse(resolvedAt) - Date.parse(since)) / 1_000)}`,
+      `${closedReason ? 'Closed' : 'Resolved'} after ${formatDuration((Date.parse(resolvedAt) - Date.parse(since)) / 1_000)}`,
+    closedReason,
     fix.state === 'applied' && fix.action !== null && `Fix: ${fix.action}`,
   ]
   return (

@@ -20,7 +20,7 @@ export function EarlierProblems({ cluster, incidents }: Props) {
             </Link>
             {cause !== null && <p>{cause}</p>}
             <p className="dim">
-              {formatTimestamp(openedAt)} · {resolvedAt === null ? 'Still open' : 'Resolved'}
+              {formatTimestamp(openedAt)} · {resolvedAt === null ? 'Still open' : 'Ended'}
               {[...new Set(fixes)].map((fix) => ` · ${fix}`).join('')}
             </p>
           </li>
