@@ -1,4 +1,5 @@
 using Jarvis.Server.Notifications.Channels;
+using Jarvis.Server.Platform.Formatting;
 using Polly;
 
 namespace Jarvis.Server.Messaging;
@@ -27,7 +28,7 @@ internal sealed class MessengerBot(IMessenger messenger, ChannelValues channel, 
     /// <summary>The dashboard's address, or null if it is not configured.</summary>
     public required Uri? Address { get; init; }
 
-    public required string? TimeZone { get; init; }
+    public required TimeZoneInfo TimeZone { get; init; }
 
     /// <summary>Whether a notification channel sends through this bot.</summary>
     public bool IsUsedBy(string kind, ChannelValues other) =>
@@ -50,7 +51,7 @@ internal sealed class MessengerBot(IMessenger messenger, ChannelValues channel, 
         CancellationToken cancellationToken
     )
     {
-        var parts = MessengerText.Split(text, messenger.MaxTextLength);
+        var parts = MessengerText.Split(Timestamps.Localize(text, TimeZone), messenger.MaxTextLength);
         var messageId = "";
         foreach (var (index, part) in parts.Index())
         {

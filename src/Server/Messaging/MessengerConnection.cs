@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Jarvis.Server.Notifications.Channels;
+using Jarvis.Server.Notifications.Routing;
 
 namespace Jarvis.Server.Messaging;
 
@@ -79,7 +80,7 @@ internal sealed class MessengerConnection(
         {
             AllowsRedApprovals = settings.AllowRedApprovals,
             Address = notifications.Address,
-            TimeZone = notifications.TimeZone,
+            TimeZone = NotificationRouter.GetTimeZone(notifications),
         };
         return new(bot, null);
     }

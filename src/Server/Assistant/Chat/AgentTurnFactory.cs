@@ -51,7 +51,8 @@ internal sealed class AgentTurnFactory(
         {
             systemPrompt = systemPrompt with
             {
-                CurrentState = $"{systemPrompt.CurrentState}\n\nThe user's time zone, for schedules, is {zone}.",
+                CurrentState =
+                    $"{systemPrompt.CurrentState}\n\nThe user's time zone is {zone}. Use it for schedules and in answers.",
             };
         }
 

@@ -19,7 +19,7 @@ internal static class MarkdownTranscript
                 { Provider: { } provider } => $"Jarvis ({provider})",
                 _ => "Jarvis",
             };
-            var time = $"{Timestamps.FormatDate(line.At)} {Timestamps.FormatTimeOfDay(line.At)}";
+            var time = Timestamps.FormatExact(line.At);
             text.Append(CultureInfo.InvariantCulture, $"\n## {author}, {time}\n\n");
             foreach (var tool in line.Tools)
             {

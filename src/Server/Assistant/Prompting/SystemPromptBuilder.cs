@@ -92,7 +92,8 @@ internal sealed class SystemPromptBuilder(LiveClusters clusters, HealthSource he
         Func<ClusterView, string>? describeHealth
     )
     {
-        var header = $"# Current state (from the server, not the operator)\nIt is {Timestamps.Format(now)}.";
+        var header =
+            $"# Current state (from the server, not the operator)\nIt is {Timestamps.Localize(Timestamps.Format(now), TimeZoneInfo.Utc)}.";
         return views.Count == 0
             ? $"{header} No cluster is connected yet."
             : string.Concat([
@@ -117,7 +118,7 @@ internal sealed class SystemPromptBuilder(LiveClusters clusters, HealthSource he
         {
             text.Append(
                 CultureInfo.InvariantCulture,
-                $"UNREACHABLE since {unreachableSince:HH:mm} UTC. The data below is from {observedAt:HH:mm}.\n"
+                $"UNREACHABLE since {Timestamps.Format(unreachableSince)}. The data below is from {Timestamps.Format(observedAt)}.\n"
             );
         }
 
@@ -228,7 +229,7 @@ internal sealed class SystemPromptBuilder(LiveClusters clusters, HealthSource he
         {
             yield return string.Create(
                 CultureInfo.InvariantCulture,
-                $"task \"{TaskNames.Describe(task.Type, task.Target)}\" on {task.Node} failed at {task.StartedAt:MM-dd HH:mm}"
+                $"task \"{TaskNames.Describe(task.Type, task.Target)}\" on {task.Node} failed at {Timestamps.Format(task.StartedAt)}"
             );
         }
     }

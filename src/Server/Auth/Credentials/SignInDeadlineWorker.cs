@@ -65,7 +65,7 @@ internal sealed class SignInDeadlineWorker(
                 Correlation = correlation,
                 Summary = isOverdue
                     ? $"The access of {name} is suspended until they sign in again. That includes {access}. Remove the account if they have left."
-                    : $"{name} must sign in to the dashboard by {Timestamps.FormatLong(dueAt)}. Otherwise Jarvis suspends {access}.",
+                    : $"{name} must sign in to the dashboard by {Timestamps.Format(dueAt)}. Otherwise Jarvis suspends {access}.",
             },
             cancellationToken
         );

@@ -96,7 +96,7 @@ internal sealed class BackupJobTimetable(
     )
     {
         var clock = await client.GetNodeTimeAsync(node, cancellationToken);
-        return TimeZones.FindId(clock.TimeZone) is { } id ? TimeZones.Parse(id) : TimeZoneInfo.Utc;
+        return TimeZones.Find(clock.TimeZone) ?? TimeZoneInfo.Utc;
     }
 
     // A calendar event with years or seconds has no equivalent.

@@ -2,6 +2,8 @@ using System.ComponentModel.DataAnnotations;
 using System.Security.Claims;
 using Jarvis.Safety;
 using Jarvis.Server.Auth;
+using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Gate;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
@@ -19,6 +21,7 @@ internal static class SchedulesApi
 {
     private const int DefaultRunCount = 200;
     private const int PreviewRunCount = 5;
+    private static readonly TimeSpan TimeZoneCacheDuration = TimeSpan.FromMinutes(1);
 
     public static void MapSchedules(this IEndpointRouteBuilder app)
     {
@@ -35,10 +38,11 @@ internal static class SchedulesApi
             .ProducesProblem(400)
             .WithSummary("Lists past and current runs of schedules, newest first.");
         schedules
-            .MapGet("/preview", Preview)
+            .MapGet("/preview", PreviewAsync)
             .RequireAuthorization("viewer")
             .AllowScoped()
             .ProducesProblem(400)
+            .ProducesProblem(404)
             .WithSummary("Reads a time or schedule, and returns it in words with its next runs.");
         schedules
             .MapPatch("/{id}", UpdateAsync)
@@ -83,10 +87,44 @@ internal static class SchedulesApi
         );
     }
 
-    private static Results<Ok<SchedulePreview>, ProblemHttpResult> Preview(
+    /// <summary>With a cluster, the time zone of its nodes replaces <c>timeZone</c>, as for a job that Proxmox runs.</summary>
+    private static async Task<Results<Ok<SchedulePreview>, ProblemHttpResult>> PreviewAsync(
         [MaxLength(ScheduleReader.MaxLength)] string text,
         [MaxLength(64)] string timeZone,
         [MaxLength(16)] string? kind,
+        [MaxLength(64)] string? cluster,
+        LiveClusters clusters,
+        LookupService lookupService,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    )
+    {
+        if (cluster is null)
+        {
+            return Preview(text, timeZone, kind, time);
+        }
+
+        if (ClusterApi.Find(clusters, cluster, out var error) is not { } selected)
+        {
+            return error!;
+        }
+
+        var node = selected.Current.View.Nodes.FirstOrDefault(n => n.Status is NodeStatus.Online)?.Name ?? "localhost";
+        var clock = await lookupService.QueryAsync(
+            selected,
+            "time zone",
+            TimeZoneCacheDuration,
+            1,
+            client => client.GetNodeTimeAsync(node, CancellationToken.None),
+            cancellationToken
+        );
+        return clock.Value is { } value ? Preview(text, value.TimeZone ?? "", kind, time) : clock.Error!.ToProblem();
+    }
+
+    private static Results<Ok<SchedulePreview>, ProblemHttpResult> Preview(
+        string text,
+        string timeZone,
+        string? kind,
         TimeProvider time
     )
     {

@@ -28,10 +28,9 @@ internal sealed class BackupAlertGroups(ClusterView view)
             return raised;
         }
 
-        var date = Timestamps.FormatDate(at);
         return raised with
         {
-            Summary = $"{parent.Summary} The oldest last backup is from {date}.",
+            Summary = $"{parent.Summary} The oldest last backup is from {Timestamps.Format(at)}.",
             Evidence = [.. parent.Evidence, oldest with { Label = "oldest last backup", Kind = EvidenceKind.Fact }],
         };
     }

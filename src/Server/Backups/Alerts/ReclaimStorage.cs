@@ -134,7 +134,7 @@ internal sealed class ReclaimStorage(IUndoSnapshotSource undoSnapshots, LiveClus
 
         return new RemediationPlan.Call(
             arguments,
-            $"Delete the backup of {DescribeOwner(context, largest)} from {Timestamps.FormatDate(largest.At)} "
+            $"Delete the backup of {DescribeOwner(context, largest)} from {Timestamps.Format(largest.At)} "
                 + $"({Sizes.FormatGib(largest.Bytes)}), and keep its newer backups"
         )
         {

@@ -50,7 +50,7 @@ internal static class BackupAgeCheck
         }
 
         return GetBackupIntervalDays(backups) is null && IsStale(last, now)
-            ? $"{guestName} has not been backed up since {Timestamps.FormatDate(last)}."
+            ? $"{guestName} has not been backed up since {Timestamps.Format(last)}."
             : null;
     }
 

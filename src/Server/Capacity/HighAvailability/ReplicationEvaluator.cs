@@ -53,7 +53,10 @@ internal static class ReplicationEvaluator
     {
         try
         {
-            return CalendarEvent.Parse(schedule)?.ToTiming(TimeZoneInfo.Utc).Describe() ?? schedule;
+            var calendarEvent = CalendarEvent.Parse(schedule);
+            var text = calendarEvent?.ToTiming(TimeZoneInfo.Utc).Describe() ?? schedule;
+            var zone = calendarEvent?.IsUtc is true ? "UTC" : "node time";
+            return text.Contains(':', StringComparison.Ordinal) ? $"{text} ({zone})" : text;
         }
         catch (FormatException)
         {

@@ -64,7 +64,7 @@ internal static class ChangeEventFactory
             yield return CreateEvent(
                 "cluster.sighted",
                 Severity.Info,
-                $"{after.Name} is reachable again. It had been unreachable since {Timestamps.FormatTimeOfDay(since)}."
+                $"{after.Name} is reachable again. It had been unreachable since {Timestamps.Format(since)}."
             );
         }
 

@@ -125,7 +125,7 @@ internal sealed class EventTools(
         if (time.At > clock.GetUtcNow())
         {
             throw new ReadFailedException(
-                $"{time} is in the future. The current time is {Timestamps.FormatExact(clock.GetUtcNow())}."
+                $"{Timestamps.FormatExact(time.At)} is in the future. The current time is {Timestamps.FormatExact(clock.GetUtcNow())}."
             );
         }
 

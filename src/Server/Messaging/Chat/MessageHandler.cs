@@ -70,7 +70,7 @@ internal sealed class MessageHandler(
         }
 
         await links.ChangeConversationAsync(user.Name, id, link => link.PendingQuestions++, cancellationToken);
-        var request = new ChatRequest(text, id, TimeZone: bot.TimeZone);
+        var request = new ChatRequest(text, id, TimeZone: bot.TimeZone.Id);
         var (_, refusal) = await chat.SendAsUserAsync(
             user.CreateModelCaller(),
             request,

@@ -158,7 +158,7 @@ internal static class Guardrails
             ? new(
                 GuardrailKind.CoolDown,
                 $"{ToolTitles.QuoteRunbook(context.Runbook.Name)} ran on this target recently. "
-                    + $"The cooldown ends at {Timestamps.FormatTimeOfDay(last.At + coolDown)}."
+                    + $"The cooldown ends at {Timestamps.Format(last.At + coolDown)}."
             )
             : null;
     }

@@ -1,24 +1,42 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
+using Jarvis.Safety;
 
 namespace Jarvis.Server.Platform.Formatting;
 
-/// <summary>Formats points in time. They are in UTC unless a time zone is passed: the server does not know the reader's.</summary>
-internal static class Timestamps
+/// <summary>
+/// Formats points in time. Text is written with <see cref="Format"/> or <see cref="FormatExact"/>, and converted to the
+/// reader's time zone when it is shown: by <see cref="Localize"/>, or by the web client.
+/// </summary>
+internal static partial class Timestamps
 {
+    private const string Unknown = "an unknown time";
+
     /// <summary>Returns "2026-12-05 02:15 UTC".</summary>
-    public static string Format(DateTimeOffset? time) => FormatUtc(time, "yyyy-MM-dd HH:mm 'UTC'");
+    public static string Format(DateTimeOffset? time) => time is { } value ? TimeText.Format(value) : Unknown;
 
-    /// <summary>Returns "5 Dec 2026 at 02:15 UTC", for the description of an action.</summary>
-    public static string FormatLong(DateTimeOffset? time) => FormatUtc(time, "d MMM yyyy 'at' HH:mm 'UTC'");
+    /// <summary>Returns "2026-12-05 02:15:30 UTC", for a time that is compared with logs.</summary>
+    public static string FormatExact(DateTimeOffset? time) =>
+        time is { } value ? TimeText.Format(value, withSeconds: true) : Unknown;
 
-    /// <summary>Returns "2026-12-05 02:15:30Z", for a time that is compared with logs.</summary>
-    public static string FormatExact(DateTimeOffset? time) => FormatUtc(time, "u");
+    /// <summary>Converts the times in a text to a time zone, and names it: "2026-12-05 03:15 (Europe/Berlin)".</summary>
+    public static string Localize(string text, TimeZoneInfo zone) => WrittenTime.Replace(text, match =>
+        {
+            var written = match.Groups["time"].Value;
+            var format = match.Groups["seconds"].Success ? "yyyy-MM-dd HH:mm:ss" : "yyyy-MM-dd HH:mm";
+            var culture = CultureInfo.InvariantCulture;
+            if (!DateTimeOffset.TryParseExact(written, format, culture, DateTimeStyles.AssumeUniversal, out var time))
+            {
+                return match.Value;
+            }
 
-    /// <summary>Returns "2026-12-05".</summary>
-    public static string FormatDate(DateTimeOffset? time) => FormatUtc(time, "yyyy-MM-dd");
+            var name = zone.HasSameRules(TimeZoneInfo.Utc) ? "UTC" : $"({zone.Id})";
+            return $"{TimeZoneInfo.ConvertTime(time, zone).ToString(format, culture)} {name}";
+        });
 
-    /// <summary>Returns "02:15:30 UTC".</summary>
-    public static string FormatTimeOfDay(DateTimeOffset? time) => FormatUtc(time, "HH:mm:ss 'UTC'");
+    /// <summary>Returns "2026-12-05" in UTC, unless a zone is passed. A date is not converted for its reader.</summary>
+    public static string FormatDate(DateTimeOffset time, TimeZoneInfo? zone = null) =>
+        TimeZoneInfo.ConvertTime(time, zone ?? TimeZoneInfo.Utc).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
 
     /// <summary>Returns "2026-12-05T02:15:30Z", for the argument of a tool.</summary>
     public static string FormatIso(DateTimeOffset time) => FormatUtc(time, "yyyy-MM-ddTHH:mm:ssZ");
@@ -32,10 +50,6 @@ internal static class Timestamps
     /// <summary>Returns "Sat 2026-12-05 03:15".</summary>
     public static string FormatLocal(DateTimeOffset time, TimeZoneInfo zone) =>
         TimeZoneInfo.ConvertTime(time, zone).ToString("ddd yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture);
-
-    /// <summary>Returns "03:15".</summary>
-    public static string FormatLocalTimeOfDay(DateTimeOffset time, TimeZoneInfo zone) =>
-        TimeZoneInfo.ConvertTime(time, zone).ToString("HH:mm", CultureInfo.InvariantCulture);
 
     /// <summary>Returns "3 hours ago".</summary>
     public static string FormatAgo(DateTimeOffset? time, DateTimeOffset now) =>
@@ -52,6 +66,9 @@ internal static class Timestamps
         return time > now ? $"in {Durations.Format(time - now)}" : FormatAgo(time, now);
     }
 
-    private static string FormatUtc(DateTimeOffset? time, string format) =>
-        time?.UtcDateTime.ToString(format, CultureInfo.InvariantCulture) ?? "an unknown time";
+    [GeneratedRegex(@"(?<time>[0-9]{4}-[0-9]{2}-[0-9]{2} [0-9]{2}:[0-9]{2}(?<seconds>:[0-9]{2})?)" + TimeText.Suffix)]
+    private static partial Regex WrittenTime { get; }
+
+    private static string FormatUtc(DateTimeOffset time, string format) =>
+        time.UtcDateTime.ToString(format, CultureInfo.InvariantCulture);
 }

@@ -26,9 +26,10 @@ internal static class TimeZones
         Find(name) ?? throw new FormatException("Unknown time zone. Use an IANA name, such as Europe/Berlin.");
 
     /// <summary>Returns the server's name for a time zone, or null if it is unknown.</summary>
-    public static string? FindId(string? name) => name is null ? null : Find(name)?.Id;
+    public static string? FindId(string? name) => Find(name)?.Id;
 
-    private static TimeZoneInfo? Find(string name)
+    /// <summary>Returns null if the time zone is unknown.</summary>
+    public static TimeZoneInfo? Find(string? name)
     {
         // The server's own zone has no IANA name if /etc/localtime is not a link.
         if (name == TimeZoneInfo.Local.Id)
@@ -37,7 +38,7 @@ internal static class TimeZones
         }
 
         return
-            name.Length is > 0 and <= MaxNameLength
+            name?.Length is > 0 and <= MaxNameLength
             && name.All(c => char.IsAsciiLetterOrDigit(c) || c is '/' or '_' or '-' or '+')
             && TimeZoneInfo.TryFindSystemTimeZoneById(Renamed.GetValueOrDefault(name, name), out var zone)
             ? zone

@@ -1,5 +1,6 @@
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Realtime;
+using Jarvis.Server.Platform.Scheduling;
 using Jarvis.Server.Voice.Sessions;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.SignalR;
@@ -22,7 +23,8 @@ internal sealed class VoiceHub(VoiceService sessionFactory, VoiceEventForwarder 
     public override async Task OnConnectedAsync()
     {
         HubRateLimit.Attach(Context, burst: 10, perSecond: 2);
-        if (sessionFactory.OpenSession(Context.User) is { } session)
+        var zone = TimeZones.Find(Context.GetHttpContext()?.Request.Query["timeZone"]);
+        if (sessionFactory.OpenSession(Context.User, zone) is { } session)
         {
             Context.Items[SessionKey] = session;
             _ = forwarder.ForwardAsync(Context, session);

@@ -1,10 +1,16 @@
 using System.Threading.Channels;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Voice.Synthesis;
 
 namespace Jarvis.Server.Voice.Sessions;
 
 /// <summary>Sends the events and the synthesized speech of a voice session to its device.</summary>
-internal sealed class VoiceOutput(VoiceService service, FollowUpWindow followUp, CancellationToken closed) : IDisposable
+internal sealed class VoiceOutput(
+    VoiceService service,
+    FollowUpWindow followUp,
+    TimeZoneInfo zone,
+    CancellationToken closed
+) : IDisposable
 {
     private const int MaxQueuedEvents = 64;
     private readonly Channel<VoiceEvent> _events = Channel.CreateBounded<VoiceEvent>(
@@ -72,7 +78,7 @@ internal sealed class VoiceOutput(VoiceService service, FollowUpWindow followUp,
 
             await SendAsync(voiceEvent);
         });
-        await streamer.SpeakAsync(sentences, cancellationToken);
+        await streamer.SpeakAsync(sentences.Select(text => Timestamps.Localize(text, zone)), cancellationToken);
         if (followUp.IsPending)
         {
             followUp.Open(streamer.SpokenDuration);

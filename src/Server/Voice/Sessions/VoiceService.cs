@@ -18,6 +18,9 @@ internal sealed record VoiceUser(ClaimsPrincipal Principal, Caller.Operator Call
 {
     /// <summary>Whether the user has a screen on which to read a challenge.</summary>
     public bool HasScreen => !Principal.IsInRole("device");
+
+    /// <summary>Null if the device has not named its time zone.</summary>
+    public TimeZoneInfo? Zone { get; init; }
 }
 
 /// <summary>
@@ -157,14 +160,14 @@ internal sealed partial class VoiceService : IDisposable
         ];
 
     /// <summary>Returns null if the principal is not a user or the session limit is reached.</summary>
-    public VoiceSession? OpenSession(ClaimsPrincipal? principal)
+    public VoiceSession? OpenSession(ClaimsPrincipal? principal, TimeZoneInfo? zone = null)
     {
         if (principal is null || _callers.ResolveOperator(principal) is not { } caller)
         {
             return null;
         }
 
-        return _sessionSlots.TryAcquire(caller.User) ? new(this, new(principal, caller)) : null;
+        return _sessionSlots.TryAcquire(caller.User) ? new(this, new(principal, caller) { Zone = zone }) : null;
     }
 
     public void OnSessionClosed(VoiceUser user) => _sessionSlots.Release(user.Caller.User);
@@ -239,6 +242,7 @@ internal sealed partial class VoiceService : IDisposable
     {
         var request = new ChatRequest(transcript.Text, _conversations.GetValueOrDefault(user.Caller.Session))
         {
+            TimeZone = user.Zone?.Id,
             IsGuessed = transcript.Engine == EmbeddedSpeechRecognizer.Name,
         };
         var result = await _chat.SendAsync(user.Principal, request, Channel, cancellationToken);

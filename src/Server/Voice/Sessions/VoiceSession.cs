@@ -47,7 +47,7 @@ internal sealed class VoiceSession : IAsyncDisposable
         _service = service;
         _user = user;
         _followUp = new(service.Time);
-        _output = new(service, _followUp, _closed.Token);
+        _output = new(service, _followUp, user.Zone ?? TimeZoneInfo.Utc, _closed.Token);
         var prompter = new ApprovalPrompter(service, user, _followUp);
         _responder = new(service, user, _output, _followUp, prompter, _closed.Token);
         _announcements = new(_output, prompter, service.Time);

@@ -56,8 +56,8 @@ public sealed class ResponseFormatterTests
 
         var answer = await FormatMatchAsync(question, new { items = new[] { guest } });
 
-        Assert.StartsWith($"{verdict} Last backup: 2026-11-22 02:30 UTC", answer, StringComparison.Ordinal);
-        Assert.Contains("Last verification: 2026-11-20 15:30 UTC", answer, StringComparison.Ordinal);
+        Assert.StartsWith($"{verdict} Last backup: 2026-11-22 02:30\u00a0UTC", answer, StringComparison.Ordinal);
+        Assert.Contains("Last verification: 2026-11-20 15:30\u00a0UTC", answer, StringComparison.Ordinal);
         Assert.EndsWith("Last passed restore test: none.", answer, StringComparison.Ordinal);
     }
 

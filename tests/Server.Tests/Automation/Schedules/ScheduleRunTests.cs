@@ -93,6 +93,11 @@ public sealed class ScheduleRunTests
         Assert.Equal("every weekday at 21:00", action.GetProperty("description").GetString());
         Assert.Equal(5, action.GetProperty("upcoming").GetArrayLength());
         Assert.Equal("sun *-*-01..07 02:00", job.GetProperty("schedule").GetString());
+        var onNodes = await rig.Cluster.RequestAsync(
+            "/api/schedules/preview?timeZone=Asia/Tokyo&text=02:00&kind=backup-job&cluster=lab1"
+        );
+        Assert.Equal("Europe/Berlin", onNodes.GetProperty("timeZone").GetString());
+        Assert.Equal(0, onNodes.GetProperty("upcoming")[0].GetDateTimeOffset().UtcDateTime.Hour);
         Assert.Equal(HttpStatusCode.BadRequest, refused.StatusCode);
         Assert.Contains(
             "every 6 hours",

@@ -193,7 +193,7 @@ public sealed class BackupAgreementTests
         var parent = Assert.Single(alerts, alert => alert.Parent is null);
         Assert.Equal((AlertKinds.BackupFailed, AlertSeverity.Critical), (parent.Kind, parent.Severity));
         Assert.EndsWith(
-            FormattableString.Invariant($" The oldest last backup is from {oldest:yyyy-MM-dd}."),
+            FormattableString.Invariant($" The oldest last backup is from {oldest:yyyy-MM-dd HH:mm}\u00a0UTC."),
             parent.Summary,
             StringComparison.Ordinal
         );

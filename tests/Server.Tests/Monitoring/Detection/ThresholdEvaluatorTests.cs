@@ -142,7 +142,7 @@ public sealed class ThresholdEvaluatorTests
                 )
             );
             Assert.Equal(
-                $"web has not been backed up since {backups[0]:yyyy-MM-dd}.",
+                $"web has not been backed up since {backups[0]:yyyy-MM-dd HH:mm}\u00a0UTC.",
                 BackupAgeCheck.DescribeMissingBackups("web", backups, now)
             );
         }

@@ -9,14 +9,28 @@ public sealed class TimeFormattingTests
     [Fact]
     public void A_time_is_converted_to_UTC()
     {
-        Assert.Equal("2026-12-04 23:15 UTC", Timestamps.Format(Time));
-        Assert.Equal("4 Dec 2026 at 23:15 UTC", Timestamps.FormatLong(Time));
-        Assert.Equal("2026-12-04 23:15:30Z", Timestamps.FormatExact(Time));
+        Assert.Equal("2026-12-04 23:15\u00a0UTC", Timestamps.Format(Time));
+        Assert.Equal("2026-12-04 23:15:30\u00a0UTC", Timestamps.FormatExact(Time));
         Assert.Equal("2026-12-04", Timestamps.FormatDate(Time));
-        Assert.Equal("23:15:30 UTC", Timestamps.FormatTimeOfDay(Time));
         Assert.Equal("2026-12-04T23:15:30Z", Timestamps.FormatIso(Time));
         Assert.Equal("20261204-231530", Timestamps.FormatForName(Time));
     }
+
+    [Theory]
+    [InlineData("Europe/Berlin", "2026-12-05 00:15 (Europe/Berlin) to 2026-06-05 01:15:30 (Europe/Berlin).")]
+    [InlineData("Etc/UTC", "2026-12-04 23:15 UTC to 2026-06-04 23:15:30 UTC.")]
+    public void A_text_is_converted_with_the_offset_of_each_time(string zone, string expected)
+    {
+        var text = $"{Timestamps.Format(Time)} to {Timestamps.FormatExact(Time.AddMonths(-6))}.";
+
+        Assert.Equal(expected, Timestamps.Localize(text, TimeZoneInfo.FindSystemTimeZoneById(zone)));
+    }
+
+    [Theory]
+    [InlineData("Active: active (running) since Sat 2026-12-05 02:15:30 UTC")]
+    [InlineData("2026-13-45 02:15\u00a0UTC")]
+    public void Quoted_and_impossible_times_are_not_converted(string text) =>
+        Assert.Equal(text, Timestamps.Localize(text, TimeZoneInfo.FindSystemTimeZoneById("Europe/Berlin")));
 
     [Fact]
     public void A_missing_time_is_unknown() => Assert.Equal("an unknown time", Timestamps.Format(null));

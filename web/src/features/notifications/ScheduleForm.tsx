@@ -5,6 +5,7 @@ import { Form } from '../../components/forms/Form.tsx'
 import { Details } from '../../components/layout/Details.tsx'
 import { Panel } from '../../components/layout/Panel.tsx'
 import type { NotificationSettings } from '../../contract/rest.gen.ts'
+import { getTimeZone } from '../../lib/timeZone.ts'
 import { toTimeOfDay } from './timeOfDay.ts'
 import { useSaveSettings } from './useSaveSettings.ts'
 
@@ -18,7 +19,6 @@ export function ScheduleForm({ settings }: Props) {
   const [draft, setDraft] = useState(settings)
   const updateDraft = (change: Partial<NotificationSettings>) =>
     setDraft((current) => ({ ...current, ...change }))
-  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone
   return (
     <Panel title="Schedule and links">
       <Form
@@ -41,8 +41,8 @@ export function ScheduleForm({ settings }: Props) {
             label="Time zone"
             value={draft.timeZone ?? ''}
             onChange={(event) => updateDraft({ timeZone: event.target.value || null })}
-            placeholder={zone}
-            hint="Leave empty for the server’s time zone."
+            placeholder="Server’s time zone"
+            hint={`For quiet hours and the times in messages. Yours is ${getTimeZone()}.`}
             maxLength={64}
             autoComplete="off"
             spellCheck={false}

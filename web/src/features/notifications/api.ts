@@ -5,6 +5,7 @@ import type {
   NotificationsView,
 } from '../../contract/rest.gen.ts'
 import { api } from '../../lib/api/request.ts'
+import { getTimeZone } from '../../lib/timeZone.ts'
 
 /** A mail or chat service can take a long time to reject a message. */
 const TEST_TIMEOUT_MS = 45_000
@@ -23,7 +24,7 @@ export const getDeliveries = (): Promise<readonly DeliveryView[]> => api.get('/a
 /** Creates a channel if `id` is null, otherwise updates it. */
 export const saveChannel = (id: number | null, channel: ChannelDraft): Promise<NotificationsView> =>
   id === null
-    ? api.post('/api/notifications/channels', { body: channel })
+    ? api.post('/api/notifications/channels', { body: { ...channel, timeZone: getTimeZone() } })
     : api.put('/api/notifications/channels/{id}', { path: { id }, body: channel })
 
 export const deleteChannel = (id: number): Promise<NotificationsView> =>

@@ -4,6 +4,7 @@ import { describeError } from '../../lib/api/errors.ts'
 import { createHubClient, type HubClient } from '../../lib/api/realtime.ts'
 import { anySignal } from '../../lib/async/anySignal.ts'
 import { waitForState } from '../../lib/async/waitForState.ts'
+import { getTimeZone } from '../../lib/timeZone.ts'
 import { getVoiceChallenge } from './api.ts'
 import { openMicrophone } from './microphone.ts'
 import {
@@ -202,7 +203,10 @@ function getOrCreateHub(): HubClient<VoiceHub, VoiceClient> | null {
   if (session === null || session.hub !== null) {
     return session?.hub ?? null
   }
-  const hub = createHubClient<VoiceHub, VoiceClient>('/hubs/voice', new MessagePackHubProtocol())
+  const hub = createHubClient<VoiceHub, VoiceClient>(
+    `/hubs/voice?timeZone=${encodeURIComponent(getTimeZone())}`,
+    new MessagePackHubProtocol(),
+  )
   session.hub = hub
   hub.on('State', (state) => {
     if (state === 'hearing') {

@@ -1,5 +1,6 @@
 import createClient, { defaultBodySerializer, type FetchOptions, type RequestBodyOption } from 'openapi-fetch'
 import type { paths } from '../../contract/rest.gen.ts'
+import { localizeTimes } from '../timeZone.ts'
 import { DEFAULT_TIMEOUT_MS, sendRequest } from './http.ts'
 import { sendOnce } from './idempotency.ts'
 
@@ -85,7 +86,7 @@ export function createApi(authenticate: Authenticate, { isAnonymous = false } = 
   const createMethod =
     <M extends Method>(method: M) =>
     async <P extends PathFor<M>>(url: P, ...[options]: Arguments<paths[P][M]>) =>
-      (await request(method, url, 'json', options)).data as Result<paths[P][M]>
+      localizeTimes((await request(method, url, 'json', options)).data) as Result<paths[P][M]>
 
   return {
     get: createMethod('get'),

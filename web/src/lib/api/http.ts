@@ -1,5 +1,6 @@
 import type { ProblemDetails, SecondFactorPrompt } from '../../contract/problem.ts'
 import type { CauseCode } from '../../contract/rest.gen.ts'
+import { localizeTimes } from '../timeZone.ts'
 
 export const DEFAULT_TIMEOUT_MS = 15_000
 
@@ -56,7 +57,7 @@ async function readProblemDetails(response: Response): Promise<ProblemDetails> {
     return {}
   }
   try {
-    return (await response.json()) as ProblemDetails
+    return localizeTimes((await response.json()) as ProblemDetails)
   } catch {
     return {}
   }

@@ -2,6 +2,7 @@ import { HttpTransportType, HubConnectionBuilder, type IHubProtocol, LogLevel } 
 import { anySignal } from '../async/anySignal.ts'
 import { sleep } from '../async/sleep.ts'
 import { createTaskQueue } from '../async/taskQueue.ts'
+import { localizeTimes } from '../timeZone.ts'
 import { describeConnectionFailure } from './connectionFailure.ts'
 
 type Methods<T> = { [K in keyof T]: T[K] extends (...args: infer A) => unknown ? A : never }
@@ -99,11 +100,11 @@ export function createHubClient<Server, Client>(
       connection.on(method, (...args: unknown[]) =>
         enqueue(() => {
           if (!stopped) {
-            handler(...(args as Parameters<typeof handler>))
+            handler(...(localizeTimes(args) as Parameters<typeof handler>))
           }
         }),
       ),
-    invoke: (method, ...args) => connection.invoke(method, ...args) as never,
+    invoke: (method, ...args) => connection.invoke(method, ...args).then(localizeTimes) as never,
     maintainConnection,
   }
 }

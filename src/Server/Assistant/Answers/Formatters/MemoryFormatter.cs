@@ -34,7 +34,7 @@ internal sealed class MemoryFormatter(DateTimeOffset now)
 
         static string FormatMemory(JsonElement row) =>
             $"- {PlainText.Shown(row.ReadString("text") ?? "", 300)} "
-            + $"({Timestamps.FormatDate(row.ReadTimestamp("at"))}, number {row.ReadNumber("id")})";
+            + $"({Timestamps.Format(row.ReadTimestamp("at"))}, number {row.ReadNumber("id")})";
     }
 
     public static string DescribeMemoryChange(ToolAnswer answer, ToolCallRequest? call)

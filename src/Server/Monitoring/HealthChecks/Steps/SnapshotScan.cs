@@ -23,7 +23,7 @@ internal sealed class SnapshotScan(HealthDataReader healthData) : IHealthScanSte
                     scan.AddRecommendation(
                         "old-snapshot",
                         guest.Ref,
-                        $"{guest.DisplayName} has an old snapshot, {oldest.Name}, from {Timestamps.FormatDate(oldest.At)}.",
+                        $"{guest.DisplayName} has an old snapshot, {oldest.Name}, from {Timestamps.Format(oldest.At)}.",
                         [
                             .. old.Take(MaxListed)
                                 .Select(s => new Evidence(

@@ -46,7 +46,7 @@ internal static partial class RunbookDraftWriter
         var suffix = string.Concat(id.ToLowerInvariant().Select(c => char.IsAsciiLetterOrDigit(c) ? c : '-').Take(30));
         List<string> lines =
         [
-            $"# Drafted from the actions taken during the incident of {Timestamps.Format(incident.OpenedAt)}.",
+            $"# Drafted from the actions taken during the incident of {Timestamps.FormatIso(incident.OpenedAt)}.",
             $"name: fix-{incident.Kind}-{suffix}",
             "trigger:",
             $"  alert: {incident.Kind}",

@@ -7,6 +7,7 @@ import { capitalize } from '../../../lib/format.ts'
 import { ActionForm } from '../form/ActionForm.tsx'
 import { useFormModel } from '../form/FormModel.ts'
 import { NumberInput, OptionsInput, SelectInput } from '../form/inputs.tsx'
+import { SchedulePreview } from '../form/SchedulePreview.tsx'
 import { formatGuest } from '../resourceActions.ts'
 import type { GuestFormProps } from './props.ts'
 
@@ -107,6 +108,7 @@ function JobForm({ cluster, guest, targetNode, targets, onClose }: JobFormProps)
         hint="A failover loses the changes since the last run."
         options={SCHEDULES}
       />
+      <SchedulePreview text={form.raw('schedule')} cluster={cluster} kind="backup-job" />
       <NumberInput name="rate_mbps" label="Rate limit (MB/s)" placeholder="Unlimited" />
     </ActionForm>
   )

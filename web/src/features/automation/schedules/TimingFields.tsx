@@ -1,6 +1,6 @@
 import { Field } from '../../../components/forms/Field.tsx'
 import { Select } from '../../../components/forms/Select.tsx'
-import { SchedulePreview } from './SchedulePreview.tsx'
+import { SchedulePreview } from '../../actions/form/SchedulePreview.tsx'
 import { type Frequency, type Timing, toSchedule } from './timing.ts'
 
 const FREQUENCIES: readonly { readonly value: Frequency; readonly label: string }[] = [

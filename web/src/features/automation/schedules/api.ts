@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import type { ScheduleList, SchedulePreview, ScheduleRunList } from '../../../contract/rest.gen.ts'
+import type { ScheduleList, ScheduleRunList } from '../../../contract/rest.gen.ts'
 import { api } from '../../../lib/api/request.ts'
 
 const REFRESH_MS = 10_000
@@ -18,14 +18,6 @@ export const useScheduleRuns = (cluster: string) =>
       api.get('/api/schedules/runs', { query: { cluster: cluster || null } }),
     refetchInterval: REFRESH_MS,
   })
-
-export type ScheduleKind = 'action' | 'recurring' | 'backup-job'
-
-export const previewSchedule = (
-  text: string,
-  timeZone: string,
-  kind: ScheduleKind,
-): Promise<SchedulePreview> => api.get('/api/schedules/preview', { query: { text, timeZone, kind } })
 
 export const setSchedulePaused = (id: string, paused: boolean): Promise<void> =>
   api.patch('/api/schedules/{id}', { path: { id }, body: { paused } })

@@ -1,10 +1,9 @@
 import type { BackupJobView } from '../../../contract/rest.gen.ts'
-import { getTimeZone } from '../../../lib/timeZone.ts'
 import { useNodes } from '../../actions/dialogs/pickers.tsx'
 import { ActionForm } from '../../actions/form/ActionForm.tsx'
 import { type FormModel, type FormValues, useFormModel } from '../../actions/form/FormModel.ts'
 import { CheckboxInput, SelectInput, TextInput } from '../../actions/form/inputs.tsx'
-import { SchedulePreview } from '../../automation/schedules/SchedulePreview.tsx'
+import { SchedulePreview } from '../../actions/form/SchedulePreview.tsx'
 import { GuestPicker } from './GuestPicker.tsx'
 import { isRetentionChanged, RetentionFields, readRetention, toRetentionValues } from './RetentionFields.tsx'
 import { useBackupStorages } from './useBackupStorages.ts'
@@ -132,7 +131,7 @@ export function JobForm({ cluster, job, guests = [], schedule, onClose }: Props)
         label="Schedule"
         hint="Such as 21:00, mon..fri 22:30 or “every Sunday at 1am”, in node time."
       />
-      <SchedulePreview text={form.raw('schedule').trim()} timeZone={getTimeZone()} kind="backup-job" />
+      <SchedulePreview text={form.raw('schedule').trim()} cluster={cluster} kind="backup-job" />
       <div className="field-row">
         <SelectInput name="selection" label="Back up" options={SELECTIONS} />
         <SelectInput

@@ -75,7 +75,13 @@ export function getJobColumns(
       width: 96,
       hideBelow: 'sm',
     },
-    { id: 'schedule', header: 'Schedule', value: ({ schedule }) => schedule, width: 130, hideBelow: 'sm' },
+    {
+      id: 'schedule',
+      header: 'Schedule (node time)',
+      value: ({ schedule }) => schedule,
+      width: 165,
+      hideBelow: 'sm',
+    },
     {
       id: 'nextRun',
       header: 'Next run',
