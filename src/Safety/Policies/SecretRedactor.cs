@@ -18,8 +18,23 @@ public sealed partial class SecretRedactor(IReadOnlyList<string> known)
         + @"|(?:api|private|access|secret|encryption|license|recovery|master|auth)(?:[_\-]?|(?<!\bno \w+) )key"
         + @"|(?<![a-z])(?:(?:db|root|admin|user|require)?pass|pw|psk)|(?-i:(?<=[A-Z0-9_])(?:PASS|KEY|SALT)))";
 
+    /// <summary>Words that begin a reason. None of them can be a secret.</summary>
+    private const string SentenceStarts =
+        "a|an|the|this|that|these|it|its|they|their|there|no|not|none|nothing|only|all|other|another|cannot|could"
+        + "|unable|failed|before|reading|running|setting|scheduled|permission|connection|data|packages|snapshots"
+        + "|apt|ceph|jarvis|proxmox|pvesm";
+
+    /// <summary>
+    /// Follows the colon in "Cannot reach vault-token: the node is offline", whose name is that of a host or a storage.
+    /// The exemption depends on no name that a user can choose, and shows only a word of <see cref="SentenceStarts"/>.
+    /// </summary>
+    private const string ReasonAfterName =
+        $@"(?<=(?<![\w.\-])[a-z0-9][a-z0-9.\-]{{0,62}}(?:token|secret):) (?:{SentenceStarts}) \w";
+
     // Configuration files store notes with their colons percent-encoded.
-    private const string NameEnd = """(?:["'`]|\*{1,2})?\s{0,3}(?:[=:]|%3A)(?>(?:\*{1,2}(?=\s))?)""";
+    private const string NameEnd =
+        """(?:["'`]|\*{1,2})?\s{0,3}(?:[=:]|%3A)(?>(?:\*{1,2}(?=\s))?)""" + $"(?!{ReasonAfterName})";
+
     private static readonly SearchValues<char> ShellOperators = SearchValues.Create("|&;`(<>");
 
     private readonly string[] _knownSecrets =

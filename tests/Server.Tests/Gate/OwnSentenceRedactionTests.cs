@@ -53,11 +53,14 @@ public sealed partial class OwnSentenceRedactionTests
             _ => [],
         };
 
-    /// <summary>Any list could be one of settings.</summary>
-    private static string Fill(Match literal) =>
-        Placeholder.Replace(string.Concat(literal.Groups["text"].Captures.Select(capture => capture.Value)), hole =>
+    /// <summary>Any list could be one of settings, and any name could end like that of a secret.</summary>
+    private static string Fill(Match literal)
+    {
+        var template = string.Concat(literal.Groups["text"].Captures.Select(capture => capture.Value));
+        return Placeholder.Replace(NameBeforeReason.Replace(template, "vault-token"), hole =>
             ListExpression.IsMatch(hole.Value) ? "lxc.idmap, lxc.mount.entry" : "pve1"
         );
+    }
 
     /// <summary>Matches a string literal, and those that are concatenated to it.</summary>
     [GeneratedRegex($"(?<![@\"'])\"{LiteralText}\"(?:\\s*\\+\\s*\\$?\"{LiteralText}\")*")]
@@ -68,6 +71,9 @@ public sealed partial class OwnSentenceRedactionTests
 
     [GeneratedRegex(@"\{[^{}]*\}")]
     private static partial Regex Placeholder { get; }
+
+    [GeneratedRegex(@"\{[\w.]*(?:[nN]ode|[sS]torage|\.Name)\}(?=: [A-Za-z][a-z]* [a-z])")]
+    private static partial Regex NameBeforeReason { get; }
 
     [GeneratedRegex(@"string\.Join|FormatList|NameList")]
     private static partial Regex ListExpression { get; }

@@ -31,6 +31,7 @@ internal static partial class MemorySecretFilter
             + @"(?!(?:in|on|at|kept|stored|saved|written|the|a|an|not|never|no|with|under|behind|changed|managed"
             + @"|rotated|needed|required|expired|expires|set|same|known|only|always|redacted|reset|too|by|from|for"
             + @"|my|our|be|valid|invalid|use|log|get|unlock)\b|\[redacted\])[^\s""'”]{3,}"
+            + @"|(?<name>(?:token|secret): +)(?![""']?\[redacted\])\S+"
     )]
     private static partial Regex StatedSecretPattern();
 

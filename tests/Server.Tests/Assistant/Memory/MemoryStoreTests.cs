@@ -87,6 +87,7 @@ public sealed class MemoryStoreTests
     [InlineData("The password of nas is hunter2")]
     [InlineData("my wifi passphrase: correct horse battery staple")]
     [InlineData("api_key=abcdefgh12345678")]
+    [InlineData("wifi-secret: the eagle has landed")]
     [InlineData("the root password was changed to Sommer2026!")]
     [InlineData("The alarm pin is 4711")]
     [InlineData("Token for the API is 5a8c1bb0-22a1-4c4f-9d0e-2f0c7ab1f9d2")]
