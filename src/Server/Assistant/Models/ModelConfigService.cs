@@ -382,7 +382,7 @@ internal sealed class ModelConfigService(
 
         if (model.MaxOutputTokens >= model.ContextTokens)
         {
-            return ApiError.BadRequest("MODEL_SIZE", "maxOutputTokens must be less than contextTokens.");
+            return ApiError.BadRequest("MODEL_SIZE", "The output limit must be less than the context window.");
         }
 
         if (model.InputPerMillion is null != model.OutputPerMillion is null)

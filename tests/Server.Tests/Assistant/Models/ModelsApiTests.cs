@@ -195,7 +195,7 @@ public sealed class ModelsApiTests(SharedServers shared) : IClassFixture<SharedS
     )]
     [InlineData(
         """{"kind":"openAi","name":"x","model":"m","address":"http://127.0.0.1:1/v1","contextTokens":1024,"maxOutputTokens":1024}""",
-        "less than contextTokens"
+        "The output limit must be less than the context window."
     )]
     [InlineData(
         """{"kind":"openAi","name":"x","model":"m","address":"http://127.0.0.1:1/v1","inputPerMillion":1}""",
@@ -203,7 +203,7 @@ public sealed class ModelsApiTests(SharedServers shared) : IClassFixture<SharedS
     )]
     [InlineData(
         """{"kind":"openAi","name":"x","model":"m","address":"http://127.0.0.1:1/v1","contextTokens":5}""",
-        "between 1024 and 2000000"
+        "The context window must be between 1024 and 2000000 tokens."
     )]
     public async Task Invalid_settings_are_rejected_with_an_explanation(string body, string expected)
     {
