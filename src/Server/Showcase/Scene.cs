@@ -43,13 +43,10 @@ internal abstract class Scene
         CancellationToken cancellationToken
     );
 
-    /// <summary>
-    /// Returns the first usable guest. Counting the turns gives each replay another one, because the product rightly
-    /// refuses to repeat a fix on one target within minutes.
-    /// </summary>
-    protected static GuestView PickGuest(LiveCluster cluster, IReadOnlyList<int> vmids, int turn = 0) =>
+    /// <summary>Returns the first usable guest.</summary>
+    protected static GuestView PickGuest(LiveCluster cluster, IReadOnlyList<int> vmids) =>
         vmids
-            .Select((_, index) => cluster.Current.Guest(vmids[(index + turn) % vmids.Count]))
+            .Select(vmid => cluster.Current.Guest(vmid))
             .FirstOrDefault(guest => guest is { Missing: false, Status: GuestStatus.Running, Lock: null })
         ?? throw new WrongStateException(
             $"This scene needs {cluster.Current.Guest(vmids[0])?.DisplayName ?? $"guest {vmids[0]}"} to be running and unlocked. "

@@ -25,6 +25,9 @@ public enum SceneState
 /// <param name="Message">What is happening, or the result. May contain untrusted text.</param>
 public sealed record SceneProgress(SceneState State, int Stage, string Message)
 {
+    /// <summary>The indexes of the stages that have not run, although the scene may be past them.</summary>
+    public IReadOnlyList<int> Skipped { get; init; } = [];
+
     /// <summary>The dashboard page that shows more.</summary>
     public SceneLink? Link { get; init; }
 

@@ -1,6 +1,7 @@
 using Jarvis.Server.Capacity;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.History;
+using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Demo;
 using Jarvis.Server.Monitoring.Detection;
@@ -8,10 +9,14 @@ using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Showcase;
 
-/// <summary>Gives the demo what a cluster has after some weeks: history, update checks and a power plan.</summary>
+/// <summary>
+/// Gives the demo what a cluster has after some weeks: history, update checks and a power plan. It first deletes the runs
+/// from before a restart, such as a shutdown that would wait for nodes that were never off.
+/// </summary>
 internal sealed class ShowcaseWorker(
     SceneService scenes,
     LiveClusters clusters,
+    ClusterCleanup cleanup,
     DemoSimulator demo,
     MetricHistory history,
     StorageOutlookService outlook,
@@ -25,6 +30,7 @@ internal sealed class ShowcaseWorker(
     /// <summary>Forecasts read two weeks.</summary>
     private static readonly TimeSpan HistoryRange = TimeSpan.FromDays(15);
 
+    private LiveCluster? _reset;
     private LiveCluster? _withHistory;
     private LiveCluster? _withPlan;
 
@@ -47,6 +53,12 @@ internal sealed class ShowcaseWorker(
         if (scenes.Cluster is not { Entry.Paused: false } cluster)
         {
             return;
+        }
+
+        if (_reset != cluster)
+        {
+            await cleanup.ResetDemoAsync(cluster.Key);
+            _reset = cluster;
         }
 
         if (

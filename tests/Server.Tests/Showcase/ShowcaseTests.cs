@@ -1,5 +1,7 @@
 using System.Net;
 using System.Text.Json;
+using System.Text.Json.Nodes;
+using Jarvis.Server.Automation.RollingUpdates;
 using Jarvis.Server.Capacity;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Demo;
@@ -29,7 +31,10 @@ public sealed class ShowcaseTests
             [
                 "delete_final_backup",
                 "delete_guest",
+                "maintain_node",
                 "reboot_node",
+                "resume_rolling_update",
+                "rolling_update",
                 "run_power_plan",
                 "safe_update_guest",
                 "shutdown_cluster",
@@ -231,6 +236,55 @@ public sealed class ShowcaseTests
             incidents.ChangeAsync(id, "incident.changed", "Changed by the test.", change, null, ToolRig.Cancellation);
     }
 
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_step_that_the_user_removes_from_the_job_is_skipped()
+    {
+        await using var rig = await StartAsync("three-nodes", []);
+        await rig.SendAsync(HttpMethod.Post, $"{Scenes}/job", null, HttpStatusCode.NoContent);
+        var offer = (await ReadAsync(rig, "job"))!;
+        var call = offer.Call!.Call;
+        var arguments = JsonNode.Parse(call.Arguments)!;
+        arguments["steps"]!.AsArray().RemoveAt(0);
+
+        await TakeStepAsync(rig, offer with { Call = new("", call with { Arguments = arguments.ToJsonString() }) });
+        await rig.AdvanceUntilAsync(async () => await ReadAsync(rig, "job") is { State: SceneState.Done });
+
+        Assert.Equal([1], (await ReadAsync(rig, "job"))!.Skipped);
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task Nodes_that_stay_on_because_the_power_returns_are_not_shown_as_powered_off_and_woken()
+    {
+        await using var rig = await StartAsync("homelab", []);
+        await rig.SendAsync(HttpMethod.Post, $"{Scenes}/power", null, HttpStatusCode.NoContent);
+        await rig.AdvanceUntilAsync(async () => await ReadAsync(rig, "power") is { Stage: 1 });
+
+        await rig.SendAsync(HttpMethod.Put, "/api/ups/demo/power", new { cut = false }, HttpStatusCode.NoContent);
+        await rig.AdvanceUntilAsync(async () => await ReadAsync(rig, "power") is { State: SceneState.Done });
+
+        Assert.Equal([2, 3], (await ReadAsync(rig, "power"))!.Skipped);
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_rolling_update_runs_without_a_passphrase()
+    {
+        await using var rig = await StartAsync("three-nodes", []);
+        var call = new SceneCall("", new("rolling_update", """{"nodes":["pve3"],"allow_shutdown":true}""", ""));
+        var updates = rig.Services.GetRequiredService<RollingUpdateStore>();
+        RollingUpdate? update = null;
+
+        await TakeStepAsync(rig, new(SceneState.Waiting, 0, "") { Call = call });
+        await rig.AdvanceUntilAsync(async () =>
+            (update = await updates.FindLatestAsync(DemoSimulator.Key, ToolRig.Cancellation))
+                is { State: not RollingUpdateState.Running }
+        );
+
+        Assert.True(update!.State is RollingUpdateState.Completed, $"{update}");
+    }
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
@@ -334,7 +388,7 @@ public sealed class ShowcaseTests
             }
 
             await TakeStepAsync(rig, progress);
-            await rig.AdvanceUntilAsync(async () => await ReadAsync(rig, id) != progress);
+            await rig.AdvanceUntilAsync(async () => (await ReadAsync(rig, id))?.Message != progress.Message);
         }
     }
 

@@ -18,6 +18,8 @@ internal abstract class RunRecordStore<TRecord, TEntity>(AppDb db, LongRunTracke
 {
     public abstract string Description { get; }
 
+    public bool IsDeletedOnDemoStart => true;
+
     /// <summary>Returns the records of a cluster as they are stored, newest first.</summary>
     public virtual async Task<List<TRecord>> ListAsync(string cluster, CancellationToken cancellationToken) =>
         [.. (await ReadAsync(row => row.Cluster == cluster, cancellationToken)).OrderByDescending(r => r.StartedAt)];

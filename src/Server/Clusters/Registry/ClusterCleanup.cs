@@ -51,6 +51,9 @@ internal sealed partial class ClusterCleanup(IEnumerable<IClusterData> data, App
     /// <summary>Deletes what an earlier cluster with this key may have left behind.</summary>
     public Task PrepareForAddAsync(string key) => DeleteAsync(key, [.. data.Where(item => item.IsDeletedOnAdd)]);
 
+    /// <summary>Deletes what describes the demo's previous simulator.</summary>
+    public Task ResetDemoAsync(string key) => DeleteAsync(key, [.. data.Where(item => item.IsDeletedOnDemoStart)]);
+
     /// <summary>
     /// Deletes the data of a cluster that is not monitored. After a removal, this includes the rows that were written
     /// between its transaction and the end of the monitoring.

@@ -24,6 +24,12 @@ internal interface IClusterData
     /// </summary>
     bool IsDeletedOnAdd => false;
 
+    /// <summary>
+    /// Whether the data is also deleted when the demo starts. Its simulator then has its initial state, in which nothing
+    /// is left to continue or to undo.
+    /// </summary>
+    bool IsDeletedOnDemoStart => false;
+
     /// <summary>Deletes the rows in <c>jarvis.db</c>, in the transaction of the removal. Can run twice.</summary>
     void DeleteRows(AppDbContext context, string key) { }
 

@@ -18,8 +18,6 @@ internal sealed class CrashScene(
     /// <summary>The monitor takes an earlier stop for a part of the start, and waits minutes for the guest.</summary>
     private static readonly TimeSpan MinUptime = TimeSpan.FromSeconds(60);
 
-    private int _turn;
-
     public override string Id => "crash";
 
     public override string Title => "Crash a guest";
@@ -34,7 +32,7 @@ internal sealed class CrashScene(
         CancellationToken cancellationToken
     )
     {
-        var guest = PickGuest(cluster, targets.Crash, _turn++);
+        var guest = await PickGuestAsync(cluster, targets.Crash, candidate => candidate.Ref, cancellationToken);
         var restore = demo.SaveGuest(guest.Vmid);
         DateTimeOffset? crashedAt = null;
         await CrashIfDueAsync();

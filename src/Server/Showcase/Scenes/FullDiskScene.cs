@@ -23,15 +23,13 @@ internal sealed class FullDiskScene(
     /// <summary>One more than the fix keeps.</summary>
     private static readonly int[] AgesInDays = [8, 15, 22];
 
-    private int _turn;
-
     public override string Id => "disk";
 
     public override string Title => "Fill a disk";
 
     public override string Summary => "Jarvis finds what can go, and asks first.";
 
-    public override IReadOnlyList<string> Stages => ["Fill", "Detect", "Explain", "Approve the fix", "Verify"];
+    public override IReadOnlyList<string> Stages => ["Fill", "Detect", "Explain", "Clean up", "Verify"];
 
     public override bool CrossesThreshold => true;
 
@@ -41,8 +39,13 @@ internal sealed class FullDiskScene(
         CancellationToken cancellationToken
     )
     {
-        var guest = PickGuest(cluster, targets.Backups, _turn++);
-        var id = $"{guest.Node}/{StorageName}";
+        var guest = await PickGuestAsync(
+            cluster,
+            targets.Backups,
+            candidate => cluster.Current.Storage(GetStorageId(candidate))?.Ref.ToString(),
+            cancellationToken
+        );
+        var id = GetStorageId(guest);
         if (cluster.Current.Storage(id) is not { Used: { } used, Total: { } total } storage || used >= total * Usage)
         {
             throw new WrongStateException($"This scene needs free space on the storage {id}.");
@@ -70,6 +73,8 @@ internal sealed class FullDiskScene(
             return $"Jarvis deleted the oldest backup of {guest.DisplayName} and kept the newest two.{result}";
         }
     }
+
+    private static string GetStorageId(GuestView guest) => $"{guest.Node}/{StorageName}";
 
     /// <summary>Replaces the guest's backups on the storage. They stay after the fault is cleared.</summary>
     private async Task StoreBackupsAsync(GuestView guest, int[] agesInDays, long bytes)

@@ -22,6 +22,27 @@ internal abstract class IncidentScene(IncidentStore incidents, RunbookToolInvoke
     protected bool IsSettling(LiveCluster cluster) =>
         cluster.PlannedDowntime.GetCoverage(cluster.Current, Now).IsWholeCluster;
 
+    /// <summary>
+    /// Returns the guest whose target has gone longest without an incident, because the product rightly refuses to
+    /// repeat a fix on one target within minutes. Unlike the scenes, incidents outlast a restart.
+    /// </summary>
+    protected async Task<GuestView> PickGuestAsync(
+        LiveCluster cluster,
+        IReadOnlyList<int> vmids,
+        Func<GuestView, string?> getTarget,
+        CancellationToken cancellationToken
+    )
+    {
+        var recent = await incidents.Entries.ListAsync(cluster.Key, null, null, MaxSearched, cancellationToken);
+        return PickGuest(cluster, [.. vmids.OrderBy(FindLastIncidentTime)]);
+
+        DateTimeOffset? FindLastIncidentTime(int vmid)
+        {
+            var target = cluster.Current.Guest(vmid) is { } guest ? getTarget(guest) : null;
+            return recent.Where(incident => incident.Target == target).Max(i => (DateTimeOffset?)i.OpenedAt);
+        }
+    }
+
     /// <summary>Follows the first incident of the target since the fault.</summary>
     protected async Task<SceneProgress> ReadAsync(
         LiveCluster cluster,
@@ -48,6 +69,8 @@ internal abstract class IncidentScene(IncidentStore incidents, RunbookToolInvoke
         }
 
         var finding = incident.LikelyCause ?? incident.Summary;
+        // A fix does not wait for the diagnosis.
+        int[] skipped = incident.LikelyCause is null ? [ExplainStage] : [];
         if (
             incident is { State: IncidentState.Diagnosing, Blocked: not null }
             && Guardrails.FindConcurrentFix(incident, recent, Now) is { } other
@@ -57,14 +80,18 @@ internal abstract class IncidentScene(IncidentStore incidents, RunbookToolInvoke
             return new(SceneState.Playing, FixStage, $"{finding} {wait}")
             {
                 Link = new("View that fix", DashboardLinks.Problem(other.Id)),
+                Skipped = skipped,
             };
         }
 
-        var isFixed = incident.Attempts.Any(attempt => attempt.Outcome is RemediationAttempt.Completed);
         var progress = incident switch
         {
-            { IsOpen: false } when isFixed => Finish(describeResult(incident)),
-            { IsOpen: false } => new(SceneState.Stopped, FixStage, "The problem ended before Jarvis applied a fix."),
+            { IsFixed: true } => Finish(describeResult(incident)),
+            { IsOpen: false } => new(
+                SceneState.Stopped,
+                FixStage,
+                "The problem ended, but not through a fix of Jarvis."
+            ),
             _ when incident.State is IncidentState.Acting || invoker.IsApproved(incident) => new(
                 SceneState.Playing,
                 FixStage,
@@ -91,6 +118,6 @@ internal abstract class IncidentScene(IncidentStore incidents, RunbookToolInvoke
             { Blocked: { } reason } => new(SceneState.Playing, FixStage, reason),
             _ => new SceneProgress(SceneState.Playing, ExplainStage, $"{incident.Summary} Looking for the cause…"),
         };
-        return progress with { Link = new("View problem", DashboardLinks.Problem(incident.Id)) };
+        return progress with { Link = new("View problem", DashboardLinks.Problem(incident.Id)), Skipped = skipped };
     }
 }

@@ -11,6 +11,12 @@ namespace Jarvis.Server.Showcase.Scenes;
 internal sealed class JobScene(DemoSimulator demo, SafetyKernel kernel, JobReporter reporter, TimeProvider time) : Scene
 {
     private const int AddedMib = 1024;
+    private const string SnapshotTool = "create_snapshot";
+    private const string MemoryTool = "update_guest";
+    private const string RestartTool = "restart_container";
+
+    /// <summary>The tool of each stage. The first stage is the approval.</summary>
+    private static readonly string?[] StageTools = [null, SnapshotTool, MemoryTool, RestartTool];
 
     public override string Id => "job";
 
@@ -55,9 +61,9 @@ internal sealed class JobScene(DemoSimulator demo, SafetyKernel kernel, JobRepor
         var memoryMib = ((guest.MaxMemory ?? 0) >> 20) + AddedMib;
         JsonArray steps =
         [
-            CreateStep("create_snapshot", new() { ["guest"] = guest.Vmid, ["name"] = "before-more-memory" }),
-            CreateStep("update_guest", new() { ["guest"] = guest.Vmid, ["memory_mib"] = memoryMib }),
-            CreateStep("restart_container", new() { ["guest"] = guest.Vmid }),
+            CreateStep(SnapshotTool, new() { ["guest"] = guest.Vmid, ["name"] = "before-more-memory" }),
+            CreateStep(MemoryTool, new() { ["guest"] = guest.Vmid, ["memory_mib"] = memoryMib }),
+            CreateStep(RestartTool, new() { ["guest"] = guest.Vmid }),
         ];
         return new(
             SceneState.Waiting,
@@ -81,9 +87,12 @@ internal sealed class JobScene(DemoSimulator demo, SafetyKernel kernel, JobRepor
 
     private SceneProgress Describe(JobReport report)
     {
-        // The user can add and remove steps before approving.
         var ended = report.Steps.Count(step => step.State is JobStepState.Completed or JobStepState.Skipped);
-        var stage = Math.Min(ended + 1, Stages.Count - 1);
+        var current = report.Steps[Math.Min(ended, report.Steps.Count - 1)];
+        var stage = Math.Max(1, Array.IndexOf(StageTools, current.Tool));
+        // The user can remove steps before approving.
+        var run = report.Steps.Where(step => step.State is not JobStepState.Skipped).Select(step => step.Tool).ToList();
+        var skipped = Enumerable.Range(1, Stages.Count - 1).Where(index => !run.Contains(StageTools[index]!));
         var verified = report.Steps.Count(step => step.Verification?.State is VerificationState.Verified);
         var progress = report.Status switch
         {
@@ -97,6 +106,6 @@ internal sealed class JobScene(DemoSimulator demo, SafetyKernel kernel, JobRepor
             ),
             _ => new SceneProgress(SceneState.Stopped, stage, report.StopReason ?? "The job was stopped."),
         };
-        return progress with { Link = new("View job", DashboardLinks.Job(report.Id)) };
+        return progress with { Link = new("View job", DashboardLinks.Job(report.Id)), Skipped = [.. skipped] };
     }
 }

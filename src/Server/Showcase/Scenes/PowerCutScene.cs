@@ -20,6 +20,11 @@ internal sealed class PowerCutScene(
     TimeProvider time
 ) : Scene
 {
+    private const int StopStage = 1;
+    private const int PowerOffStage = 2;
+    private const int WakeStage = 3;
+    private const int StartStage = 4;
+
     public override string Id => "power";
 
     public override string Title => "Cut the power";
@@ -52,10 +57,27 @@ internal sealed class PowerCutScene(
                 return Describe(cluster, sequence) with
                 {
                     Link = new("View Power page", DashboardLinks.Power(cluster.Key)),
+                    Skipped = sequence is null ? [] : ListSkipped(cluster, sequence),
                 };
             },
             () => SetPowerCutAsync(false)
         );
+    }
+
+    /// <summary>If the power returns during the shutdown, the plan leaves out the rest of it.</summary>
+    private static int[] ListSkipped(LiveCluster cluster, PowerSequence sequence)
+    {
+        var wasPoweredOff =
+            sequence.Nodes.Any(node => node.PowerOffRequestedAt is not null)
+            || cluster.Current.View.Nodes.Any(node => node.StartedAt > sequence.StartedAt);
+        if (wasPoweredOff || sequence.State is PowerSequenceState.ShuttingDown)
+        {
+            return [];
+        }
+
+        return sequence.Guests.Any(guest => guest.IsStopRequested)
+            ? [PowerOffStage, WakeStage]
+            : [StopStage, PowerOffStage, WakeStage, StartStage];
     }
 
     private Task SetPowerCutAsync(bool isCut)
@@ -83,28 +105,33 @@ internal sealed class PowerCutScene(
             { State: PowerSequenceState.Completed } => Finish(sequence.Message ?? "The cluster is running again."),
             { State: PowerSequenceState.Incomplete } => new(
                 SceneState.Stopped,
-                4,
+                StartStage,
                 sequence.Message ?? "Not everything came back."
             ),
             { State: PowerSequenceState.Starting, Step: <= PowerSequenceStep.Wake } => new(
                 SceneState.Playing,
-                3,
+                WakeStage,
                 "Waking the nodes with Wake-on-LAN…"
             ),
             { State: PowerSequenceState.Starting } => new(
                 SceneState.Playing,
-                4,
+                StartStage,
                 "Starting the guests that were running, storage and DNS first…"
             ),
             { Step: < PowerSequenceStep.PowerOff } when isOnBattery => new(
                 SceneState.Playing,
-                1,
+                StopStage,
                 "The battery is running down. Stopping the guests in order, storage and DNS last…"
             ),
-            _ when runs.IsRunning(sequence) => new(SceneState.Playing, 2, "Finishing the shutdown…"),
+            { Step: < PowerSequenceStep.PowerOff } when runs.IsRunning(sequence) => new(
+                SceneState.Playing,
+                StopStage,
+                "The power is back. Waiting for the guests that are already stopping…"
+            ),
+            _ when runs.IsRunning(sequence) => new(SceneState.Playing, PowerOffStage, "Finishing the shutdown…"),
             _ when isOnBattery => new(
                 SceneState.Waiting,
-                3,
+                WakeStage,
                 sequence.ShutdownProblems is [var problem, ..]
                     ? problem
                     : "Every guest and node shut down cleanly, with battery to spare."
@@ -114,7 +141,7 @@ internal sealed class PowerCutScene(
             },
             _ => new(
                 SceneState.Waiting,
-                3,
+                WakeStage,
                 "The power is back. Jarvis starts the cluster once the power has proved stable, or when you ask."
             )
             {

@@ -9,9 +9,9 @@ import { powerOverviewQuery } from '../power/api.ts'
 import { ReviewFixButton } from '../problems/FixButtons.tsx'
 import { setDemoPowerCut } from '../ups/api.ts'
 
-function getStageState({ state, stage }: SceneProgress, index: number): StageState {
+function getStageState({ state, stage, skipped }: SceneProgress, index: number): StageState {
   if (index < stage) {
-    return 'done'
+    return skipped.includes(index) ? 'skipped' : 'done'
   }
   if (index > stage) {
     return 'waiting'

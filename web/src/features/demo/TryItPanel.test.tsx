@@ -16,7 +16,7 @@ const power = {
 const job = { id: 'job', title: 'Propose a job', summary: 'One plan.', stages: ['Approve'], progress: null }
 const listWith = (progress: object | null) => ({
   status: 200,
-  body: { items: [{ ...power, progress }, job] },
+  body: { items: [{ ...power, progress: progress && { skipped: [], ...progress } }, job] },
 })
 const click = async (name: RegExp | string) => fireEvent.click(await screen.findByRole('button', { name }))
 
@@ -59,6 +59,24 @@ it('offers the next scene at the end, and says why it cannot start', async () =>
 
   expect((await screen.findByRole('alert')).textContent).toBe('This scene needs paperless (125).')
   expect(screen.getByText('1 of 2 done')).toBeTruthy()
+})
+
+it('does not tick a stage that has not run', async () => {
+  usePanelStore.setState({ selected: 'power' })
+  mockFetch({ 'GET /api/demo/scenes': listWith({ state: 'done', stage: 2, message: 'On.', skipped: [1] }) })
+  renderWithProviders(<TryItPanel cluster="demo" />)
+
+  const stages = await screen.findAllByRole('listitem')
+
+  expect(stages.map(({ dataset }) => dataset.state)).toEqual(['done', 'skipped'])
+})
+
+it('says why the selected scene has no progress any more', async () => {
+  usePanelStore.setState({ selected: 'power' })
+  mockFetch({ 'GET /api/demo/scenes': listWith(null) })
+  renderWithProviders(<TryItPanel cluster="demo" />)
+
+  expect((await screen.findByRole('status')).textContent).toContain('The demo was reset')
 })
 
 it('collapses to its title', async () => {

@@ -36,6 +36,8 @@ export default function TryItPanel({ cluster }: { readonly cluster: string }) {
       start(scene)
     }
   }
+  const reset = ({ id }: SceneView) => change.mutate(() => resetScene(id).then(() => select(null)))
+  const isSelectionLost = scenes.some(({ id, progress }) => id === selected && !progress)
   const shown = scenes.find(({ id, progress }) => id === selected && progress) ?? scenes.find(isUnfinished)
   const next = scenes.find(isUnfinished) ?? scenes.find(({ progress }) => !progress)
   const doneCount = scenes.filter(({ progress }) => progress?.state === 'done').length
@@ -73,6 +75,9 @@ export default function TryItPanel({ cluster }: { readonly cluster: string }) {
             ))}
           </div>
           <ErrorMessage error={change.error ?? error} />
+          {isSelectionLost && !shown && (
+            <p role="status">The demo was reset, as it is by each restart of Jarvis. Choose a scene.</p>
+          )}
           {shown?.progress && (
             <SceneDetail key={shown.id} cluster={cluster} scene={shown} progress={shown.progress}>
               {shown.progress.state === 'done' && next && (
@@ -95,12 +100,7 @@ export default function TryItPanel({ cluster }: { readonly cluster: string }) {
                   Play again
                 </button>
               )}
-              <button
-                type="button"
-                className="btn"
-                disabled={change.isPending}
-                onClick={() => change.mutate(() => resetScene(shown.id))}
-              >
+              <button type="button" className="btn" disabled={change.isPending} onClick={() => reset(shown)}>
                 Reset scene
               </button>
             </SceneDetail>

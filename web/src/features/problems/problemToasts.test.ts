@@ -79,6 +79,12 @@ it('dismisses a toast when all its problems have ended', () => {
   expect(derive([node('node.online', 'info', 'pve1')], active).resolvedIds).toEqual(['node.offline a'])
 })
 
+it('dismisses the announcement of a shutdown when the cluster runs again', () => {
+  const active = createToastState()
+  derive([event('power.shutting-down', 'critical')], active)
+  expect(derive([event('power.summary', 'info')], active).resolvedIds).toEqual(['power.shutting-down a'])
+})
+
 it('ignores old events replayed after a reconnect', () => {
   expect(derive([event('task.failed', 'error', { at: '2026-01-31T11:00:00Z' })]).shown).toEqual([])
 })

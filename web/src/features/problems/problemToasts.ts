@@ -50,6 +50,7 @@ const PROBLEM_BY_RECOVERY: Readonly<Record<string, string>> = {
   'node.returned': 'node.missing',
   'node.removed': 'node.missing',
   'storage.available': 'storage.unavailable',
+  'power.summary': 'power.shutting-down',
 }
 
 /** Maps an alert kind to the cluster event whose toast the alert replaces. */
@@ -66,7 +67,7 @@ const EVENT_BY_ALERT_KIND: Readonly<Record<string, string>> = {
 
 const OPENING_TYPES = ['alert.raised', 'incident.opened', 'incident.escalated']
 const CLOSING_TYPES = ['alert.cleared', 'incident.resolved']
-const TYPES_WITH_ALERT = new Set(Object.values(EVENT_BY_ALERT_KIND))
+const TYPES_THAT_END = new Set([...Object.values(EVENT_BY_ALERT_KIND), ...Object.values(PROBLEM_BY_RECOVERY)])
 
 /** Older events, such as those replayed after a reconnect, get no toast. */
 const MAX_AGE_MS = 120_000
@@ -92,7 +93,7 @@ function getFault({ type, data }: EventView): Fault | null {
 
 /** Problems that can end have one slot per target, all other errors one per event. */
 function getSlot(type: string, event: EventView): Slot {
-  const canEnd = TYPES_WITH_ALERT.has(type) || type.startsWith('monitor ')
+  const canEnd = TYPES_THAT_END.has(type) || type.startsWith('monitor ')
   return {
     id: `${type} ${event.cluster ?? ''}`,
     key: canEnd ? (event.target ?? event.node ?? '') : String(event.id),
