@@ -2,6 +2,7 @@ import { chmodSync, existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
+import { expectActionResult } from '../support/actionResults.ts'
 import { checkAccessibility, collectPageErrors, signIn } from '../support/pageHelpers.ts'
 import { sendApiRequest } from '../support/send.ts'
 import { Sshd } from '../support/sshd.ts'
@@ -73,11 +74,20 @@ test('lists node and container updates, and upgrades a container with the passph
 
   await container.getByRole('button', { name: 'Update…' }).click()
   const dialog = page.getByRole('dialog')
+  await expect(dialog.getByRole('button', { name: 'Update guest' })).toBeVisible()
+  await expect(dialog.getByLabel('Roll back if something stops working')).toBeChecked()
+  await dialog.getByRole('button', { name: 'Cancel' }).click()
+
+  // A guest update would restart the services of the test machine, which stands in for the container.
+  await page.goto(`${server.url}/tools/upgrade_container?cluster=lab&guest=101`)
+  await page.getByRole('main').locator('button[type=submit]').click()
   await expect(dialog).toContainText('openssl')
   await expect(dialog.getByRole('button', { name: 'Update container' })).toBeDisabled()
   expect(existsSync(join(folder, 'done'))).toBe(false)
   await dialog.getByLabel('Approval passphrase').fill(passphrase)
   await dialog.getByRole('button', { name: 'Update container' }).click()
+  await expectActionResult(page, /Updated 1 package/)
+  await page.goto(`${server.url}/c/lab/node/pve1/updates`)
   await expect(container).toContainText('Up to date')
   expect(existsSync(join(folder, 'done'))).toBe(true)
 

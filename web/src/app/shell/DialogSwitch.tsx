@@ -44,7 +44,6 @@ export default function DialogSwitch({ dialog }: { readonly dialog: ActionDialog
     case 'upgradeReadiness':
       return <UpgradeReadinessDialog key={JSON.stringify(dialog)} dialog={dialog} onClose={onClose} />
     case 'upgradeNode':
-    case 'upgradeContainer':
       return <UpgradeActionDialog key={JSON.stringify(dialog)} dialog={dialog} onClose={onClose} />
     default:
       return <GuestActionDialog key={JSON.stringify(dialog)} dialog={dialog} onClose={onClose} />

@@ -1,10 +1,5 @@
 import type { GuestView } from '../../contract/hubs.gen.ts'
-import type { ResourceAction, UpgradeDialog } from './store.ts'
-
-const withOptions = (upgrade: ResourceAction, dialog: UpgradeDialog): readonly ResourceAction[] => [
-  upgrade,
-  { ...upgrade, label: 'Select updates…', dialog },
-]
+import type { ResourceAction } from './store.ts'
 
 export const getMaintenanceAction = (cluster: string, node: string): ResourceAction => ({
   label: 'Update and reboot…',
@@ -21,14 +16,11 @@ export function getNodeUpdateActions(
   hasUpdates: boolean,
 ): readonly ResourceAction[] {
   const common = { args: { node, cluster }, danger: false }
+  const upgrade = { ...common, label: 'Update…', title: `Update ${node}`, tool: 'upgrade_node' }
+  const dialog = { kind: 'upgradeNode', cluster, node } as const
   return [
     { ...common, label: 'Check', title: `Check ${node} for updates`, tool: 'refresh_updates' },
-    ...(hasUpdates
-      ? withOptions(
-          { ...common, label: 'Update…', title: `Update ${node}`, tool: 'upgrade_node' },
-          { kind: 'upgradeNode', cluster, node },
-        )
-      : []),
+    ...(hasUpdates ? [upgrade, { ...upgrade, label: 'Select updates…', dialog }] : []),
     getMaintenanceAction(cluster, node),
   ]
 }
@@ -58,26 +50,10 @@ export function getNodeUpkeepActions(cluster: string, node: string): readonly Re
   ]
 }
 
-/** A VM is upgraded in the guest update dialog instead. */
-export function getGuestUpdateActions(
-  cluster: string,
-  { vmid, name, type }: GuestView,
-  hasUpdates: boolean,
-): readonly ResourceAction[] {
-  const common = { args: { guest: vmid, cluster }, danger: false }
-  const isVm = type === 'vm'
-  return [
-    {
-      ...common,
-      label: 'Check',
-      title: `Check ${name} (${vmid}) for updates`,
-      tool: isVm ? 'refresh_vm_updates' : 'refresh_container_updates',
-    },
-    ...(hasUpdates && !isVm
-      ? withOptions(
-          { ...common, label: 'Update…', title: `Update ${name} (${vmid})`, tool: 'upgrade_container' },
-          { kind: 'upgradeContainer', cluster, vmid, name },
-        )
-      : []),
-  ]
-}
+export const getGuestCheckAction = (cluster: string, { vmid, name, type }: GuestView): ResourceAction => ({
+  label: 'Check',
+  title: `Check ${name} (${vmid}) for updates`,
+  tool: type === 'vm' ? 'refresh_vm_updates' : 'refresh_container_updates',
+  args: { guest: vmid, cluster },
+  danger: false,
+})

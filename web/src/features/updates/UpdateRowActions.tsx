@@ -1,11 +1,12 @@
 import { LazyMenu } from '../../components/overlays/LazyMenu.tsx'
 import { Menu } from '../../components/overlays/Menu.tsx'
 import { ActionButton } from '../actions/buttons/ActionButton.tsx'
-import { getGuestUpdateActions, getNodeUpdateActions } from '../actions/maintenanceActions.ts'
+import { getGuestCheckAction, getNodeUpdateActions } from '../actions/maintenanceActions.ts'
 import { useActionsBlocked } from '../actions/permissions/useActionsBlocked.ts'
 import { useDeniedActions } from '../actions/permissions/useDeniedActions.ts'
 import { startAction } from '../actions/runs/startAction.ts'
 import type { ResourceAction } from '../actions/store.ts'
+import { DEMO_KEY } from '../clusters/api.ts'
 import type { UpdateRow } from './updateRows.ts'
 
 interface Props {
@@ -15,16 +16,20 @@ interface Props {
   readonly onUpdate: (row: UpdateRow) => void
 }
 
+function listActions({ cluster, guest, node }: UpdateRow, hasUpdates: boolean): readonly ResourceAction[] {
+  if (!guest) {
+    return getNodeUpdateActions(cluster, node, hasUpdates)
+  }
+  // The check of one container needs SSH, which does not reach a simulated one.
+  return cluster === DEMO_KEY && guest.type === 'container' ? [] : [getGuestCheckAction(cluster, guest)]
+}
+
 /** A button if there is something to install, and a menu with the other actions. */
 export function UpdateRowActions({ row, onUpdate }: Props) {
-  const { cluster, guest, node, total, check } = row
+  const { cluster, guest, total } = row
   const hasUpdates = (total ?? 0) > 0
-  // The plain upgrade of a container runs apt.
-  const needsDialog = guest?.type === 'vm' || Boolean(check?.packageManager)
-  const actions = guest
-    ? getGuestUpdateActions(cluster, guest, hasUpdates && !needsDialog)
-    : getNodeUpdateActions(cluster, node, hasUpdates)
-  const upgrade = actions.find(({ tool }) => tool === 'upgrade_node' || tool === 'upgrade_container')
+  const actions = listActions(row, hasUpdates)
+  const upgrade = actions.find(({ tool }) => tool === 'upgrade_node')
   const label = `Update actions for ${row.name}`
   return (
     <span className="updates-actions">
@@ -33,14 +38,16 @@ export function UpdateRowActions({ row, onUpdate }: Props) {
           Update…
         </ActionButton>
       )}
-      {hasUpdates && needsDialog && (
+      {hasUpdates && guest && (
         <button type="button" className="btn" onClick={() => onUpdate(row)}>
           Update…
         </button>
       )}
-      <LazyMenu label={label}>
-        <RowMenu label={label} row={row} actions={actions.filter((action) => action !== upgrade)} />
-      </LazyMenu>
+      {actions.length > 0 && (
+        <LazyMenu label={label}>
+          <RowMenu label={label} row={row} actions={actions.filter((action) => action !== upgrade)} />
+        </LazyMenu>
+      )}
     </span>
   )
 }

@@ -40,7 +40,6 @@ const dialogTools: Readonly<Record<ActionDialog['kind'], string>> = {
   evacuate: 'evacuate_node',
   maintenance: 'maintain_node',
   upgradeNode: 'upgrade_node',
-  upgradeContainer: 'upgrade_container',
 }
 
 function getCall({ request, dialog }: Props): Pick<ToolRequest, 'tool' | 'args'> {

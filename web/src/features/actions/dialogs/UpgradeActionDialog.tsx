@@ -11,25 +11,21 @@ interface Props {
   readonly onClose: () => void
 }
 
-/** Upgrades the packages of a node or container, with options. */
-export function UpgradeActionDialog({ dialog, onClose }: Props) {
+/** Upgrades the packages of a node, with options. */
+export function UpgradeActionDialog({ dialog: { cluster, node }, onClose }: Props) {
   const form = useFormModel({})
-  const isNode = dialog.kind === 'upgradeNode'
-  const title = `Update ${isNode ? dialog.node : dialog.name}`
-  const target = isNode
-    ? { node: dialog.node, reboot_if_needed: form.flag('reboot_if_needed') }
-    : { guest: dialog.vmid }
-  const args = { ...target, ...getUpgradeArgs(form), cluster: dialog.cluster }
+  const title = `Update ${node}`
+  const args = { node, reboot_if_needed: form.flag('reboot_if_needed'), ...getUpgradeArgs(form), cluster }
   return (
     <TitledDialog title={title} onClose={onClose}>
       <ActionForm
         form={form}
-        request={{ title, tool: isNode ? 'upgrade_node' : 'upgrade_container', args }}
-        submitLabel={isNode ? 'Update node' : 'Update container'}
+        request={{ title, tool: 'upgrade_node', args }}
+        submitLabel="Update node"
         onClose={onClose}
       >
         <UpgradeOptions />
-        {isNode && <CheckboxInput name="reboot_if_needed" label="Reboot if required" />}
+        <CheckboxInput name="reboot_if_needed" label="Reboot if required" />
       </ActionForm>
     </TitledDialog>
   )

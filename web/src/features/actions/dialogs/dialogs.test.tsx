@@ -313,12 +313,6 @@ it.each([
     'upgrade_node',
     { node: 'pve1', security_only: false, reboot_if_needed: false },
   ],
-  [
-    { kind: 'upgradeContainer', cluster: 'lab', vmid: 101, name: 'web' },
-    'Update container',
-    'upgrade_container',
-    { guest: 101, skip_failed_repositories: false },
-  ],
 ] as const)(
   '%j needs no input, and is not confirmed when the gate allows it',
   async (dialog, label, tool, args) => {
