@@ -57,6 +57,17 @@ const CLUSTER_DIALOGS: Readonly<Record<string, ProvisioningDialog['kind'] | 'res
   upload_iso: 'uploadIso',
 }
 
+/** The tools that need an ID open the page that lists their objects, each with its button. */
+const LIST_PAGES: Readonly<Record<string, string>> = {
+  acknowledge_incident: '/problems',
+  silence_alert: '/problems',
+  cancel_reminder: '/automation/requests',
+  cancel_standing_request: '/automation/requests',
+  delete_schedule: '/automation',
+  pause_schedule: '/automation',
+  resume_schedule: '/automation',
+}
+
 /** Results far behind the best one are noise. */
 const MIN_SHARE_OF_BEST_SCORE = 0.7
 
@@ -129,12 +140,13 @@ function createToolEntry({ id, summary, link }: SearchResultView, query: IndexQu
     ...(guest && { guest: String(guest.vmid) }),
     ...(node && { node }),
   }).toString()
+  const path = LIST_PAGES[id] ?? `${link}${values && `?${values}`}`
   return createEntry({
     kind: 'command',
     title: `${formatToolName(id)}…`,
     // Only a dialog is known to apply to the named target.
     detail: dialog && target ? target : summary,
-    action: dialog ? () => openActionDialog(dialog) : `${link}${values && `?${values}`}`,
+    action: dialog ? () => openActionDialog(dialog) : path,
   })
 }
 

@@ -163,7 +163,14 @@ export function Conversation({ id, placement, context, onCreated, children }: Pr
           />
         )}
       </div>
-      {offer && <ToolDialog name={offer.tool} args={offer.args} onClose={() => setOffer(null)} />}
+      {offer && (
+        <ToolDialog
+          name={offer.tool}
+          label={offer.dialogTitle ?? null}
+          args={offer.args}
+          onClose={() => setOffer(null)}
+        />
+      )}
       <div className="conversation-footer">
         <ErrorMessage error={send.error ?? stop.error} />
         {children}

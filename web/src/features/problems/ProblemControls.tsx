@@ -9,6 +9,7 @@ import { ErrorMessage } from '../../components/status/ErrorMessage.tsx'
 import type { Problem } from '../../contract/rest.gen.ts'
 import { showNotice } from '../../lib/noticeStore.ts'
 import { useHasRole, useIsScopedUser } from '../auth/store.ts'
+import { SILENCE_DURATIONS } from '../tools/silenceDurations.ts'
 import { acknowledgeProblem, silenceProblem } from './api.ts'
 import { refreshProblems } from './live.ts'
 import { useIsSilenced } from './ProblemFacts.tsx'
@@ -18,14 +19,6 @@ import { hasOwnRecommendation } from './recommendations/useRecommendations.ts'
 const MAX_REASON_LENGTH = 300
 const NOTICE_DURATION_MS = 6_000
 
-/** Minutes and label. */
-const SILENCE_DURATIONS = [
-  ['60', '1 hour'],
-  ['480', '8 hours'],
-  ['1440', '24 hours'],
-  ['10080', '7 days'],
-] as const
-
 /** Acknowledges or silences a problem. */
 export function ProblemControls({ problem }: { readonly problem: Problem }) {
   const { id, title, alertId, incidentId, acknowledgedBy } = problem
@@ -33,7 +26,7 @@ export function ProblemControls({ problem }: { readonly problem: Problem }) {
   const isScoped = useIsScopedUser()
   const isSilenced = useIsSilenced(problem)
   const [dialog, setDialog] = useState<'acknowledge' | 'silence' | null>(null)
-  const [minutes, setMinutes] = useState<string>(SILENCE_DURATIONS[0][0])
+  const [minutes, setMinutes] = useState<string>(SILENCE_DURATIONS[0].value)
   const endSilence = useMutation({
     mutationFn: () => silenceProblem(id, null, null),
     onSuccess: refreshProblems,

@@ -6,9 +6,11 @@ import { ActionError } from '../actions/ActionError.tsx'
 import type { ToolCallRequest } from '../actions/api.ts'
 import { formatToolName } from '../actions/formatTool.ts'
 import { useTools } from '../actions/useTools.ts'
-import { SchemaFields } from './SchemaFields.tsx'
+import { ArgumentFields } from './ArgumentFields.tsx'
 import { applyFormEdits, asSchema, type JsonSchema, toFormValues } from './schema.ts'
-import './tools.css'
+
+/** A job cannot store a password. */
+const HIDDEN = ['password']
 
 interface Props {
   readonly number: number
@@ -20,7 +22,7 @@ interface Props {
   readonly onClose: () => void
 }
 
-/** Edits the arguments of one step of a job, in the form that is generated from its tool's schema. */
+/** Edits the arguments of one step of a job, in the form that schedules also use. */
 export function JobStepDialog(props: Props) {
   const { number, step, onClose } = props
   const tools = useTools()
@@ -42,13 +44,6 @@ export function JobStepDialog(props: Props) {
 
 function StepForm({ schema, step, busy, error, onSubmit, onClose }: Props & { readonly schema: JsonSchema }) {
   const [values, setValues] = useState(() => toFormValues(schema, step.args))
-  // The arguments that the step uses come first. A job cannot store a password.
-  const isUsed = (name: string) => Number(name !== 'cluster' && (step.args[name] ?? null) !== null)
-  const properties = Object.fromEntries(
-    Object.entries(schema.properties ?? {})
-      .filter(([name]) => name !== 'password')
-      .sort(([a], [b]) => isUsed(b) - isUsed(a)),
-  )
   return (
     <Form
       submitLabel="Review new plan"
@@ -57,7 +52,7 @@ function StepForm({ schema, step, busy, error, onSubmit, onClose }: Props & { re
       onSubmit={() => onSubmit(applyFormEdits(schema, step.args, values))}
       onCancel={onClose}
     >
-      <SchemaFields schema={{ ...schema, properties }} values={values} onChange={setValues} />
+      <ArgumentFields tool={step.tool} schema={schema} hidden={HIDDEN} values={values} onChange={setValues} />
       <ActionError error={error} />
     </Form>
   )

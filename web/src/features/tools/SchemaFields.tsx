@@ -3,6 +3,7 @@ import { Checkbox } from '../../components/forms/Checkbox.tsx'
 import { Field } from '../../components/forms/Field.tsx'
 import { Select } from '../../components/forms/Select.tsx'
 import { TextArea } from '../../components/forms/TextArea.tsx'
+import type { ArgumentChoices, Choice } from './argumentChoices.ts'
 import {
   type FormValues,
   formatDescription,
@@ -14,11 +15,12 @@ import {
 interface Props {
   readonly schema: JsonSchema
   readonly values: FormValues
+  readonly choices?: ArgumentChoices
   readonly onChange: (values: FormValues) => void
 }
 
 /** One field for each argument in a tool's schema. */
-export const SchemaFields = ({ schema, values, onChange }: Props) =>
+export const SchemaFields = ({ schema, values, choices, onChange }: Props) =>
   Object.entries(schema.properties ?? {}).map(([name, property]) => (
     <SchemaField
       key={name}
@@ -26,6 +28,7 @@ export const SchemaFields = ({ schema, values, onChange }: Props) =>
       schema={property}
       required={schema.required?.includes(name) ?? false}
       value={values[name]}
+      choices={choices?.[name]}
       onChange={(value) => onChange({ ...values, [name]: value })}
     />
   ))
@@ -35,12 +38,16 @@ interface FieldProps {
   readonly schema: JsonSchema
   readonly required: boolean
   readonly value: unknown
+  readonly choices?: readonly Choice[] | undefined
   readonly onChange: (value: unknown) => void
 }
 
-function SchemaField({ name, schema, required, value, onChange }: FieldProps) {
+function SchemaField({ name, schema, required, value, choices, onChange }: FieldProps) {
   const title = formatFieldLabel(name)
   const label = required ? title : `${title} (optional)`
+  if (choices?.length) {
+    return <ChoiceField name={name} choices={choices} required={required} value={value} onChange={onChange} />
+  }
   if (schema.type === 'object' && !isJsonField(schema)) {
     return (
       <fieldset className="schema-group">
@@ -50,7 +57,8 @@ function SchemaField({ name, schema, required, value, onChange }: FieldProps) {
     )
   }
   if (schema.type === 'boolean') {
-    const hint = schema.description && formatDescription(schema.description)
+    const description = schema.description && formatDescription(schema.description)
+    const hint = description === title ? undefined : description
     return (
       <Checkbox label={title} hint={hint} checked={(value ?? schema.default) === true} onChange={onChange} />
     )
@@ -74,6 +82,25 @@ function SchemaField({ name, schema, required, value, onChange }: FieldProps) {
       schema={schema}
       required={required}
       value={value}
+      onChange={onChange}
+    />
+  )
+}
+
+/** A value that is not in the list stays available, such as a guest that an earlier step of a job creates. */
+function ChoiceField({ name, choices = [], required, value, onChange }: Omit<FieldProps, 'schema'>) {
+  const text = String(value ?? '')
+  const matches = choices.filter((choice) => choice.value === text || choice.alias === text)
+  const chosen = matches.length === 1 ? matches[0] : undefined
+  const isDuration = name === 'minutes'
+  const ownLabel = isDuration ? `${text} minutes` : text
+  const unlisted = text === '' || chosen ? [] : [{ value: text, label: ownLabel }]
+  return (
+    <Select
+      label={isDuration ? 'Duration' : formatFieldLabel(name)}
+      required={required}
+      options={[{ value: '', label: required ? 'Select…' : 'None' }, ...unlisted, ...choices]}
+      value={chosen?.value ?? text}
       onChange={onChange}
     />
   )
@@ -132,7 +159,7 @@ function getHint(schema: JsonSchema): string {
   const { description, minimum, maximum, default: defaultValue } = schema
   return [
     description && `${formatDescription(description).replace(/\.$/, '')}.`,
-    minimum !== undefined && maximum !== undefined && `Range: ${minimum} to ${maximum}.`,
+    Number.isSafeInteger(minimum) && Number.isSafeInteger(maximum) && `Range: ${minimum} to ${maximum}.`,
     getFormatHint(schema),
     defaultValue !== undefined && defaultValue !== null && `Default: ${String(defaultValue)}.`,
   ]

@@ -12,23 +12,27 @@ import { isPermitted } from '../actions/permissions/isPermitted.ts'
 import { runTool } from '../actions/runs/runTool.ts'
 import type { ToolRequest } from '../actions/store.ts'
 import { useTools } from '../actions/useTools.ts'
-import { SchemaFields } from './SchemaFields.tsx'
+import { ArgumentFields } from './ArgumentFields.tsx'
 import { asSchema, type FormValues, formatDescription, toFormValues, toToolArguments } from './schema.ts'
-import './tools.css'
 
 interface Props {
   readonly name: string
+  /** Names the action and its object. */
+  readonly label: string | null
   /** The initial values, which may be incomplete. */
   readonly args: unknown
   readonly onClose: () => void
 }
 
+/** An ID that the caller has looked up means nothing to a user, so the dialog names its object instead. */
+const hasId = (args: unknown) => typeof args === 'object' && args !== null && 'id' in args
+
 /** A form for any tool, generated from its schema. Submitting it leads to the usual plan and approval. */
-export function ToolDialog({ name, args, onClose }: Props) {
+export function ToolDialog({ name, label, args, onClose }: Props) {
   const { data: tools, error } = useTools()
   const tool = tools?.find((candidate) => candidate.name === name)
   return (
-    <TitledDialog title={formatToolName(name)} onClose={onClose}>
+    <TitledDialog title={label && hasId(args) ? label : formatToolName(name)} onClose={onClose}>
       {tool && <ToolDialogForm tool={tool} args={args} onClose={onClose} />}
       {!tool && !error && <p className="dim">{tools ? 'This action is not available.' : 'Loading…'}</p>}
       <ActionError error={error} />
@@ -36,7 +40,11 @@ export function ToolDialog({ name, args, onClose }: Props) {
   )
 }
 
-function ToolDialogForm({ tool, args, onClose }: { readonly tool: ToolView } & Omit<Props, 'name'>) {
+function ToolDialogForm({
+  tool,
+  args,
+  onClose,
+}: { readonly tool: ToolView } & Omit<Props, 'name' | 'label'>) {
   const schema = asSchema(tool.schema)
   const [values, setValues] = useState(() => toFormValues(schema, (args ?? {}) as FormValues))
   const title = formatToolName(tool.name)
@@ -57,12 +65,19 @@ function ToolDialogForm({ tool, args, onClose }: { readonly tool: ToolView } & O
       busyLabel="Checking…"
       busy={check.isPending}
       onSubmit={() => check.mutate({ title, tool: tool.name, args: toToolArguments(schema, values) })}
-      onCancel={onClose}
+      // Beside "Cancel reminder", a button "Cancel" would be ambiguous.
+      onCancel={tool.name.startsWith('cancel_') ? undefined : onClose}
     >
       <ErrorMessage error={refusal} />
       <ActionError error={check.error} />
       <p className="dim">{formatDescription(tool.description)}</p>
-      <SchemaFields schema={schema} values={values} onChange={setValues} />
+      <ArgumentFields
+        tool={tool.name}
+        schema={schema}
+        hidden={hasId(args) ? ['id'] : []}
+        values={values}
+        onChange={setValues}
+      />
     </Form>
   )
 }

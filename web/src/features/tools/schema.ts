@@ -112,7 +112,21 @@ export function applyFormEdits(schema: JsonSchema, args: FormValues, fields: For
 
 const units: Readonly<Record<string, string>> = { s: 'seconds', mib: 'MiB', gib: 'GiB' }
 
-const abbreviations = /\b(cpu|dns|ha|id|ip|iso|mac|ssh|url|vlan|vm|vmid)\b/g
+const abbreviations = /\b(cifs|cpu|dns|ha|id|ip|iso|mac|nfs|os|scsi|ssh|tpm|url|vlan|vm|vmid)\b/g
+
+/** The arguments whose names are not the words that the dialogs use. */
+const LABELS: Readonly<Record<string, string>> = {
+  agent: 'QEMU guest agent',
+  all_except: 'All guests except',
+  args: 'Arguments',
+  balloon_mib: 'Minimum memory (MiB)',
+  kvm: 'KVM hardware virtualization',
+  onboot: 'Start at boot',
+  rate_mbps: 'Rate limit (MB/s)',
+  sha256: 'SHA-256 checksum',
+  unset: 'Settings to reset',
+  with_memory: 'Include RAM',
+}
 
 /** An argument's name in words: `timeout_s` is "Timeout (seconds)". */
 export const formatFieldLabel = (name: string): string => {
@@ -123,7 +137,7 @@ export const formatFieldLabel = (name: string): string => {
   const last = words.at(-1) ?? ''
   const unit = words.length > 1 ? units[last] : undefined
   const label = unit ? [...words.slice(0, -1), `(${unit})`].join(' ') : words.join(' ')
-  return capitalize(label.replace(abbreviations, (word) => word.toUpperCase()))
+  return LABELS[name] ?? capitalize(label.replace(abbreviations, (word) => word.toUpperCase()))
 }
 
 /** A description for users: the names of tools in it become their titles. */

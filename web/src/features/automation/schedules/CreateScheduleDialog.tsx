@@ -15,10 +15,10 @@ import { setActionDialog, type ToolRequest } from '../../actions/store.ts'
 import { useTools } from '../../actions/useTools.ts'
 import { useSessionStore } from '../../auth/store.ts'
 import { useClusterStore } from '../../clusters/store.ts'
+import { ArgumentFields } from '../../tools/ArgumentFields.tsx'
 import { asSchema, type JsonSchema, toFormValues, toToolArguments } from '../../tools/schema.ts'
-import { ArgumentFields } from './ArgumentFields.tsx'
 import { BackupJobOffer } from './BackupJobOffer.tsx'
-import { getActionOptions, getToolFor, isSchedulable } from './scheduleActions.ts'
+import { fitsGuest, getActionOptions, getToolFor, isSchedulable } from './scheduleActions.ts'
 import { formatAction, SNAPSHOT_TOOL } from './scheduleDisplay.tsx'
 import { TimingFields } from './TimingFields.tsx'
 import { DEFAULT_TIMING, type Frequency, toSchedule } from './timing.ts'
@@ -204,7 +204,14 @@ function ScheduleForm({ cluster, draft, tools, onClose }: Props & { readonly too
           onChange={(value) => setUsesSelector(value === 'selector')}
         />
       )}
-      <ArgumentFields cluster={clusterKey} tool={tool} schema={schema} values={values} onChange={setValues} />
+      <ArgumentFields
+        cluster={clusterKey}
+        fitsGuest={(candidate) => fitsGuest(tool, candidate)}
+        tool={tool}
+        schema={schema}
+        values={values}
+        onChange={setValues}
+      />
       <TimingFields timing={timing} timeZone={timeZone.trim()} onChange={setTiming} />
       {isBackup && timing.frequency !== 'once' && (
         <BackupJobOffer cluster={clusterKey} guest={values.guest} schedule={toSchedule(timing)} />
