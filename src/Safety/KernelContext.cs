@@ -40,6 +40,7 @@ internal sealed class KernelContext
     public TimeProvider Time { get; }
     public MonotonicClock Clock { get; }
     public ToolOutputCache OutputCache { get; }
+    public PreviewCache Previews { get; } = new();
     public SafetyRules Rules { get; }
     public AuditEntryFactory AuditEntries { get; }
     public SafetyStore Store { get; }

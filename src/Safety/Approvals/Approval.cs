@@ -14,6 +14,8 @@ public enum ApprovalState
 /// <remarks><see cref="ApprovalValidator"/> checks an approval before it is granted and before it is used.</remarks>
 public sealed record Approval
 {
+    internal const string GateName = "gate";
+
     public required string Id { get; init; }
     public required ApprovalState State { get; init; }
 
@@ -63,6 +65,9 @@ public sealed record Approval
     /// <summary>Whether the requester took the request back. Its state is then <see cref="ApprovalState.Denied"/>.</summary>
     public bool IsWithdrawn { get; init; }
 
+    /// <summary>Whether a user approved the request, but the gate then refused the call.</summary>
+    public bool IsRefusedByGate => State is ApprovalState.Denied && DecidedBy == GateName;
+
     /// <summary>The audit ID of the call that requested approval.</summary>
     public required string AuditId { get; init; }
 
@@ -77,7 +82,9 @@ public sealed record Approval
     internal string Arguments { get; init; } = "";
     internal string Digest { get; init; } = "";
     internal string Policy { get; init; } = "";
-    internal string Fingerprint { get; init; } = "";
+
+    /// <summary>The serialized <see cref="ApprovalBasis"/>. Empty for an approval that was given in advance.</summary>
+    internal string Basis { get; init; } = "";
     internal string Caller { get; init; } = "";
     internal string Targets { get; init; } = "";
 }

@@ -57,7 +57,12 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
     /// Runs the approved call. It takes no cancellation token, because aborting the HTTP request does not withdraw the
     /// approval.
     /// </summary>
-    public async Task<ToolOutcome> ExecuteAsync(Approval approval, bool answerAtOnce, Turn? repeatingTurn = null)
+    public async Task<ToolOutcome> ExecuteAsync(
+        Approval approval,
+        bool answerAtOnce,
+        Turn? repeatingTurn = null,
+        Result<PreparedToolCall, Verdict>? prepared = null
+    )
     {
         var cancellationToken = CancellationToken.None;
         var id = context.AuditEntries.NewId();
@@ -68,7 +73,7 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
         var started = false;
         try
         {
-            var (call, verdict) = await validator.RevalidateAsync(approval, caller, cancellationToken);
+            var (call, verdict) = await validator.RevalidateAsync(approval, caller, prepared, cancellationToken);
             if (call is not null && verdict is null)
             {
                 verdict = Consume(approval, call, caller, turn, id);
@@ -195,7 +200,7 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
                     transaction.Approvals.Decide(
                         approval.Id,
                         ApprovalState.Denied,
-                        "gate",
+                        Approval.GateName,
                         verdict.Why,
                         context.Clock.Now
                     );

@@ -1,10 +1,11 @@
 using System.Text;
+using System.Text.Json;
 
 namespace Jarvis.Safety;
 
 /// <summary>
 /// Checks approvals, both when a user approves a request and when the approved call runs. An approval can be used once,
-/// only for the call it was given for, and only if the targets, the rules and the users' roles have not changed.
+/// only for the call it was given for, and only if its basis, the rules and the users' roles have not changed.
 /// Each check that returns a verdict returns the refusal, or null if the check passes.
 /// </summary>
 /// <remarks>
@@ -13,6 +14,8 @@ namespace Jarvis.Safety;
 /// </remarks>
 internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer authorizer)
 {
+    private const string RulesChanged = "The safety rules have changed.";
+
     /// <summary>
     /// Only a signed-in user who still has the operator role can decide. Returns the refusal, or null.
     /// </summary>
@@ -66,7 +69,15 @@ internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer au
 
         if (approve.Seen is { } seen && seen != approval.Seen)
         {
-            return new(VerdictCode.DenyState, "The plan has changed since you viewed it. Review it again.");
+            return new(VerdictCode.DenyState, "The plan has changed since you viewed it. Review it again.")
+            {
+                Cause = CauseCode.TargetsChanged,
+            };
+        }
+
+        if (approve.Seen is null && approval.Plan.WhatChanged is not null)
+        {
+            return new(VerdictCode.DenyState, "The request has a new plan. Review it, and send its seen value.");
         }
 
         if (MessengerRules.CheckApproval(approval, by) is { } notInMessenger)
@@ -139,21 +150,68 @@ internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer au
         }
     }
 
-    /// <summary>Prepares the call again, or returns the reason why it no longer matches the approved call.</summary>
+    /// <summary>Plans the call of a request again, or returns the reason why that is impossible.</summary>
+    public async Task<Result<PreparedToolCall, Verdict>> PrepareAgainAsync(Approval approval)
+    {
+        if (context.Catalogue.Find(approval.Tool) is not { } tool)
+        {
+            return Outdated(RulesChanged);
+        }
+
+        try
+        {
+            var caller = JsonSerializer.Deserialize(approval.Caller, SafetyJson.Default.Caller)!;
+            using var scope = AmbientScope.Enter(caller.Access);
+            var arguments = Encoding.UTF8.GetBytes(approval.Arguments);
+            return await context.Preparer.PrepareAsync(tool, arguments, CancellationToken.None);
+        }
+        catch (InvalidArgumentsException e)
+        {
+            return Outdated(e.Message);
+        }
+        catch (Exception e)
+        {
+            return ToolCallPreparer.TargetsUnreadable(e, context.Rules.Output);
+        }
+    }
+
+    /// <summary>Returns a sentence for each change since the request that matters to its approval.</summary>
+    public IReadOnlyList<string> FindChanges(Approval approval, PreparedToolCall call)
+    {
+        if (ApprovalBasis.Read(approval.Basis) is not { } basis)
+        {
+            return ["Jarvis was updated."];
+        }
+
+        List<string> changes = [.. new BasisComparer(context.Rules.Output).Compare(basis, call)];
+        if (approval.Policy != context.Rules.Version)
+        {
+            changes.Add(RulesChanged);
+        }
+
+        if (authorizer.RequiresTwoPersons(call) && !approval.TwoPersons)
+        {
+            changes.Add("The two-person rule now applies to a target.");
+        }
+
+        return changes;
+    }
+
+    /// <summary>Returns the call as it is now, or the reason why the approval no longer covers it.</summary>
+    /// <param name="approval">The approval.</param>
+    /// <param name="caller">The caller that requested it.</param>
+    /// <param name="prepared">The result of <see cref="PrepareAgainAsync"/>, if it has just run.</param>
+    /// <param name="cancellationToken">Cancels the checks.</param>
     public async Task<Result<PreparedToolCall, Verdict>> RevalidateAsync(
         Approval approval,
         Caller caller,
+        Result<PreparedToolCall, Verdict>? prepared,
         CancellationToken cancellationToken
     )
     {
         if (CheckUsable(approval) is { } refusal)
         {
             return refusal;
-        }
-
-        if (approval.Policy != context.Rules.Version || context.Catalogue.Find(approval.Tool) is not { } tool)
-        {
-            return Outdated("the safety rules have changed");
         }
 
         try
@@ -164,14 +222,20 @@ internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer au
                 return deleted;
             }
 
-            var call = await context.Preparer.PrepareAsync(
-                tool,
-                Encoding.UTF8.GetBytes(approval.Arguments),
-                cancellationToken
-            );
-            if (call.Digest != approval.Digest || call.Fingerprint != approval.Fingerprint)
+            var (call, unprepared) = prepared ?? await PrepareAgainAsync(approval);
+            if (call is null)
             {
-                return Outdated("the targets have changed since the plan was shown");
+                return unprepared!;
+            }
+
+            if (call.Digest != approval.Digest)
+            {
+                return Outdated("The call differs from the one that was shown.");
+            }
+
+            if (FindChanges(approval, call).Count > 0)
+            {
+                return DescribeLapse(approval, call);
             }
 
             if (await GetRoleAsync(approval.DecidedBy, cancellationToken) < Role.Operator)
@@ -198,10 +262,6 @@ internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer au
             }
 
             return call;
-        }
-        catch (InvalidArgumentsException e)
-        {
-            return Outdated(e.Message.TrimEnd('.'));
         }
         catch (Exception e) when (e is not OperationCanceledException || !cancellationToken.IsCancellationRequested)
         {
@@ -242,7 +302,7 @@ internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer au
 
         if (verdict.Code == VerdictCode.NeedsFactor && approval.Verdict != VerdictCode.NeedsFactor)
         {
-            return Outdated("the call now requires the approval passphrase");
+            return Outdated("The call now requires the approval passphrase.");
         }
 
         return JobStarter.CheckLimit(transaction, call, caller);
@@ -296,8 +356,20 @@ internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer au
             _ => AlreadyUsed,
         };
 
+    /// <summary>The reason reaches the requester, which can be a model, so it does not quote the new plan.</summary>
+    private Verdict DescribeLapse(Approval approval, PreparedToolCall call)
+    {
+        if (call.StateError is { } error)
+        {
+            return Outdated(authorizer.Sanitize(error)) with { Cause = call.StateErrorCause };
+        }
+
+        var hasSameRules = approval.Policy == context.Rules.Version;
+        return Outdated(hasSameRules ? "The targets have changed since the plan was shown." : RulesChanged);
+    }
+
     private static Verdict Outdated(string reason) =>
-        new(VerdictCode.DenyState, $"The approval is no longer valid: {reason}.");
+        new(VerdictCode.DenyState, $"The approval is no longer valid: {reason.TrimEnd('.')}.");
 
     private static Verdict Expired { get; } =
         new(VerdictCode.DenyExpired, "The approval has expired. Request it again.");

@@ -12,7 +12,7 @@ public sealed class Approvals
 
     private const int MaxListed = 500;
     private readonly KernelContext _context;
-    private readonly CallAuthorizer _authorizer;
+    private readonly ApprovalReplanner _replanner;
     private readonly ApprovalValidator _validator;
     private readonly ApprovalExecutor _approvalExecutor;
 
@@ -24,7 +24,7 @@ public sealed class Approvals
     )
     {
         _context = context;
-        _authorizer = authorizer;
+        _replanner = new(context, authorizer, validator);
         _validator = validator;
         _approvalExecutor = approvalExecutor;
     }
@@ -82,7 +82,8 @@ public sealed class Approvals
                 return await EditAsync(id, edit, by, auditId, cancellationToken);
             }
 
-            var (verdict, approval) = Decide(id, decision, by, auditId);
+            var prepared = decision is Decision.Approve ? await PreparePendingAsync(id) : null;
+            var (verdict, approval) = Decide(id, decision, by, auditId, prepared?.Value);
             if (approval is null)
             {
                 return new ToolOutcome.Refused { AuditId = auditId, Verdict = verdict };
@@ -104,7 +105,8 @@ public sealed class Approvals
             {
                 Decision.Approve { Run: true } approve => await _approvalExecutor.ExecuteAsync(
                     approval,
-                    approve.AnswerAtOnce
+                    approve.AnswerAtOnce,
+                    prepared: prepared
                 ),
                 Decision.Approve => ToWaitingOutcome(approval),
                 _ => new ToolOutcome.Refused
@@ -308,7 +310,22 @@ public sealed class Approvals
         }
     }
 
-    private (Verdict Verdict, Approval? Decided) Decide(string id, Decision decision, Caller by, string auditId) =>
+    private Approval? FindPending(string id) =>
+        _context.Store.Write(transaction =>
+            _validator.CheckPending(transaction, id) is null ? transaction.Approvals.Find(id) : null
+        );
+
+    /// <summary>Plans the call before the decision is stored, so that a request with an outdated plan stays pending.</summary>
+    private async Task<Result<PreparedToolCall, Verdict>?> PreparePendingAsync(string id) =>
+        FindPending(id) is { } pending ? await _validator.PrepareAgainAsync(pending) : null;
+
+    private (Verdict Verdict, Approval? Decided) Decide(
+        string id,
+        Decision decision,
+        Caller by,
+        string auditId,
+        PreparedToolCall? current
+    ) =>
         _context.Store.Write(transaction =>
         {
             var now = _context.Clock.Now;
@@ -323,6 +340,12 @@ public sealed class Approvals
             {
                 AppendAudit(transaction, auditId, by, id, approval?.Tool ?? "", verdict.Name, null);
                 return (verdict, (Approval?)null);
+            }
+
+            if (_replanner.Renew(transaction, approval!, current) is { } lapse)
+            {
+                AppendAudit(transaction, auditId, by, id, approval!.Tool, lapse.Name, lapse.Why);
+                return (lapse, null);
             }
 
             var reason = (decision as Decision.Deny)?.Reason is { } text
@@ -362,9 +385,7 @@ public sealed class Approvals
         CancellationToken cancellationToken
     )
     {
-        var original = _context.Store.Write(transaction =>
-            _validator.CheckPending(transaction, id) is null ? transaction.Approvals.Find(id) : null
-        );
+        var original = FindPending(id);
         if (original is null || _context.Catalogue.Find(original.Tool) is not { } tool)
         {
             return Refuse(
@@ -391,46 +412,16 @@ public sealed class Approvals
             return Refuse(auditId, by, id, ToolCallPreparer.TargetsUnreadable(e, _context.Rules.Output));
         }
 
-        // The edited call inherits the taint of the original call.
-        var turn = new Turn(original.Channel, original.Conversation)
-        {
-            Reason = original.Plan.ModelSays,
-            // In a conversation, a call that sends data out can have asked despite that taint.
-            ConfirmsUnrequestedCalls = tool.Sends || call.Steps.Any(step => step.Call.Tool.Sends),
-        };
-        foreach (var source in original.Plan.UntrustedSources)
-        {
-            turn.Mark(source);
-        }
-
         return _context.Store.Write<ToolOutcome>(transaction =>
         {
             var verdict = _validator.CheckPending(transaction, id)
-                ?? _authorizer.EvaluateWithoutLimits(
-                    call,
-                    caller,
-                    turn,
-                    _context.KillSwitch.Read(transaction),
-                    transaction.Settings.IsKeywordSet
-                );
-            if (!verdict.Allows && !verdict.Waits)
+                ?? _replanner.Edit(transaction, original, call, by.Person!);
+            if (verdict is not null)
             {
                 AppendAudit(transaction, auditId, by, id, original.Tool, verdict.Name, verdict.Why);
                 return new ToolOutcome.Refused { AuditId = auditId, Verdict = verdict };
             }
 
-            var pendingVerdict = verdict.Waits
-                ? verdict
-                : new Verdict(VerdictCode.NeedsHuman, "The call was edited and needs approval.");
-            var edited = _authorizer.CreateApproval(
-                call,
-                caller,
-                turn,
-                original.AuditId,
-                pendingVerdict,
-                _context.Clock.Now
-            );
-            transaction.Approvals.Replace(edited with { Id = id }, by.Person!);
             AppendAudit(transaction, auditId, by, id, original.Tool, "EDITED", null, call);
             return ToWaitingOutcome(transaction.Approvals.Find(id)!);
         });

@@ -43,6 +43,12 @@ public sealed record Plan
     /// tool receives <see cref="ToolRun.ScheduleApproval"/>.
     /// </summary>
     public ScheduledCall? Schedules { get; init; }
+
+    /// <summary>
+    /// The plan that a request for a schedule shows, if a scheduled run differs from an immediate one. Its
+    /// <see cref="Binds"/> become <see cref="ScheduleApproval.Binds"/>, so they must hold no secret.
+    /// </summary>
+    public Plan? OnSchedule { get; init; }
 }
 
 /// <summary>A tool and its arguments as JSON.</summary>
@@ -74,6 +80,15 @@ public sealed record Change(string What, string? Before, string? After)
     /// <summary>The guest that the row is about. Set only where another plan is built from this one.</summary>
     [JsonIgnore]
     public int? Vmid { get; init; }
+
+    /// <summary>Returns the row as one line of text.</summary>
+    public string Describe() =>
+        (Before, After) switch
+        {
+            (null, null) => What,
+            (null or "", _) => $"{What}: {After}",
+            _ => $"{What}: {Before} → {After ?? "none"}",
+        };
 }
 
 public sealed record PlannedTarget(TargetQuery Query, Effect Effect);
@@ -96,9 +111,11 @@ public sealed record ShownPlan
     public PlanSubject? Subject { get; init; }
     public required IReadOnlyList<Change> Changes { get; init; }
     public required IReadOnlyList<ShownTarget> Targets { get; init; }
+
+    /// <summary>The warnings and notes, the worst first. Equal ones about several guests or steps are one entry.</summary>
     public required IReadOnlyList<ShownWarning> WarningDetails { get; init; }
 
-    /// <summary>The texts of the warnings, for plans that are shown as plain text.</summary>
+    /// <summary>The texts of the warnings and notes, for plans that are shown as plain text.</summary>
     [JsonIgnore]
     public IReadOnlyList<string> Warnings => [.. WarningDetails.Select(warning => warning.Text)];
     public required string? Duration { get; init; }
@@ -115,6 +132,16 @@ public sealed record ShownPlan
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<ShownStep>? Steps { get; init; }
+
+    /// <summary>Why this plan has replaced the one that a user tried to approve. Null for a request's first plan.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? WhatChanged { get; init; }
+
+    public IEnumerable<string> ListWarnings() =>
+        WarningDetails.Where(warning => warning.Severity > WarningSeverity.Note).Select(warning => warning.Text);
+
+    public IEnumerable<string> ListNotes() =>
+        WarningDetails.Where(warning => warning.Severity is WarningSeverity.Note).Select(warning => warning.Text);
 }
 
 /// <summary>A step of a job as it is shown to the approver.</summary>
@@ -126,6 +153,8 @@ public sealed record ShownStep
     public required string Summary { get; init; }
     public required IReadOnlyList<Change> Changes { get; init; }
     public required IReadOnlyList<ShownTarget> Targets { get; init; }
+
+    /// <summary>The warnings that only this step has.</summary>
     public required IReadOnlyList<ShownWarning> Warnings { get; init; }
     public required string? Duration { get; init; }
 

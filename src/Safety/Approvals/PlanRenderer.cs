@@ -19,19 +19,13 @@ internal sealed class PlanRenderer(OutputPolicy output)
     private const string SnapshotNotice =
         "A safety snapshot (jarvis-…) is taken first, if the guest's storage supports snapshots. "
         + "It uses space until it is deleted.";
+    private const string UnplannedGuestNotice =
+        "The figures for space and memory leave out the new guests that are planned only when their turn comes.";
 
     public ShownPlan Render(PreparedToolCall call, Caller caller, Turn turn)
     {
-        var steps = call.Steps.Select(step => RenderStep(step, caller, turn)).ToList();
-        var warnings = ListWarnings(call)
-            .Select(w => new ShownWarning(Sanitize(w.Text)!, w.Severity, w.Cause)
-            {
-                SkippedVmid = w.Skipped?.Vmid,
-                IsOmission = w.IsOmission,
-                Step = w.Step,
-            })
-            .Concat(steps.SelectMany((step, index) => step.Warnings.Select(w => AddStepNumber(w, index + 1))))
-            .ToList();
+        var warnings = MergeWarnings(call);
+        var steps = call.Steps.Select((step, index) => RenderStep(step, index + 1, warnings, caller, turn)).ToList();
         var sources = caller is Caller.Operator ? [] : turn.Sources;
         return new()
         {
@@ -79,15 +73,30 @@ internal sealed class PlanRenderer(OutputPolicy output)
             && arguments.All(row => PlainText.Shown(row.After!, MaxTextLength).Length <= MaxTextLength);
     }
 
-    private static ShownWarning AddStepNumber(ShownWarning warning, int number) =>
-        warning with
-        {
-            Text = $"Step {number}: {warning.Text}",
-            Step = number,
-        };
-
-    private ShownStep RenderStep(PreparedStep step, Caller caller, Turn turn)
+    private List<ShownWarning> MergeWarnings(PreparedToolCall call)
     {
+        var guests = call
+            .Targets.SelectMany(touched => touched.State.Holds.Prepend(touched.State))
+            .Concat(call.Steps.SelectMany(step => step.NamedGuests));
+        var ofSteps = call.Steps.SelectMany(
+            (step, index) => ListWarnings(step.Call).Select(warning => warning with { Step = index + 1 })
+        );
+        List<PlanWarning> warnings = [.. ListWarnings(call), .. ofSteps];
+        var hasUnplannedGuest = call.Steps.Any(step => step is { IsDeferred: true, NewGuest: not null });
+        if (hasUnplannedGuest && warnings.Exists(warning => warning.Uses is not null))
+        {
+            warnings.Add(PlanWarning.Note(UnplannedGuestNotice));
+        }
+
+        return new WarningMerger(guests, text => Sanitize(text, MaxTextLength)).Merge(warnings);
+    }
+
+    private ShownStep RenderStep(PreparedStep step, int number, List<ShownWarning> ofJob, Caller caller, Turn turn)
+    {
+        var prefixLength = WarningMerger.DescribeSteps([number]).Length;
+        var warnings = ofJob
+            .Where(warning => warning.Step == number)
+            .Select(warning => warning with { Text = warning.Text[prefixLength..], Step = null });
         var plan = Render(step.Call, caller, turn);
         var changesNothing = plan.Tier is Tier.Green || step.Call.Tool.ChangesNothing;
 
@@ -101,7 +110,7 @@ internal sealed class PlanRenderer(OutputPolicy output)
             Summary = plan.Summary,
             Changes = plan.Changes,
             Targets = plan.Targets,
-            Warnings = plan.WarningDetails,
+            Warnings = [.. warnings],
             Duration = plan.Duration,
             Undo = plan.Undo,
             IsIrreversible = plan.Undo is null && !changesNothing && !isOnNewGuests,

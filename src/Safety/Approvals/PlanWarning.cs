@@ -26,6 +26,22 @@ public sealed record PlanWarning(string Text, WarningSeverity Severity = Warning
     /// </summary>
     public string? Key { get; init; }
 
+    /// <summary>
+    /// The display name of the guest that the warning is about. Needed only if the text does not contain it, or if the
+    /// guest is not a target.
+    /// </summary>
+    public string? About { get; init; }
+
+    /// <summary>The text for several guests with this warning, with <c>{0}</c> in place of their names.</summary>
+    public string? Plural { get; init; }
+
+    /// <summary>Whether the warning announces downtime or a risk of it. No client collapses it.</summary>
+    public bool IsDowntime { get; init; }
+
+    /// <summary>The resource whose remaining amount the warning states.</summary>
+    [JsonIgnore]
+    public ResourceUse? Uses { get; init; }
+
     /// <summary>The guest that the call selects but the plan leaves out, if the warning is about one.</summary>
     public SkippedGuest? Skipped { get; init; }
 
@@ -49,10 +65,13 @@ public sealed record PlanWarning(string Text, WarningSeverity Severity = Warning
 
     public static PlanWarning DataLoss(string text) => new(text, WarningSeverity.DataLoss);
 
+    public static PlanWarning Downtime(string text) => new(text) { IsDowntime = true };
+
     public static PlanWarning Skip(int vmid, string displayName, string reason, CauseCode? cause) =>
         Omission($"Skipped {displayName}: {reason}", cause) with
         {
             Skipped = new(vmid, reason),
+            About = displayName,
         };
 
     public static PlanWarning Omission(string text, CauseCode? cause = null) =>
@@ -64,8 +83,13 @@ public sealed record SkippedGuest(int Vmid, string Reason);
 /// <summary>A warning as it is shown to the approver.</summary>
 public sealed record ShownWarning(string Text, WarningSeverity Severity, CauseCode? Cause)
 {
-    /// <summary>The guest that the call selects but the plan leaves out, if the warning is about one.</summary>
-    public int? SkippedVmid { get; init; }
+    /// <inheritdoc cref="PlanWarning.IsDowntime"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsDowntime { get; init; }
+
+    /// <summary>The guests that the call selects but the plan leaves out, if the warning is about those.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<int>? SkippedVmids { get; init; }
 
     /// <inheritdoc cref="PlanWarning.IsOmission"/>
     [JsonIgnore]
@@ -74,4 +98,8 @@ public sealed record ShownWarning(string Text, WarningSeverity Severity, CauseCo
     /// <summary>The number of the step that has this warning, in the list of a whole job. The first step is 1.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Step { get; init; }
+
+    /// <summary>The numbers of the steps, if several have this warning. None of them then lists it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<int>? Steps { get; init; }
 }

@@ -19,6 +19,10 @@ public sealed record ScheduleApproval
     /// <summary>The guests that the call named or selected when it was approved.</summary>
     public required IReadOnlyList<PinnedGuest> Guests { get; init; }
 
+    /// <summary>What the approver consented to in <see cref="Plan.OnSchedule"/>. Null if the call had no such plan.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Binds { get; init; }
+
     /// <summary>The approval of each step if the call runs a job, or null.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<ScheduleApproval>? Steps { get; init; }

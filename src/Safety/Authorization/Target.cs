@@ -48,6 +48,12 @@ public sealed record TargetState
     public required string Fingerprint { get; init; }
 
     /// <summary>
+    /// The parts of <see cref="Fingerprint"/> that matter to every approval, such as the status. A change of the rest
+    /// matters only if it changes the plan. If this is empty, every change matters.
+    /// </summary>
+    public IReadOnlyList<TargetFact> Condition { get; init; } = [];
+
+    /// <summary>
     /// A value that stays the same for the life of a guest and differs for a later guest with the same VMID. Null if it
     /// was not read.
     /// </summary>
@@ -61,6 +67,9 @@ public sealed record TargetState
     /// <summary>Whether this is a guest that does not exist yet, because a step of a job creates it.</summary>
     internal bool IsPlanned { get; init; }
 }
+
+/// <summary>A fact that a user can read, such as "status" and "running".</summary>
+public sealed record TargetFact(string Label, string? Value);
 
 /// <summary>A target and the most severe effect that a call has on it.</summary>
 public sealed record Touched(TargetState State, Effect Effect);

@@ -57,15 +57,6 @@ internal sealed record PreparedToolCall
 
     public string Cluster => Targets.FirstOrDefault(t => t.State.Target.Cluster.Length > 0)?.State.Target.Cluster ?? "";
 
-    /// <summary>
-    /// A hash of the state of all targets, the names of their dependents, and the values that the plan binds.
-    /// </summary>
-    public string Fingerprint =>
-        Hash(string.Join('\n', [.. Targets.Select(DescribeForFingerprint), .. Plan?.Binds ?? []]));
-
-    /// <summary>Identifies what a user saw in the preview: this call on these targets in this state.</summary>
-    public string PreviewDigest => Hash($"{Digest}\n{Fingerprint}");
-
     public string TargetsText => string.Join(", ", Targets.Select(t => t.State.Target.ToString()));
 
     /// <summary>Returns the value of an argument, or null if the tool has none of that name.</summary>
@@ -103,10 +94,4 @@ internal sealed record PreparedToolCall
     }
 
     public static string Hash(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
-
-    private static string DescribeForFingerprint(Touched target)
-    {
-        var dependents = target.State.Holds.Select(h => h.Target.ToString()).Order(StringComparer.Ordinal);
-        return $"{target.State.Target}|{target.Effect}|{target.State.Fingerprint}|{string.Join(',', dependents)}";
-    }
 }

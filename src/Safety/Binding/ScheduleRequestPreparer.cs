@@ -28,7 +28,8 @@ internal sealed class ScheduleRequestPreparer(
         var approval = tool.RunsJob
             ? await CreateJobApprovalAsync(call, cancellationToken)
             : await CreateApprovalAsync(call, cancellationToken);
-        var plan = MergePlans(request.Plan!, call, approval);
+        var run = DescribeRun(call);
+        var plan = MergePlans(request.Plan!, run, approval);
         RequireCompleteSummary(call, plan);
         var tier = call.Tier is Tier.Yellow ? Tier.Red : call.Tier;
         return request with
@@ -41,7 +42,7 @@ internal sealed class ScheduleRequestPreparer(
                     : call.EscalationReason ?? $"the scheduled action {scheduled.Title ?? tool.Name} has this tier",
             Targets = [.. request.Targets, .. call.Targets],
             Plan = plan,
-            Steps = call.Steps,
+            Steps = run.Steps,
         };
     }
 
@@ -55,6 +56,7 @@ internal sealed class ScheduleRequestPreparer(
             Arguments = WithCluster(call),
             Tier = call.Tier,
             Guests = await PinGuestsAsync(call, cancellationToken),
+            Binds = call.Plan?.OnSchedule?.Binds,
             IsSimulated = call.Tier is Tier.Orange && SimulationRules.Covers(call, host),
         };
 
@@ -213,6 +215,25 @@ internal sealed class ScheduleRequestPreparer(
         ];
     }
 
+    /// <summary>
+    /// Returns the call with the plan of a scheduled run. If the present state allows no plan, the warnings of the
+    /// tool's outline stand in for it.
+    /// </summary>
+    private static PreparedToolCall DescribeRun(PreparedToolCall call)
+    {
+        var outline = call.Plan is null ? call.Tool.GetOutline(call.Values) : null;
+        return call with
+        {
+            Plan = call.Plan?.OnSchedule ?? call.Plan,
+            Surroundings =
+            [
+                .. call.Surroundings.Where(warning => warning.Cause is not CauseCode.RunInProgress),
+                .. outline?.Warnings ?? [],
+            ],
+            Steps = [.. call.Steps.Select(step => step with { Call = DescribeRun(step.Call) })],
+        };
+    }
+
     private static Plan MergePlans(Plan request, PreparedToolCall call, ScheduleApproval approval)
     {
         var obstacles = call
@@ -233,14 +254,20 @@ internal sealed class ScheduleRequestPreparer(
                 {
                     Cause = o.Cause,
                 }),
-                .. call.Surroundings.Where(warning => warning.Cause is not CauseCode.RunInProgress),
+                .. call.Surroundings,
                 .. call.Plan?.WarningDetails ?? [],
                 .. call.Tool.SnapshotFirst
                     ? (PlanWarning[])[PlanWarning.Note("Each run can leave a safety snapshot (jarvis-…).")]
                     : [],
             ],
             Duration = call.Plan?.Duration,
-            Binds = [.. request.Binds, approval.Arguments, .. approval.Guests.Select(g => $"{g.Target}|{g.Identity}")],
+            Binds =
+            [
+                .. request.Binds,
+                approval.Arguments,
+                .. approval.Guests.Select(g => $"{g.Target}|{g.Identity}"),
+                .. approval.Binds ?? [],
+            ],
         };
     }
 }

@@ -121,7 +121,6 @@ internal sealed class JobPreparer(
         var isRaised = ToolCallPreparer.IsStricter(strictest.Tier, request.Tier);
         var blocked = calls.Find(call => call.StateError is not null);
         var blockedArgument = blocked?.StateErrorArgument is null ? null : stepsArgument;
-        var plan = request.Plan ?? new() { Summary = "Run the steps in order." };
         return WithStepArguments(request, calls.Select(call => call.CanonicalArguments)) with
         {
             Steps = steps,
@@ -133,7 +132,7 @@ internal sealed class JobPreparer(
             EscalationReason = isRaised ? DescribeTier(strictest, calls.IndexOf(strictest) + 1) : null,
             Targets = targets,
             Consequences = [.. calls.SelectMany(call => call.Consequences)],
-            Plan = plan with { Binds = [.. plan.Binds, .. steps.Select(step => step.Fingerprint)] },
+            Plan = request.Plan ?? new() { Summary = "Run the steps in order." },
             StateError = blocked is null
                 ? request.StateError
                 : $"Step {calls.IndexOf(blocked) + 1}: {blocked.StateError}",

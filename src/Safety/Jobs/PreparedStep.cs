@@ -29,16 +29,15 @@ internal sealed record PreparedStep(PreparedToolCall Call)
             )
             .Select(state => state.Target);
 
-    /// <summary>Changes with everything that the approval of the step is bound to.</summary>
+    /// <summary>Changes with what the step acts on and binds. <see cref="ApprovalBasis"/> has the state of its targets.</summary>
     public string Fingerprint =>
         PreparedToolCall.Hash(
             string.Join(
                 '\n',
                 [
-                    Call.Fingerprint,
                     $"{IsDeferred}",
-                    .. NamedGuests.Select(guest => $"{guest.Target}|{guest.Fingerprint}"),
-                    .. ListRisks(Call).Select(risk => risk.Text),
+                    .. Call.Targets.Select(touched => $"{touched.State.Target}|{touched.Effect}"),
+                    .. Call.Plan?.Binds ?? [],
                 ]
             )
         );

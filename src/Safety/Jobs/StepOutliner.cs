@@ -36,7 +36,7 @@ internal static class StepOutliner
         ];
         var named = targets.ConvertAll(touched => NamedTarget.FromState(touched.State));
         var known = call.Plan?.WarningDetails.Where(w =>
-            w.Severity > WarningSeverity.Note && !IsAboutTarget(w, targets)
+            (w.Severity > WarningSeverity.Note || w.Uses is not null) && !IsAboutTarget(w, targets)
         )
             ?? [];
         return call with
@@ -84,7 +84,7 @@ internal static class StepOutliner
             where member.Target is null && member.Type != typeof(ClusterKey)
             let value = arguments[member.Name]!
             select new Change(
-                member.Name.Replace('_', ' '),
+                char.ToUpperInvariant(member.Name[0]) + member.Name[1..].Replace('_', ' '),
                 null,
                 value is JsonValue ? $"{value}" : value.ToJsonString()
             );

@@ -100,7 +100,7 @@ internal sealed class ProtectedTargets(IReadOnlyList<TargetRule> rules)
     internal static string Describe(TargetState state) =>
         IsNamedGuest(state) ? $"{GetName(state)} in {state.Target.Cluster}" : Label(state);
 
-    private static string GetName(TargetState state) =>
+    internal static string GetName(TargetState state) =>
         IsNamedGuest(state) ? $"{PlainText.Shown(state.Name, 100)} ({state.Target.Id})" : Label(state);
 
     private static bool IsNamedGuest(TargetState state) => state.Target.Kind is Kind.Guest && state.Name.Length > 0;

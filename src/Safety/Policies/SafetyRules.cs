@@ -78,8 +78,7 @@ internal sealed class SafetyRules
     }
 
     /// <summary>
-    /// The two-person requirement is stored with an approval and is not evaluated again on use, so these rules must be
-    /// part of the version.
+    /// The two-person requirement is stored with an approval, so these rules are part of the version.
     /// </summary>
     private static string SerializeTwoPersonRules(SafetyOptions options) =>
         JsonSerializer.Serialize([.. options.TwoPersons], SafetyJson.Default.ListTargetRule);

@@ -19,7 +19,7 @@ internal sealed class ApprovalTable(StatementCache sql)
             approval.Arguments,
             approval.Digest,
             approval.Policy,
-            approval.Fingerprint,
+            approval.Basis,
             (int)approval.Tier,
             (int)approval.Verdict,
             approval.Why,
@@ -41,8 +41,8 @@ internal sealed class ApprovalTable(StatementCache sql)
             approval.Run
         );
 
-    /// <summary>Replaces the requested call with the edited one.</summary>
-    public void Replace(Approval approval, string by) =>
+    /// <summary>Replaces the call and the plan of a request, and records who last edited it.</summary>
+    public void Replace(Approval approval, string? by) =>
         sql.Execute(
             "UPDATE approvals SET arguments = $1, digest = $2, policy = $3, fingerprint = $4, tier = $5, "
                 + "verdict = $6, why = $7, two_persons = $8, targets = $9, plan = $10, "
@@ -51,7 +51,7 @@ internal sealed class ApprovalTable(StatementCache sql)
             approval.Arguments,
             approval.Digest,
             approval.Policy,
-            approval.Fingerprint,
+            approval.Basis,
             (int)approval.Tier,
             (int)approval.Verdict,
             approval.Why,
@@ -177,7 +177,7 @@ internal sealed class ApprovalTable(StatementCache sql)
             Arguments = row.GetString(4),
             Digest = row.GetString(5),
             Policy = row.GetString(6),
-            Fingerprint = row.GetString(7),
+            Basis = row.GetString(7),
             Tier = (Tier)row.GetInt32(8),
             Verdict = (VerdictCode)row.GetInt32(9),
             Why = row.GetString(10),

@@ -114,7 +114,12 @@ internal sealed class ScenarioConversation(IScenarioHost host, Scenario scenario
             { } next
         )
         {
-            await DecideAsync(next, cancellationToken);
+            if (await DecideAsync(next, cancellationToken) is ToolOutcome.Refused { Cause: CauseCode.TargetsChanged })
+            {
+                // The request waits again, with a new plan.
+                _decidedIds.Remove(next.Id);
+            }
+
             return null;
         }
 

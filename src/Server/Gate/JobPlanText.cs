@@ -11,15 +11,7 @@ internal static class JobPlanText
             (step, index) =>
                 step
                     .Changes.Where(change => !change.NamesSubject)
-                    .Select(Describe)
+                    .Select(change => $"  {change.Describe()}")
                     .Prepend($"Step {index + 1}{(step.IsIrreversible ? " (cannot be undone)" : "")}: {step.Summary}")
         );
-
-    private static string Describe(Change change) =>
-        (change.Before, change.After) switch
-        {
-            (null, null) => $"  {change.What}",
-            (null or "", var after) => $"  {change.What}: {after}",
-            var (before, after) => $"  {change.What}: {before} → {after ?? "none"}",
-        };
 }

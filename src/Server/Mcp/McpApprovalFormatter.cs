@@ -39,8 +39,9 @@ internal static class McpApprovalFormatter
             $"Reason: {GetReason(approval)}",
             .. JobPlanText.ListSteps(plan),
             .. Limit("Target", [.. plan.Targets.Select(FormatTarget)]),
-            .. Limit("Change", [.. plan.Changes.Select(FormatChange)]),
-            .. plan.Warnings.Select(warning => $"Warning: {warning}"),
+            .. Limit("Change", [.. plan.Changes.Select(change => change.Describe())]),
+            .. plan.ListWarnings().Select(warning => $"Warning: {warning}"),
+            .. plan.ListNotes().Select(note => $"Note: {note}"),
             .. FormatOptional("Duration", plan.Duration),
             .. FormatOptional("Undo", plan.Undo),
         ];
@@ -96,14 +97,6 @@ internal static class McpApprovalFormatter
 
     private static string FormatTarget(ShownTarget target) =>
         target.Holds.Count == 0 ? target.Text : $"{target.Text}, which holds {string.Join(", ", target.Holds)}";
-
-    private static string FormatChange(Change change) =>
-        (change.Before, change.After) switch
-        {
-            (null, null) => change.What,
-            (null, var after) => $"{change.What}: {after}",
-            var (before, after) => $"{change.What}: {before} → {after ?? "none"}",
-        };
 
     private static IEnumerable<string> Limit(string label, List<string> items)
     {

@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Tests.Operations;
 using static Jarvis.Server.Tests.Messaging.TelegramRig;
 using AccountRole = Jarvis.Server.Auth.Accounts.Role;
 
@@ -155,6 +156,23 @@ public sealed class TelegramApprovalTests
         await rig.WaitForButtonsAsync(edited);
         await rig.PressAsync(edited, "Approve", "no longer valid");
         Assert.Empty(rig.GetRuns());
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_plan_that_is_no_longer_true_is_followed_by_the_new_one_and_the_request_continues()
+    {
+        await using var rig = await StartAsync();
+        var plan = await rig.AskAsync(Admin, "stop ci", "Approval needed (RED)");
+        new ToolRig { Cluster = rig.Lab.Cluster }.ConfigureAsRoot(104, ("name", "billing"));
+
+        var renewed = await rig.PressAsync(plan, "Approve", "changed from ci to billing");
+
+        Assert.Empty(rig.GetRuns());
+        await rig.WaitForButtonsAsync(plan);
+        await rig.PressAsync(renewed, "Approve", "Approved by admin.");
+        Assert.Single(rig.GetRuns());
+        Assert.DoesNotContain(rig.Api.Messages, message => message.Text.Contains("Denied", StringComparison.Ordinal));
     }
 
     [Fact]

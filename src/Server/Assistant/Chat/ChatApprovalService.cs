@@ -57,6 +57,13 @@ internal sealed class ChatApprovalService(
                 continue;
             }
 
+            // The reply is about the plan that the answer showed.
+            if (approval.Plan.WhatChanged is not null)
+            {
+                sentences.Add($"Not confirmed, because its plan has changed: {action}. Use its approval request.");
+                continue;
+            }
+
             if (delivery is not null && !await delivery.HasDeliveredAsync(user.User, approval.Id, cancellationToken))
             {
                 sentences.Add(

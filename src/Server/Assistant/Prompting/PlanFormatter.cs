@@ -23,7 +23,7 @@ internal static class PlanFormatter
         var changes = plan.Changes.Where(change => !change.NamesSubject).ToLookup(change => change.IsUntrusted);
         string[] risks =
         [
-            .. List("Warnings", plan.Warnings),
+            .. List("Warnings", plan.ListWarnings()),
             .. ListTargets("Downtime", plan, effect => effect is Effect.Interrupts),
             .. ListTargets("Removes", plan, effect => effect is Effect.Removes),
         ];
@@ -35,6 +35,7 @@ internal static class PlanFormatter
             .. Describe("Duration", plan.Duration),
             .. List("Changes", changes[false].Select(Describe)),
             .. ListTargets("Affects", plan, effect => effect < Effect.Interrupts),
+            .. List("Notes", plan.ListNotes()),
         ];
         var text = ResultText.Create(string.Join('\n', risks), string.Join('\n', details));
         if (QuotesCommandOutput(plan, tool))

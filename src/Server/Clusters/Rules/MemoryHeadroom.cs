@@ -1,4 +1,5 @@
 using Jarvis.Proxmox;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
 
@@ -17,6 +18,9 @@ internal sealed record MemoryHeadroom(long? Bytes, bool IsEstimate)
 
     /// <summary>The part of <see cref="Bytes"/> that the node should keep for itself: 1 GiB, or a sixteenth of a small node.</summary>
     public long Reserve { get; init; } = MaxReserve;
+
+    /// <summary>The part of <see cref="Bytes"/> that is free without the ARC.</summary>
+    public long Free { get; init; }
 
     /// <summary>The memory that a running guest takes on its node, which can exceed what its balloon driver reports.</summary>
     public static long? GetUsage(GuestView guest) => guest.MemoryHost ?? guest.Memory;
@@ -63,6 +67,13 @@ internal sealed record MemoryHeadroom(long? Bytes, bool IsEstimate)
             ? $"{Sizes.FormatGib(Bytes)} of memory available, of which the node needs {Sizes.FormatGib(Reserve)}"
             : $"{Sizes.FormatGib(Bytes)} of memory available";
 
+    /// <summary>Describes the memory that remains after guests take <paramref name="needed"/>. It is only a note if they fit.</summary>
+    public PlanWarning DescribeUse(string node, long needed)
+    {
+        var use = new MemoryUse(this, node, needed);
+        return use.Describe() with { Uses = use };
+    }
+
     internal static MemoryHeadroom Calculate(NodeView node, long? arcSize, bool usesZfs, long guestMemory)
     {
         if (node is not { Memory: { } used, MaxMemory: { } total })
@@ -76,6 +87,7 @@ internal sealed record MemoryHeadroom(long? Bytes, bool IsEstimate)
         return new((node with { ArcSize = arc }).AvailableMemory(), isEstimate)
         {
             Reserve = Math.Min(MaxReserve, total / 16),
+            Free = total - used,
         };
     }
 
@@ -94,6 +106,33 @@ internal sealed record MemoryHeadroom(long? Bytes, bool IsEstimate)
         catch (ProxmoxException)
         {
             return null;
+        }
+    }
+
+    private sealed record MemoryUse(MemoryHeadroom Headroom, string Node, long Bytes)
+        : ResourceUse($"memory of {Node}", Bytes)
+    {
+        public override PlanWarning Describe()
+        {
+            if (Headroom.Bytes is not { } available)
+            {
+                return PlanWarning.Note($"The free memory of {Node} is unknown.");
+            }
+
+            var needed = Sizes.FormatGib(Bytes);
+            if (Headroom.IsTooSmallFor(Bytes))
+            {
+                return $"{Node} has only {Headroom.Describe()}. This can take up to {needed}.";
+            }
+
+            // Without the size of the ARC, only the free memory is certain.
+            var certain = Headroom.IsEstimate ? Headroom.Free : available;
+            return Bytes > certain - Headroom.Reserve
+                ? $"{Node} reports {Sizes.FormatGib(certain)} of free memory, and this can take up to {needed}. "
+                    + "It fits only if the ZFS cache (ARC), whose size is unknown, frees enough."
+                : PlanWarning.Note(
+                    $"{Node} will have at least {Sizes.FormatGib(certain - Bytes)} of memory available."
+                );
         }
     }
 }

@@ -36,6 +36,7 @@ internal static class StorageSpace
         {
             Cause = CauseCode.FreeSpace,
             Storage = storage.Id,
+            Uses = new SpaceUse(storage, maxBytes ?? 0),
         };
 
     /// <summary>Warns of the nearly full storages among those of a guest's disks, where a new snapshot would grow.</summary>
@@ -95,4 +96,9 @@ internal static class StorageSpace
 
     private static string FormatPercent(long used, long total) =>
         string.Create(CultureInfo.InvariantCulture, $"{100.0 * used / total:0}%");
+
+    private sealed record SpaceUse(StorageView Storage, long Bytes) : ResourceUse($"space on {Storage.Id}", Bytes)
+    {
+        public override PlanWarning Describe() => DescribeUsage(Storage, Bytes);
+    }
 }

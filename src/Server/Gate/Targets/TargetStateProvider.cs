@@ -4,6 +4,7 @@ using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Home;
 using Jarvis.Server.Operations.Snapshots;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Gate.Targets;
 
@@ -92,8 +93,7 @@ internal sealed class TargetStateProvider(
         var guestView = guestCluster.Current.Guest(
             int.Parse(matches[0].Target.Id, System.Globalization.CultureInfo.InvariantCulture)
         )!;
-        var (fingerprint, identity) = await facts.GetFingerprintAsync(guestCluster, guestView, cancellationToken);
-        return [matches[0] with { Fingerprint = fingerprint, Identity = identity }];
+        return [await facts.ReadExactStateAsync(guestCluster, guestView, matches[0], cancellationToken)];
     }
 
     /// <summary>Returns a guest from the cached cluster state, without a call to Proxmox.</summary>
@@ -154,6 +154,11 @@ internal sealed class TargetStateProvider(
             Name = node.Name,
             Node = node.Name,
             Fingerprint = $"{node.Status}|{node.StartedAt:u}",
+            Condition =
+            [
+                new("status", node.Status.ToString().ToLowerInvariant()),
+                new("boot time", node.StartedAt is { } startedAt ? Timestamps.FormatExact(startedAt) : null),
+            ],
             Holds =
             [
                 .. cluster

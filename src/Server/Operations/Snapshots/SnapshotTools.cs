@@ -189,7 +189,7 @@ internal sealed class SnapshotTools(
                 .. StorageSpace.WarnOfSnapshot(handle.Cluster.Current, handle.Guest.Node, GuestVolume.From(config)),
             ],
             Summary = $"Create snapshot {name} of {handle.DisplayName}{(savesMemory ? ", including RAM" : "")}.",
-            Changes = [new("snapshots", $"{snapshots.Count}", $"{snapshots.Count + 1}")],
+            Changes = [new("Snapshots", $"{snapshots.Count}", $"{snapshots.Count + 1}")],
             Undo = OutlineCreate(name).Undo,
         };
     }
@@ -205,7 +205,7 @@ internal sealed class SnapshotTools(
         var snapshot = GetSnapshot(handle, snapshots, name);
         await SnapshotRules.CheckRollbackAsync(handle, snapshot, snapshots, cancellationToken);
         var createdAt = snapshot.SnapTime is > 0 and < 253_402_300_800
-            ? Timestamps.FormatLong(DateTimeOffset.FromUnixTimeSeconds(snapshot.SnapTime.Value))
+            ? Timestamps.Format(DateTimeOffset.FromUnixTimeSeconds(snapshot.SnapTime.Value))
             : "an unknown time";
         return new()
         {
@@ -220,6 +220,8 @@ internal sealed class SnapshotTools(
                     ? (string[])["The snapshot includes RAM, so the rollback will start the VM."]
                     : [],
             ],
+            Binds = [GetBinding(snapshot)],
+            BindsOnlyState = true,
         };
     }
 
@@ -231,14 +233,19 @@ internal sealed class SnapshotTools(
     )
     {
         var (handle, snapshots) = await ReadSnapshotsAsync(guest, cluster, cancellationToken);
-        GetSnapshot(handle, snapshots, name);
+        var snapshot = GetSnapshot(handle, snapshots, name);
         return new()
         {
             Summary = $"Delete snapshot {name} of {handle.DisplayName}.",
-            Changes = [new("snapshots", $"{snapshots.Count}", $"{snapshots.Count - 1}")],
+            Changes = [new("Snapshots", $"{snapshots.Count}", $"{snapshots.Count - 1}")],
             WarningDetails = OutlineDelete().Warnings,
+            Binds = [GetBinding(snapshot)],
+            BindsOnlyState = true,
         };
     }
+
+    /// <summary>Binds an approval to this snapshot, and not to a later one with its name.</summary>
+    private static string GetBinding(Snapshot snapshot) => FormattableString.Invariant($"{snapshot.SnapTime}");
 
     private async Task<(GuestHandle To, IReadOnlyList<Snapshot> Rows)> ReadSnapshotsAsync(
         GuestRef guest,

@@ -5,6 +5,7 @@ using Jarvis.Server.Clusters.Identity;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
+using TargetState = Jarvis.Safety.TargetState;
 using WrongStateException = Jarvis.Safety.WrongStateException;
 
 namespace Jarvis.Server.Clusters.Queries.Guests;
@@ -14,16 +15,14 @@ namespace Jarvis.Server.Clusters.Queries.Guests;
 /// </summary>
 internal sealed class LiveStateReader(ClusterClients clients, GuestTracker guests)
 {
-    /// <summary>
-    /// Returns a hash of a guest's node, status and configuration, which changes whenever the guest does, and its
-    /// identity.
-    /// </summary>
+    /// <summary>Completes the polled state of a guest with its fingerprint, condition, identity and latest tags.</summary>
     /// <exception cref="WrongStateException">Another guest has taken the VMID since the last poll.</exception>
     /// <exception cref="InvalidOperationException">The cluster is paused or reconnecting.</exception>
     /// <exception cref="ProxmoxException">The guest could not be read.</exception>
-    public async Task<(string Fingerprint, string Identity)> GetFingerprintAsync(
+    public async Task<TargetState> ReadExactStateAsync(
         LiveCluster cluster,
         GuestView guest,
+        TargetState polled,
         CancellationToken cancellationToken
     )
     {
@@ -50,7 +49,22 @@ internal sealed class LiveStateReader(ClusterClients clients, GuestTracker guest
             );
         }
 
-        return (Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text))), identity);
+        var current = await config;
+        return polled with
+        {
+            Fingerprint = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text))),
+            Identity = identity,
+            Condition =
+            [
+                new("name", current["name"] ?? current["hostname"]),
+                new("node", guest.Node),
+                new("status", status.QmpStatus ?? status.Status),
+                new("lock", status.Lock ?? current.Lock),
+                new("HA state", IgnoreTransition(status.Ha?.State)),
+            ],
+            // A tag can protect the guest, which must not wait for the next poll.
+            Tags = [.. polled.Tags.Union(current.Tags, StringComparer.OrdinalIgnoreCase)],
+        };
     }
 
     /// <inheritdoc cref="GuestIds.FindFreeAsync"/>
