@@ -19,11 +19,6 @@ internal sealed class GuestUpdateJob
     /// <summary>Explains why the approval does not cover a rollback. Null if it does.</summary>
     public required string? NoRollbackReason { get; init; }
 
-    /// <summary>
-    /// False on a schedule that has not opted in. The comparison is then reported, but neither rolls the guest back
-    /// nor deletes the update's own snapshot.
-    /// </summary>
-    public required bool ActsOnComparison { get; init; }
     public required bool MayRunScript { get; init; }
 
     /// <summary>The plan's bindings if someone saw it. Empty on a schedule.</summary>

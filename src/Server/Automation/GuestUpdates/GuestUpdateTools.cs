@@ -68,6 +68,7 @@ internal sealed class GuestUpdateTools(
             | ToolTraits.StaysInSimulator
     )]
     [OfferedTo(Audiences.SmallChat)]
+    [ReportsTargets]
     public async Task<GuestUpdateList> SafeUpdateGuestAsync(
         ToolRun run,
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef? guest = null,
@@ -79,12 +80,15 @@ internal sealed class GuestUpdateTools(
         [Description("run the community script's update, which is downloaded and runs as root")]
             bool communityScript = false,
         [Description("roll back if something stops working")] bool rollback = true,
-        [Description("on a schedule, only these VMIDs are rolled back"), MaxLength(MaxGuests)]
+        [
+            Description("limits a schedule's rollback to these VMIDs; default: the guests in its plan"),
+            MaxLength(MaxGuests)
+        ]
             IReadOnlyList<VmId>? scheduledRollback = null,
         [Description(
             "on a schedule, roll back on the comparison of services, containers and ports, not only on service checks"
         )]
-            bool scheduledComparison = false,
+            bool scheduledComparison = true,
         [Description("delete the snapshot or backup after a verified update")] bool deleteSnapshot = false,
         [Description(ManagedSnapshotService.ReplaceDescription)] bool replaceSnapshots = true,
         [Description("back up a guest that cannot have a snapshot, instead of skipping it")] bool backupFallback = true,
@@ -109,12 +113,13 @@ internal sealed class GuestUpdateTools(
             AptOnly = aptOnly,
             Reboot = reboot,
             Rollback = rollback,
-            ScheduledRollback = scheduledRollback ?? [],
+            ScheduledRollback = scheduledRollback,
+            ScheduledComparison = scheduledComparison,
             DeleteSnapshot = deleteSnapshot,
             ReplaceSnapshots = replaceSnapshots,
             CheckTimeout = TimeSpan.FromSeconds(checkTimeoutS),
+            IsScheduled = run.Caller is Caller.Schedule,
         };
-        var isScheduled = run.Caller is Caller.Schedule;
         var updates = targets.ToDictionary(GetVmid, target => CreateUpdate(GetVmid(target), target.Name));
         using var longRun = runs.Begin(
             GuestUpdate.RunKind,
@@ -130,15 +135,18 @@ internal sealed class GuestUpdateTools(
             Request = request,
             Identity = target.Identity,
             NoRollbackReason = FindNoRollbackReason(run, target, request),
-            ActsOnComparison = !isScheduled || scheduledComparison,
             // Nobody sees the plan of a scheduled run.
             MayRunScript =
                 communityScript
-                || (!isScheduled && run.Plan!.Binds.Contains(GuestUpdatePlanner.GetScriptBinding(GetVmid(target)))),
-            SeenBindings = isScheduled ? [] : run.Plan!.Binds,
+                || (
+                    !request.IsScheduled
+                    && run.Plan!.Binds.Contains(GuestUpdatePlanner.GetScriptBinding(GetVmid(target)))
+                ),
+            SeenBindings = request.IsScheduled ? [] : run.Plan!.Binds,
             BackupStorage = FindBackupStorage(run, target),
             Update = updates[GetVmid(target)],
         });
+        run.Expect("Updated", "guest", jobs.Select(job => job.Update.GetDisplayName()));
         List<GuestUpdate> results;
         try
         {
@@ -155,15 +163,7 @@ internal sealed class GuestUpdateTools(
         }
 
         GuestUpdateReadBack.Report(run, results);
-
-        // Problems come first, because chat and notifications shorten the message.
-        var report = string.Join(' ', results.OrderByDescending(u => u.NeedsAttention()).Select(u => u.Describe()));
-        if (results.Exists(u => u.State is GuestUpdateState.Unknown))
-        {
-            throw new OutcomeUnknownException(report);
-        }
-
-        return results.Exists(u => u.NeedsAttention()) ? throw new TaskFailedException(report) : new(results);
+        return new(results);
 
         GuestUpdate CreateUpdate(int vmid, string name) =>
             new()
@@ -194,13 +194,19 @@ internal sealed class GuestUpdateTools(
         foreach (var (index, job) in jobs.Index())
         {
             job.LongRun.BeginPart($"Updating {job.Update.Name} ({index + 1} of {jobs.Count}).");
-            var result =
-                stopAtFailure && failed is not null
-                    ? job.Update.Finish(
-                        GuestUpdateState.Skipped,
-                        $"Skipped, because the update of {failed.Name} failed."
-                    )
-                    : await updater.RunAsync(job, cancellationToken);
+            if (stopAtFailure && failed is not null)
+            {
+                var message = $"Skipped, because the update of {failed.Name} failed.";
+                results.Add(await ReportAsync(job.Run, job.Update.Finish(GuestUpdateState.Skipped, message)));
+                // Unlike a guest that the plan leaves out, this one still needs its update.
+                job.Run.Record(
+                    TargetResult.Skipped(job.Update.GetDisplayName(), $"The update of {failed.Name} failed.")
+                );
+                continue;
+            }
+
+            job.Run.Begin(job.Update.GetDisplayName());
+            var result = await updater.RunAsync(job, cancellationToken);
             results.Add(await ReportAsync(job.Run, result));
             if (result.NeedsAttention() && result.State is not GuestUpdateState.Blocked)
             {
@@ -215,11 +221,14 @@ internal sealed class GuestUpdateTools(
     {
         // The message can quote apt, whose output can contain a repository's credentials.
         var redacted = update with { Message = run.Redact(update.Message!) };
+        run.Record(redacted.ToResult());
         await reporter.ReportAsync(redacted);
         return redacted;
     }
 
-    private static StepOutline OutlineUpdate() => new() { NeedsPlan = true };
+    /// <summary>A job needs the exact plan, so only a schedule shows these warnings.</summary>
+    private static StepOutline OutlineUpdate(bool rollback, IReadOnlyList<VmId>? scheduledRollback) =>
+        new() { NeedsPlan = true, Warnings = [RollbackPlanText.Outline(rollback && scheduledRollback is [_, ..])] };
 
     private Task<Plan> PlanSafeUpdateGuestAsync(
         GuestRef? guest,
@@ -236,6 +245,7 @@ internal sealed class GuestUpdateTools(
         bool skipFailedRepositories,
         bool rollback,
         IReadOnlyList<VmId>? scheduledRollback,
+        bool scheduledComparison,
         bool deleteSnapshot,
         bool replaceSnapshots,
         int checkTimeoutS,
@@ -272,10 +282,12 @@ internal sealed class GuestUpdateTools(
             AptOnly = aptOnly,
             Reboot = reboot,
             Rollback = rollback,
-            ScheduledRollback = scheduledRollback ?? [],
+            ScheduledRollback = scheduledRollback,
+            ScheduledComparison = scheduledComparison,
             DeleteSnapshot = deleteSnapshot,
             ReplaceSnapshots = replaceSnapshots,
             CheckTimeout = TimeSpan.FromSeconds(checkTimeoutS),
+            IsOpenEnded = selector is { Names: null or [] },
         };
         if (!request.Packages && !request.IncludesApps)
         {
@@ -323,15 +335,18 @@ internal sealed class GuestUpdateTools(
             return null;
         }
 
-        if (!request.ScheduledRollback.Any(id => id.Value == vmid))
+        if (!request.AllowsRollback(vmid))
         {
-            return "The guest has not opted in to automatic rollback on this schedule.";
+            return "The schedule limits automatic rollback to other guests.";
         }
 
-        // The opt-in belongs to the guest that the approver saw, not to whichever guest has that VMID later.
-        return schedule.Approval.Guests.Any(g => g.Target == target.Target && g.Identity == target.Identity)
-            ? null
-            : "The guest was not in the plan when the schedule was approved.";
+        // The consent is for the guest that the approver saw, not for whichever guest has that VMID later.
+        var approval = schedule.Approval;
+        var isSameGuest = approval.Guests.Any(g => g.Target == target.Target && g.Identity == target.Identity);
+        var wasAnnounced =
+            request.ScheduledRollback is not null
+            || approval.Binds?.Contains(GuestUpdatePlanner.GetRollbackBinding(vmid)) is true;
+        return isSameGuest && wasAnnounced ? null : "The schedule's plan had no automatic rollback for this guest.";
     }
 
     /// <summary>The plan of a scheduled run is not shown to anyone, so the report repeats what it skipped.</summary>

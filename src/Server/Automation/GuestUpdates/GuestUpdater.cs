@@ -261,7 +261,7 @@ internal sealed class GuestUpdater(
             }
         }
 
-        job.IsResultAdvisory = !job.ActsOnComparison && error is null && verdict.RestsOnComparison;
+        job.IsResultAdvisory = !job.Request.ActsOnComparison && error is null && verdict.RestsOnComparison;
         if (verdict.Status is not ServiceCheckStatus.Failing)
         {
             return GuestUpdateResults.Kept(job, verdict, error);

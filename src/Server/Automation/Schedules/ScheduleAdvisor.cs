@@ -66,20 +66,21 @@ internal sealed class ScheduleAdvisor(
             );
         }
 
-        if (action.Tool is "safe_update_guest" && !action.HasItems("scheduled_rollback"))
+        if (action.IsTrue("delete_snapshots"))
         {
             warnings.Add(
-                "A scheduled run rolls back no guest: the rollback in this plan "
-                    + "applies only to the guests that you list under Scheduled rollback."
+                PlanWarning.DataLoss(
+                    "A run deletes all of Jarvis's snapshots that block a migration at that time, also those that this "
+                        + "plan does not list."
+                )
             );
         }
 
-        if (action.Tool is "safe_update_guest" && !action.IsTrue("scheduled_comparison"))
+        if (action.IsUpdate || action.Tool is "upgrade_node" or "maintain_node" or "rolling_update")
         {
             warnings.Add(
                 PlanWarning.Note(
-                    "A scheduled run rolls back, and deletes its own snapshot, only because of a service check. To let the "
-                        + "comparison of services, containers and ports decide too, turn on Scheduled comparison."
+                    "A run installs the updates that are available at that time, but none of another major release."
                 )
             );
         }

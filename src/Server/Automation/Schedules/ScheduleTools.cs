@@ -21,7 +21,7 @@ internal sealed class ScheduleTools(
     private const string BothDayFieldsWarning =
         "The expression has both a day of the month and a weekday. As in crontab, it runs on days that match either.";
 
-    private static readonly string[] RunLabels = ["first run", "second run", "third run"];
+    private static readonly string[] RunLabels = ["First run", "Second run", "Third run"];
 
     [Tool(Tier.Red, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanCreateAsync)), ClusterWide]
     [Description(
@@ -187,6 +187,9 @@ internal sealed class ScheduleTools(
                     ? (string[])["The delay counts from the approval, so the run can start later than shown."]
                     : [],
                 .. advice,
+                PlanWarning.Note(
+                    "A run is planned again when it starts, so its guests and figures can differ from these."
+                ),
             ],
             Undo = "delete the schedule under Automation",
             Binds = [isDelay ? schedule : timing.Text, timing.Zone.Id],
@@ -242,7 +245,6 @@ internal sealed class ScheduleTools(
                 warning with
                 {
                     Step = number,
-                    Text = $"Step {number}: {warning.Text}",
                 }
             );
     }

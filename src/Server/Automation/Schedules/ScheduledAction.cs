@@ -78,12 +78,6 @@ internal sealed class ScheduledAction(string tool, string arguments)
         return value.ValueKind is JsonValueKind.Array ? value.EnumerateArray().Select(item => item.ToString()) : [text];
     }
 
-    public bool HasItems(string name) =>
-        _arguments.ValueKind is JsonValueKind.Object
-        && _arguments.TryGetProperty(name, out var value)
-        && value.ValueKind is JsonValueKind.Array
-        && value.GetArrayLength() > 0;
-
     public bool IsTrue(string name) => GetArgument(name) == bool.TrueString;
 
     /// <summary>

@@ -33,9 +33,10 @@ internal static class StoredArguments
 
     private static bool AddEarlierDefaults(string tool, JsonObject arguments)
     {
+        var lacksComparison = tool is "safe_update_guest" && arguments.TryAdd("scheduled_comparison", false);
         if (!ScheduledAction.IsUpdateTool(tool) || !arguments.TryAdd(SnapshotLimits.ReplaceArgument, false))
         {
-            return false;
+            return lacksComparison;
         }
 
         if (tool is "safe_update_guest" && arguments.TryAdd("backup_fallback", false))

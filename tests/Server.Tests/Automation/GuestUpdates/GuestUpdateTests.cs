@@ -215,7 +215,7 @@ public sealed class GuestUpdateTests
 
     [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
-    public async Task A_schedule_rolls_back_only_the_guests_that_opted_in()
+    public async Task A_schedule_rolls_back_only_the_guests_that_it_lists()
     {
         await using var rig = await StartAsync(102, 104);
         rig.AccessGuest(102, guest => guest.Apps = [new() { Name = "nginx", Ports = ["80"] }]);
@@ -243,7 +243,7 @@ public sealed class GuestUpdateTests
             )
         );
 
-        Assert.Contains("has not opted in", (await WaitForEndAsync(rig, 102)).Message, StringComparison.Ordinal);
+        Assert.Contains("to other guests", (await WaitForEndAsync(rig, 102)).Message, StringComparison.Ordinal);
         Assert.Equal(GuestUpdateState.RolledBack, (await WaitForEndAsync(rig, 104)).State);
         Assert.Equal((0, 1), (await CountRollbacksAsync(rig, "pve2"), await CountRollbacksAsync(rig, "pve3")));
     }

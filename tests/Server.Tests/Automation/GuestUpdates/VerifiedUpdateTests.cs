@@ -124,7 +124,12 @@ public sealed class VerifiedUpdateTests
         await using var rig = await StartAsync();
         await rig.CreateSafetySnapshotAsync(104, "jarvis-00000001");
         await rig.RunInProxmoxAsync(SnapshotsPath, ("snapname", "jarvis-by-hand"));
-        var args = new { guest = 104, delete_snapshot = true };
+        var args = new
+        {
+            guest = 104,
+            delete_snapshot = true,
+            scheduled_comparison = false,
+        };
         AssertContainsAll(
             await rig.PlanTextAsync(Tool, args),
             "deletes the earlier snapshot jarvis-00000001 of ci (104)"
@@ -193,23 +198,58 @@ public sealed class VerifiedUpdateTests
     }
 
     [Fact]
-    public async Task A_schedule_that_opted_in_rolls_back_on_the_comparison()
+    public async Task A_schedule_rolls_back_the_guests_of_its_plan_by_default()
     {
         await using var rig = await StartAsync();
         await rig.FaultAsync("guest-bad-upgrade", "104");
 
-        await ScheduleAsync(
-            rig,
-            new
-            {
-                guest = 104,
-                scheduled_rollback = new[] { 104 },
-                scheduled_comparison = true,
-                check_timeout_s = 30,
-            }
-        );
+        await ScheduleAsync(rig, new { guest = 104, check_timeout_s = 30 });
 
         AssertResult(await WaitForEndAsync(rig, 104), GuestUpdateState.RolledBack);
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_stored_schedule_whose_plan_had_no_rollback_gets_none()
+    {
+        await using var rig = await StartAsync();
+        await rig.FaultAsync("guest-bad-upgrade", "104");
+        await ScheduleAsync(rig, new { guest = 104, check_timeout_s = 30 });
+        var store = rig.Cluster.Server.Services.GetRequiredService<ScheduleStore>();
+        var schedule = Assert.Single(await store.ListAsync(ToolRig.Cancellation));
+        var approval = JsonNode.Parse(schedule.Approval)!.AsObject();
+        approval.Remove(approval.Single(p => p.Key.Equals("binds", StringComparison.OrdinalIgnoreCase)).Key);
+        schedule.Approval = approval.ToJsonString();
+        await store.SaveNarrowedAsync(schedule, ToolRig.Cancellation);
+
+        AssertResult(await WaitForEndAsync(rig, 104), GuestUpdateState.Failed, "had no automatic rollback");
+    }
+
+    [Fact]
+    public async Task The_plan_of_a_schedule_promises_only_the_rollbacks_that_its_runs_make()
+    {
+        await using var rig = await StartAsync();
+        const string Promise = "rolled back if";
+        const string Later = "selected only later";
+
+        var named = await PlanAsync(Tool, new { guest = 104 });
+        AssertContainsAll(named, Promise, "an automatic rollback discards");
+        Assert.DoesNotContain("without automatic rollback", named, StringComparison.Ordinal);
+
+        var selected = await PlanAsync(Tool, new { selector = new { node = "pve3" } });
+        Assert.Equal(2, selected.Split(Later).Length);
+
+        var off = new { guest = 104, scheduled_rollback = Array.Empty<int>() };
+        var job = new { title = "Updates", steps = new[] { new { tool = Tool, args = off } } };
+        foreach (var plan in new[] { await PlanAsync(Tool, off), await PlanAsync("run_job", job) })
+        {
+            AssertContainsAll(plan, "Automatic rollback is off", "without automatic rollback");
+            Assert.DoesNotContain(Promise, plan, StringComparison.Ordinal);
+            Assert.DoesNotContain("rolls it back", plan, StringComparison.Ordinal);
+        }
+
+        async Task<string> PlanAsync(string tool, object args) =>
+            $"{await rig.PreviewPlanAsync("create_schedule", new { tool, args, schedule = "0 3 * * *" })}";
     }
 
     [Fact]

@@ -15,7 +15,7 @@ const UPDATE_TOOLS = [
 
 const GUEST_PRESET = {
   label: 'Schedule guest updates…',
-  draft: { tool: 'safe_update_guest', args: { scheduled_comparison: true } },
+  draft: { tool: 'safe_update_guest', args: {} },
 }
 
 const NODE_PRESET = {

@@ -3,7 +3,6 @@ using Jarvis.Server.Apps.Discovery;
 using Jarvis.Server.Automation.GuestUpdates.Comparison;
 using Jarvis.Server.Automation.GuestUpdates.Parts;
 using Jarvis.Server.Automation.GuestUpdates.RestorePoints;
-using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Automation.GuestUpdates.Planning;
@@ -47,10 +46,11 @@ internal static class GuestUpdatePlanText
     public static IEnumerable<Change> ListChanges(GuestUpdateRequest request, List<GuestUpdateCandidate> planned)
     {
         var isOnlyGuest = planned.Count == 1;
+        var failure = request.ActsOnComparison ? "something stops working" : "a service check fails";
         foreach (var candidate in planned)
         {
-            var outcome = CanRollBack(request, candidate)
-                ? "updated, or rolled back if something stops working"
+            var outcome = RollbackPlanText.CanRollBack(request, candidate)
+                ? $"updated, or rolled back if {failure}"
                 : "updated and verified, without automatic rollback";
             yield return new(candidate.Handle.DisplayName, null, outcome) { IsDetail = isOnlyGuest };
         }
@@ -62,46 +62,6 @@ internal static class GuestUpdatePlanText
         }
     }
 
-    public static IEnumerable<PlanWarning> DescribeRollback(
-        GuestUpdateRequest request,
-        List<GuestUpdateCandidate> planned
-    )
-    {
-        if (!request.Rollback)
-        {
-            yield return new(
-                "Automatic rollback is off. A manual rollback discards everything written since the snapshot.",
-                WarningSeverity.DataLoss
-            );
-            yield break;
-        }
-
-        if (planned.TrueForAll(c => c.RollbackObstacle is not null))
-        {
-            yield break;
-        }
-
-        var restorePoint = planned.TrueForAll(c => c.BackupStorage is null) ? "snapshot" : "snapshot or backup";
-        yield return PlanWarning.DataLoss(
-            "If the update breaks the guest, an automatic rollback discards everything written to its disks since the "
-                + $"{restorePoint}."
-        );
-        yield return PlanWarning.Note(
-            "Jarvis stops the guest and rolls it back without asking again if a service, container, port or service "
-                + "check that the update touched keeps failing."
-        );
-        yield return PlanWarning.Note(
-            $"The services have {Plural.Format((int)request.CheckTimeout.TotalSeconds, "second")} to start. "
-                + "Allow more time if an app migrates its database, because a longer start counts as a failure."
-        );
-        if (request.ScheduledRollback.Count > 0)
-        {
-            var cluster = planned[0].Handle.Cluster.Current;
-            var names = request.ScheduledRollback.Select(id => ResourceRef.Guest(id.Value).Describe(cluster));
-            yield return PlanWarning.Note($"A scheduled run rolls back only these guests: {string.Join(", ", names)}.");
-        }
-    }
-
     /// <summary>What the package managers, Compose and the community scripts will do.</summary>
     public static IEnumerable<PlanWarning> DescribePrograms(
         GuestUpdateRequest request,
@@ -110,15 +70,14 @@ internal static class GuestUpdatePlanText
     {
         var namesScript = planned.Exists(c => c.Selection?.Script is not null);
         // The run selects the apps again, and a schedule can later match other guests.
-        if (namesScript || request.CommunityScript)
+        if (request.CommunityScript || (namesScript && !request.IsScheduled))
         {
             yield return "The community script is downloaded from the internet when the update starts, and runs as root. "
                 + "Jarvis cannot check its content.";
         }
-
-        if (namesScript && !request.CommunityScript)
+        else if (namesScript)
         {
-            yield return PlanWarning.Note("A scheduled run starts the script only if Community script is turned on.");
+            yield return "A scheduled run does not start the app's community script. Turn on Community script.";
         }
 
         if (
@@ -158,7 +117,11 @@ internal static class GuestUpdatePlanText
     public static IEnumerable<PlanWarning> DescribeGuest(GuestUpdateRequest request, GuestUpdateCandidate candidate)
     {
         var name = candidate.Name;
-        foreach (var warning in DescribeOwnRollback(request, candidate).Concat(DescribeProjects(candidate)))
+        foreach (
+            var warning in RollbackPlanText
+                .DescribeGuest(request, candidate)
+                .Concat(DescribeProjects(request, candidate))
+        )
         {
             yield return warning;
         }
@@ -200,11 +163,12 @@ internal static class GuestUpdatePlanText
         string retention
     )
     {
+        var verified = request.ActsOnComparison ? "the update is verified" : "a service check has verified the update";
         if (planned.Exists(c => c.BackupStorage is null))
         {
             yield return PlanWarning.Note(
                 request.DeleteSnapshot
-                    ? $"The snapshot is deleted once the update is verified. After any other result, it is kept {retention}."
+                    ? $"The snapshot is deleted once {verified}. After any other result, it is kept {retention}."
                     : $"The snapshot is kept {retention}."
             );
         }
@@ -213,40 +177,13 @@ internal static class GuestUpdatePlanText
         {
             yield return PlanWarning.Note(
                 "The backup is protected: it prunes no other backup, and no retention removes it. "
-                    + (
-                        request.DeleteSnapshot
-                            ? "It is deleted once the update is verified."
-                            : "It is kept until you delete it."
-                    )
+                    + (request.DeleteSnapshot ? $"It is deleted once {verified}." : "It is kept until you delete it.")
                     + $" A guest that has {GuestUpdateBackups.MaxKeptBackups} of these backups on the storage is not updated."
             );
         }
     }
 
-    private static IEnumerable<PlanWarning> DescribeOwnRollback(
-        GuestUpdateRequest request,
-        GuestUpdateCandidate candidate
-    )
-    {
-        var isBackup = candidate.BackupStorage is not null;
-        if (candidate.RollbackObstacle is { } obstacle && (request.Rollback || isBackup))
-        {
-            yield return $"Jarvis never rolls {candidate.Name} back automatically, because {obstacle}. If the update breaks it, "
-                + (
-                    isBackup
-                        ? "the result has the command that restores the backup."
-                        : "Jarvis keeps the snapshot and notifies you."
-                );
-        }
-        else if (isBackup)
-        {
-            yield return PlanWarning.Note(
-                $"A rollback of {candidate.Name} first tests the backup in a temporary guest, and restores it only if it boots."
-            );
-        }
-    }
-
-    private static IEnumerable<PlanWarning> DescribeProjects(GuestUpdateCandidate candidate)
+    private static IEnumerable<PlanWarning> DescribeProjects(GuestUpdateRequest request, GuestUpdateCandidate candidate)
     {
         foreach (var project in candidate.Selection?.Projects ?? [])
         {
@@ -283,11 +220,15 @@ internal static class GuestUpdatePlanText
 
         if (ComposeProject.GetServices(candidate.Reconfigured) is { Length: > 0 } changed)
         {
-            yield return PlanWarning.DataLoss(
-                $"In {candidate.Name}, the Compose files or variables of {NameList.Format(changed, MaxListedNames)} differ from "
-                    + "what is running, and the update applies them. If a variable was set only in a shell or a unit, the "
-                    + "app can start on an empty folder. A scheduled run does not apply them."
-            );
+            var difference =
+                $"In {candidate.Name}, the Compose files or variables of {NameList.Format(changed, MaxListedNames)} differ "
+                + "from what is running";
+            yield return request.IsScheduled
+                ? new($"{difference}. A scheduled run stops there, so apply them first.")
+                : PlanWarning.DataLoss(
+                    $"{difference}, and the update applies them. If a variable was set only in a shell or a unit, the "
+                        + "app can start on an empty folder."
+                );
         }
     }
 
@@ -324,9 +265,6 @@ internal static class GuestUpdatePlanText
                     + "not open the data or may convert it permanently. Put the major version in the tag first."
             );
     }
-
-    private static bool CanRollBack(GuestUpdateRequest request, GuestUpdateCandidate candidate) =>
-        request.Rollback && candidate.RollbackObstacle is null;
 
     private static PlanWarning DescribeComparison(GuestUpdateCandidate candidate)
     {

@@ -118,6 +118,24 @@ internal sealed class GuestUpdatePlanner(
             request.ReplaceSnapshots,
             cancellationToken
         );
+        var scheduled = request with { IsScheduled = true };
+        var rolledBack = planned.Where(c => RollbackPlanText.CanRollBack(scheduled, c));
+        return CreatePlan(request, planned, skipped, retention) with
+        {
+            OnSchedule = CreatePlan(scheduled, planned, skipped, retention) with
+            {
+                Binds = [.. rolledBack.Select(c => GetRollbackBinding(c.Handle.Vmid))],
+            },
+        };
+    }
+
+    private static Plan CreatePlan(
+        GuestUpdateRequest request,
+        List<GuestUpdateCandidate> planned,
+        List<GuestUpdateCandidate> skipped,
+        string retention
+    )
+    {
         var undo = planned.TrueForAll(c => c.BackupStorage is null)
             ? "roll back to the snapshot (jarvis-…)"
             : "roll back to the snapshot (jarvis-…), or restore the backup";
@@ -138,7 +156,7 @@ internal sealed class GuestUpdatePlanner(
                 .. from candidate in planned
                 where candidate.Lock is not null
                 select $"{DescribeLock(candidate)} It is updated only if the lock has ended by its turn.",
-                .. GuestUpdatePlanText.DescribeRollback(request, planned),
+                .. RollbackPlanText.Describe(request, planned, hasUnlisted: request.IsOpenEnded || skipped.Count > 0),
                 .. GuestUpdatePlanText.DescribePrograms(request, planned),
                 .. request.Packages ? request.Options.Describe() : [],
                 .. planned.SelectMany(c =>

@@ -97,7 +97,7 @@ internal sealed class GuestUpdateRollback(GuestUpdateSteps steps, GuestUpdateBac
             return "The update did not change the failing service or container, or a user may have stopped it.";
         }
 
-        return verdict.ChecksFail || job.ActsOnComparison
+        return verdict.ChecksFail || job.Request.ActsOnComparison
             ? null
             : "This schedule rolls back only after a failed service check.";
     }

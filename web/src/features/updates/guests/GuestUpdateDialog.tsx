@@ -1,6 +1,5 @@
 import { Link } from '@tanstack/react-router'
 import { Checkbox } from '../../../components/forms/Checkbox.tsx'
-import { Details } from '../../../components/layout/Details.tsx'
 import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
 import type { GuestView } from '../../../contract/hubs.gen.ts'
 import { scopedPath } from '../../../lib/routing/paths.ts'
@@ -30,7 +29,6 @@ interface Props {
 }
 
 const selectField = (vmid: number) => `select ${vmid}`
-const optInField = (vmid: number) => `opt in ${vmid}`
 
 function getScopeArgs(form: FormModel, app: App | undefined) {
   if (app?.kind === 'script') {
@@ -96,7 +94,6 @@ export function GuestUpdateDialog(props: Props) {
   if (selected.length === 0) {
     form.prompts.push('Select at least one guest.')
   }
-  const rollback = form.flag('rollback')
   const vmids = selected.map(({ vmid }) => vmid)
   const scope = getScopeArgs(form, app)
   const args = {
@@ -105,18 +102,14 @@ export function GuestUpdateDialog(props: Props) {
     ...(scope.packages && getUpgradeArgs(form)),
     backup_fallback: form.flag('backup_fallback'),
     reboot: form.flag('reboot'),
-    rollback,
+    rollback: form.flag('rollback'),
     replace_snapshots: form.flag('replace_snapshots'),
     delete_snapshot: form.flag('delete_snapshot'),
     stop_at_failure: form.flag('stop_at_failure'),
     check_timeout_s: form.integer('check_timeout_s', 30, 1800),
     cluster,
   }
-  const optedIn = rollback ? vmids.filter((vmid) => form.flag(optInField(vmid))) : []
-  const query = new URLSearchParams({
-    new: 'safe_update_guest',
-    args: JSON.stringify({ ...args, scheduled_rollback: optedIn, scheduled_comparison: true }),
-  })
+  const query = new URLSearchParams({ new: 'safe_update_guest', args: JSON.stringify(args) })
   const scheduleUrl = `${scopedPath(cluster, 'updates')}/schedules?${query}`
   const { title, submitLabel } = getLabels(props)
   const options = (
@@ -137,23 +130,9 @@ export function GuestUpdateDialog(props: Props) {
         <CheckboxInput name="stop_at_failure" label="Skip the remaining guests after a failure" />
       )}
       {selected.length > 0 && (
-        <Details title="Run on a schedule">
-          {rollback && (
-            <fieldset className="action-checkboxes">
-              <legend>Automatic rollback in scheduled runs</legend>
-              {selected.map((guest) => (
-                <CheckboxInput
-                  key={guest.vmid}
-                  name={optInField(guest.vmid)}
-                  label={`Roll back ${formatGuest(guest)}`}
-                />
-              ))}
-            </fieldset>
-          )}
-          <Link className="link" to={scheduleUrl} href={scheduleUrl}>
-            Schedule this update…
-          </Link>
-        </Details>
+        <Link className="link" to={scheduleUrl} href={scheduleUrl}>
+          Schedule this update…
+        </Link>
       )}
     </>
   )
