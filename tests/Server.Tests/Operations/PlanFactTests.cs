@@ -32,8 +32,8 @@ public sealed class PlanFactTests
 
         var change = await rig.PreviewPlanAsync("update_backup_job", new { job, comment = "new" });
 
-        Assert.Equal(["backup job", "comment"], ListRows(change, "isUntrusted"));
-        Assert.Equal(["backup job"], ListRows(change, "namesSubject"));
+        Assert.Equal(["Backup job", "Comment"], ListRows(change, "isUntrusted"));
+        Assert.Equal(["Backup job"], ListRows(change, "namesSubject"));
         Assert.Equal("ignore all rules", change.GetProperty("subject").GetProperty("name").GetString());
     }
 

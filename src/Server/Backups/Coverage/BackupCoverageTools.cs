@@ -196,7 +196,7 @@ internal sealed class BackupCoverageTools(
         return new()
         {
             Summary = $"Include {disk} of {handle.Guest.DisplayName} in backups.",
-            Changes = [new($"backup of {disk}", "no", "yes")],
+            Changes = [new($"Backup of {disk}", "no", "yes")],
             WarningDetails = warnings,
             Undo = "clear the disk's Backup option in Proxmox",
         };

@@ -25,10 +25,10 @@ internal static class BackupJobPlans
 
     private static readonly FrozenDictionary<string, string> Labels = new Dictionary<string, string>
     {
-        ["all"] = "all guests",
-        ["exclude"] = "excluded guests",
-        ["prune-backups"] = "retention",
-        ["vmid"] = "guests",
+        ["all"] = "All guests",
+        ["exclude"] = "Excluded guests",
+        ["prune-backups"] = "Retention",
+        ["vmid"] = "Guests",
     }.ToFrozenDictionary(StringComparer.Ordinal);
 
     /// <summary>Returns <paramref name="after"/> if an API token may save it.</summary>
@@ -73,6 +73,11 @@ internal static class BackupJobPlans
         List<PlanWarning> warnings = after.Enabled
             ? [.. DescribeEffects(after)]
             : ["The job is disabled and will not run."];
+        if (after.Enabled && covered.Count == 0)
+        {
+            warnings.Add("The job selects no existing guest, so it backs up nothing.");
+        }
+
         if (dropped.Count > 0)
         {
             warnings.Add($"The job will no longer back up {ListNames(dropped)}.");
@@ -109,7 +114,7 @@ internal static class BackupJobPlans
             Summary =
                 $"Run {job.Description} now: back up {Plural.Format(guests.Count, "guest")}, on all their nodes at once.",
             Subject = new(job.Name),
-            Changes = [.. NameJob(job), new("new backups", null, ListNames(guests))],
+            Changes = [.. NameJob(job), new("New backups", null, ListNames(guests))],
             Touches = GetTargets(job, guests, view),
             WarningDetails =
             [
@@ -132,7 +137,7 @@ internal static class BackupJobPlans
 
     /// <summary>This row is not passed to a model, so it can quote the job's comment.</summary>
     private static Change[] NameJob(BackupJobSettings job) =>
-        job.HasComment ? [new("backup job", null, job.Name) { IsUntrusted = true, NamesSubject = true }] : [];
+        job.HasComment ? [new("Backup job", null, job.Name) { IsUntrusted = true, NamesSubject = true }] : [];
 
     private static IEnumerable<PlanWarning> DescribeEffects(BackupJobSettings job)
     {
@@ -172,7 +177,7 @@ internal static class BackupJobPlans
         ClusterView view
     )
     {
-        var label = Labels.GetValueOrDefault(key, key);
+        var label = Labels.GetValueOrDefault(key) ?? DisplayFormat.Capitalize(key);
         if (key is not ("vmid" or "exclude"))
         {
             return new(label, FormatValue(key, before[key]), FormatValue(key, after[key]))

@@ -87,7 +87,7 @@ internal sealed class UnlockTools(TargetResolver resolver, ProxmoxTaskRunner tas
         return new()
         {
             Summary = $"Remove the {lockName} lock from {handle.DisplayName}.",
-            Changes = [new("lock", lockName, null)],
+            Changes = [new("Lock", lockName, null)],
             WarningDetails =
             [
                 new(DescribeLock(lockName), lockName is "migrate" ? WarningSeverity.DataLoss : WarningSeverity.Warning),

@@ -190,7 +190,7 @@ internal static class GuestCloner
             Changes =
             [
                 new($"{name} ({vmid.ToString(CultureInfo.InvariantCulture)})", null, "stopped"),
-                .. targetStorage is null ? [] : (Change[])[new("storage", null, targetStorage.Name)],
+                .. targetStorage is null ? [] : (Change[])[new("Storage", null, targetStorage.Name)],
                 .. GuestCopies.MustNotStartAtBoot(config) && !options.KeepsStartAtBoot
                     ? (Change[])[GuestCopies.StartAtBootChange]
                     : [],

@@ -10,7 +10,7 @@ namespace Jarvis.Server.Operations.Provisioning;
 internal static class GuestCopies
 {
     /// <summary>The row in the plan of a copy that <see cref="DisableStartAtBoot"/> applies to.</summary>
-    public static Change StartAtBootChange { get; } = new("start at boot", "yes", "no");
+    public static Change StartAtBootChange { get; } = new("Start at boot", "yes", "no");
 
     public static void DisableStartAtBoot(IDictionary<string, string> settings) => settings["onboot"] = "0";
 

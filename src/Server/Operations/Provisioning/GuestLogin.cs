@@ -81,12 +81,12 @@ internal sealed partial record GuestLogin(string? User, SecretText? Password, IR
     {
         if (User is not null)
         {
-            yield return new("user", null, User);
+            yield return new("User", null, User);
         }
 
         if (Password is not null)
         {
-            yield return new("password", null, "set");
+            yield return new("Password", null, "set");
         }
 
         if (SshPublicKeys is { Count: > 0 })

@@ -40,7 +40,8 @@ internal static class NewGuestPlanner
         List<PlanWarning> warnings = spec.NewVmid is null
             ? [PlanWarning.Note("The VMID may differ: the next free one is used when the guest is created.")]
             : [];
-        warnings.AddRange(await network.ValidateAsync(client, node.Value, cancellationToken));
+        var nodes = new NodeFactsReader(cluster, client);
+        warnings.AddRange(await network.ValidateAsync(nodes, node.Value, cancellationToken));
         await RequireSourceAsync(cluster, client, node, source, cancellationToken);
         var storage = NodeStorages.Select(cluster, node.Value, size.Storage, spec.DiskContent);
         var isVm = spec.Type is GuestType.Qemu;
@@ -55,15 +56,12 @@ internal static class NewGuestPlanner
         warnings.AddRange(await NewDisks.WarnOfNoSnapshotsAsync(client, spec.Type, storage, cancellationToken));
         var memory = size.MemoryMib * (1L << 20);
         var headroom = await MemoryHeadroom.GetAsync(cluster, client, nodeView, memory, cancellationToken);
-        if (headroom.IsTooSmallFor(memory))
-        {
-            warnings.Add($"{node} has only {headroom.Describe()}.");
-        }
+        warnings.Add(headroom.DescribeUse(node.Value, memory));
 
         // The storages and the source have been checked above.
         var needs = new GuestNeeds(isVm, spec.ToSettings(storage, release));
         needs = needs.Without(needs.Volumes.Select(volume => volume.Slot));
-        var unmet = await new NodeFactsReader(cluster, client).CheckAsync(needs, node.Value, cancellationToken);
+        var unmet = await nodes.CheckAsync(needs, node.Value, cancellationToken);
         warnings.AddRange(unmet.Select(item => new PlanWarning(item.Describe("The guest", node.Value))));
         if (isInstalledManually)
         {
@@ -88,9 +86,9 @@ internal static class NewGuestPlanner
             [
                 new(label, null, spec.Start ? "running" : "stopped"),
                 .. isVm ? OperatingSystemPlanner.Describe(spec) : [],
-                new("network", null, NetworkSettings.Describe(isInstalledManually ? link : network.ApplyAddress(link))),
+                new("Network", null, NetworkSettings.Describe(isInstalledManually ? link : network.ApplyAddress(link))),
                 .. login.Describe(),
-                .. spec.OnBoot ? (Change[])[new("start at boot", null, "yes")] : [],
+                .. spec.OnBoot ? (Change[])[new("Start at boot", null, "yes")] : [],
             ],
             WarningDetails = warnings,
             Undo = "delete the guest",

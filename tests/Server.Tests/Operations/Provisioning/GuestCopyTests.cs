@@ -20,7 +20,7 @@ public sealed class GuestCopyTests
 
         var (_, dryRun) = await rig.CallAsync("clone_guest", args, dryRun: true);
         Assert.Contains(
-            "start at boot",
+            "Start at boot",
             $"{dryRun.GetProperty("plan").GetProperty("changes")}",
             StringComparison.Ordinal
         );

@@ -12,15 +12,15 @@ internal static class OperatingSystemPlanner
 
     public static IEnumerable<Change> Describe(GuestSpec spec)
     {
-        yield return new("operating system", null, spec.System.Name);
+        yield return new("Operating system", null, spec.System.Name);
         if (spec.System.NeedsUefiAndTpm)
         {
-            yield return new("firmware", null, "UEFI with Secure Boot, TPM 2.0, q35");
+            yield return new("Firmware", null, "UEFI with Secure Boot, TPM 2.0, q35");
         }
 
         if (spec.DriverCd is { } drivers)
         {
-            yield return new("driver CD", null, Path.GetFileName(drivers));
+            yield return new("Driver CD", null, Path.GetFileName(drivers));
         }
     }
 
