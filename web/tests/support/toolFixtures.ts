@@ -46,7 +46,7 @@ export const buildPlan = (change: Partial<ShownPlan> = {}): ShownPlan => ({
       dependents: [],
     },
   ],
-  warningDetails: [{ text: 'The plug is pulled.', severity: 'dataLoss', cause: null, skippedVmid: null }],
+  warningDetails: [{ text: 'The plug is pulled.', severity: 'dataLoss', cause: null }],
   duration: null,
   undo: 'start it',
 
@@ -59,7 +59,6 @@ export const buildWarning = (text: string, severity: ShownWarning['severity'] = 
   text,
   severity,
   cause: null,
-  skippedVmid: null,
 })
 
 export const buildStep = (summary: string, change: Partial<ShownStep> = {}): ShownStep => ({

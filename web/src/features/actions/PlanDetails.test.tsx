@@ -47,3 +47,23 @@ it('collapses only the changes that the server marks as details', () => {
   renderWithProviders(<PlanDetails plan={buildPlan({ changes })} />)
   expect(['pve1', 'Stage 1', 'How to undo'].map(isCollapsed)).toEqual([false, true, true])
 })
+
+it('never collapses downtime', () => {
+  const warningDetails = [buildWarning('A'), buildWarning('B'), { ...buildWarning('Down'), isDowntime: true }]
+  renderWithProviders(<PlanDetails plan={buildPlan({ warningDetails })} />)
+  expect(['A', 'B', 'Down'].filter(isCollapsed)).toEqual([])
+})
+
+it('gives many guests with the same change one row', () => {
+  const changes = [101, 102, 103, 104, 105].map((vmid) => ({
+    what: `web (${vmid})`,
+    before: 'pve1',
+    after: vmid === 103 ? 'pve3' : 'pve2',
+  }))
+  renderWithProviders(<PlanDetails plan={buildPlan({ changes })} />)
+  const [, ...rows] = screen.getAllByRole('row')
+  expect(rows.map(({ textContent }) => textContent)).toEqual([
+    'pve1 → pve2: web (101), web (102), web (104), web (105)',
+    'web (103)pve1 → pve3',
+  ])
+})

@@ -152,3 +152,26 @@ it('shows the new plan after the arguments are edited', async () => {
     args: { guest: 102 },
   })
 })
+
+it('shows what has changed with the new plan, and approves that plan', async () => {
+  const approval = buildApproval()
+  const whatChanged = ['The node of web (101) changed from pve1 to pve2.']
+  const renewed = buildApproval({ seen: 'new', plan: buildPlan({ whatChanged }) })
+  const requests = mockFetch({
+    ...gateRoutes,
+    'GET /api/approvals?all=false': { status: 200, body: [renewed] },
+    'GET /api/approvals/one': { status: 200, body: renewed },
+    'POST /api/approvals/one/decide': [
+      { status: 409, body: { code: 'DENY_STATE', detail: 'Changed.', cause: 'targetsChanged' } },
+      { status: 200, body: completed },
+    ],
+  })
+  await open(approval)
+  await press('Approve')
+  await waitFor(() => expect(screen.getByRole('alert').textContent).toContain(whatChanged[0]))
+  await screen.findByRole('button', { name: 'Approve' })
+  await press('Approve')
+  await waitFor(() => expect(useToolRunStore.getState().dialog).toBeNull())
+  const sent = requests.filter(({ method }) => method === 'POST').map(({ body }) => body)
+  expect(sent).toMatchObject([{ seen: 'digest' }, { seen: 'new' }])
+})

@@ -8,6 +8,7 @@ import type { ApprovalView, DecisionRequest } from '../../contract/rest.gen.ts'
 import { ActionError } from '../actions/ActionError.tsx'
 import { PassphraseField } from '../actions/confirmation/PassphraseField.tsx'
 import { parseArguments } from '../actions/jobs/jobCall.ts'
+import { RenewalNotice } from '../actions/PlanChangeNotice.tsx'
 import { PlanDetails } from '../actions/PlanDetails.tsx'
 import { submitApprovalDecision } from '../actions/runs/runTool.ts'
 import type { ToolRequest } from '../actions/store.ts'
@@ -57,6 +58,7 @@ export function ApprovalDialog({ approval, onClose }: Props) {
           {formatRequester(approval)} · {formatExpiry(secondsLeft)}
         </p>
         <ApprovalReason approval={approval} />
+        <RenewalNotice approval={approval} />
         {approval.plan.steps && !isClosed ? (
           <JobPlanEditor
             plan={approval.plan}

@@ -1,6 +1,7 @@
-import { RefreshCw, Users } from 'lucide-react'
+import { Users } from 'lucide-react'
 import { PasskeyButton } from '../../auth/second-factors/PasskeyApproval.tsx'
 import { ActionError } from '../ActionError.tsx'
+import { PlanChangeNotice } from '../PlanChangeNotice.tsx'
 import { MissingPassphrase } from './MissingPassphrase.tsx'
 import { PassphraseField } from './PassphraseField.tsx'
 import type { ConfirmationModel } from './useConfirmation.ts'
@@ -19,10 +20,7 @@ export function ConfirmationFields({ confirmation, disabled, takesFocus = false 
   return (
     <>
       {confirmation.isChanged && (
-        <div className="plan-requirement">
-          <RefreshCw size={15} />
-          <p role="alert">The plan has changed, so nothing has run. Review it and confirm again.</p>
-        </div>
+        <PlanChangeNotice text="The plan has changed, so nothing has run. Review it and confirm again." />
       )}
       {confirmation.needsSecondUser && (
         <div className="plan-requirement">

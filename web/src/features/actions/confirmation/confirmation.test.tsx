@@ -192,3 +192,25 @@ it('checks a missing privilege again, and keeps the form’s values', async () =
   await waitFor(() => expect(button('Migrate guests').disabled).toBe(false))
   expect(screen.getByLabelText('Delete snapshots')).toHaveProperty('checked', true)
 })
+
+it('opens a confirmation again with what has changed and the new plan', async () => {
+  const detail = 'The plan has changed, so nothing has run. The action now also affects db (102).'
+  const dryRun = (seen: string, summary: string) =>
+    planned({ verdict: 'NEEDS_HUMAN', seen, plan: buildPlan({ summary }) })
+  const requests = await open(openConfirmation, {
+    [EXECUTE]: [
+      dryRun('old', 'Stop 1 guest.'),
+      { status: 409, body: { code: 'DENY_STATE', detail, cause: 'targetsChanged' } },
+      dryRun('new', 'Stop 2 guests.'),
+      completed,
+    ],
+  })
+  await press(SUBMIT)
+
+  expect((await screen.findByRole('alert')).textContent).toBe(detail)
+  expect(screen.getByText('Stop 2 guests.')).toBeTruthy()
+  expect(getRuns()).toEqual([])
+  await press(SUBMIT)
+  await waitFor(() => expect(getRuns()).toMatchObject([{ outcome: 'completed' }]))
+  expect(requests(EXECUTE).at(-1)).toMatchObject({ seen: 'new' })
+})

@@ -7,6 +7,7 @@ import { ActionError } from '../ActionError.tsx'
 import { ConfirmationFields } from '../confirmation/ConfirmationFields.tsx'
 import { useConfirmation } from '../confirmation/useConfirmation.ts'
 import { formatToolName } from '../formatTool.ts'
+import { PlanChangeNotice } from '../PlanChangeNotice.tsx'
 import { PlanDetails } from '../PlanDetails.tsx'
 import { planConfirmation } from '../runs/planConfirmation.ts'
 import { runConfirmedTool } from '../runs/runTool.ts'
@@ -73,6 +74,7 @@ export function ConfirmationDialog({
           }
         }}
       >
+        {dialog.changeNotice && <PlanChangeNotice text={dialog.changeNotice} />}
         {renderPlan?.(plan) ?? <PlanDetails plan={plan} title={title} expanded={confirmation.isChanged} />}
         <ConfirmationFields confirmation={confirmation} disabled={isBlocked} takesFocus={!plan.steps} />
         <ActionError error={confirmation.error} />

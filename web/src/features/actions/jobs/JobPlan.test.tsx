@@ -90,3 +90,10 @@ it('writes out the invisible characters of an argument', () => {
   show(buildJobPlan([buildStep('Update dns.', { arguments: '{"description":"a\\u202Eb\\nc"}' })]))
   expect(getFact('Description')).toBe('a\\u{202E}b\\nc')
 })
+
+it('shows a warning of several steps once, and marks those steps in the overview', () => {
+  const warningDetails = [{ ...buildWarning('Steps 1 and 3: Changes are lost.', 'dataLoss'), steps: [1, 3] }]
+  show({ ...buildJobPlan(['A.', 'B.', 'C.'].map((summary) => buildStep(summary))), warningDetails })
+  expect(screen.getByText('Steps 1 and 3: Changes are lost.').closest('details')).toBeNull()
+  expect(screen.getByText('Can lose data in steps 1 and 3')).toBeTruthy()
+})

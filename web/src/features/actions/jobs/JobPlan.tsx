@@ -28,7 +28,7 @@ const isNote = ({ severity }: ShownWarning) => severity === 'note'
 
 const isDataLoss = ({ severity }: ShownWarning) => severity === 'dataLoss'
 
-/** The warnings of the plan that none of its steps shows. */
+/** The warnings of the plan that none of its steps shows, such as those that several steps share. */
 function getOwnWarnings({ warningDetails, steps }: ShownPlan): readonly ShownWarning[] {
   const stepTexts = new Set(steps?.flatMap(({ warnings }) => warnings.map(({ text }) => text)))
   return warningDetails.filter(({ step, text }) => !step && !stepTexts.has(text))
@@ -65,7 +65,10 @@ export function JobPlan({
 }: Props) {
   const steps = listSteps(plan)
   const ownWarnings = getOwnWarnings(plan)
-  const dataLossSteps = steps.filter(({ warnings }) => warnings.some(isDataLoss)).map(({ number }) => number)
+  const sharedLosses = ownWarnings.filter(isDataLoss).flatMap((warning) => warning.steps ?? [])
+  const dataLossSteps = steps
+    .filter(({ number, warnings }) => warnings.some(isDataLoss) || sharedLosses.includes(number))
+    .map(({ number }) => number)
   const passphraseSteps = steps.filter(({ tier }) => tier === 'orange').map(({ number }) => number)
   const repeatsTitle = title !== undefined && plan.summary.startsWith(`${title.replace(/\?$/, '')},`)
   return (
