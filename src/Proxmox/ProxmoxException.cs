@@ -34,6 +34,11 @@ public enum ProxmoxFailure
 public sealed partial class ProxmoxException(ProxmoxFailure kind, string message, Exception? inner = null)
     : Exception(message, inner)
 {
+    /// <summary>The cause and the next step if <see cref="IsAgentCommandDisabled"/>.</summary>
+    public const string AgentCommandDisabled =
+        "The VM's guest agent does not allow commands. Allow guest-exec and guest-exec-status in "
+        + "/etc/sysconfig/qemu-ga in the VM, and restart qemu-guest-agent.";
+
     public ProxmoxFailure Kind { get; } = kind;
 
     /// <summary>Whether repeating a read that failed this way can succeed.</summary>
@@ -83,6 +88,13 @@ public sealed partial class ProxmoxException(ProxmoxFailure kind, string message
             : [];
 
     private static readonly IReadOnlyDictionary<string, string> EmptyErrors = new Dictionary<string, string>();
+
+    /// <summary>Whether a guest agent has answered, and refused the request.</summary>
+    public bool IsAgentError => Reason?.StartsWith("Agent error:", StringComparison.Ordinal) is true;
+
+    /// <summary>Whether the agent's configuration forbids the request, as RHEL does for guest-exec.</summary>
+    public bool IsAgentCommandDisabled =>
+        IsAgentError && Reason!.Contains("has been disabled", StringComparison.Ordinal);
 
     public override string ToString() =>
         Diagnostic == Message ? base.ToString() : $"{Diagnostic}{Environment.NewLine}{base.ToString()}";

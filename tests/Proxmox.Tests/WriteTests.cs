@@ -81,6 +81,18 @@ public sealed class WriteTests
     }
 
     [Theory]
+    [InlineData("""{"paths":[{"path":"/","trimmed":1},{"path":"/efi","error":"trim not supported"}]}""", "")]
+    [InlineData("""{"paths":[{"path":"/","error":"failed to trim: I/O error"}]}""", "/: failed to trim: I/O error")]
+    [InlineData("""{"error":{"class":"CommandNotFound","desc":"has been disabled"}}""", "has been disabled")]
+    public async Task A_trim_returns_the_errors_in_the_agents_result(string result, string expected)
+    {
+        await using var server = ScriptedServer.Responding("""{"data":{"result":""" + result + "}}");
+        using var client = Clients.Create(server);
+
+        Assert.Equal(expected, string.Concat(await client.TrimGuestAsync("pve1", 100, Cancellation)));
+    }
+
+    [Theory]
     [InlineData("")]
     [InlineData(".")]
     [InlineData("..")]

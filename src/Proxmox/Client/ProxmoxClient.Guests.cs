@@ -213,12 +213,21 @@ public sealed partial class ProxmoxClient
     {
         ArgumentOutOfRangeException.ThrowIfZero(command.Count);
         var encoded = GuestAgentText.Encode(command, input);
-        var response = await WriteAsync(
-            HttpMethod.Post,
-            GuestPath("/agent/exec", node, GuestType.Qemu, vmid),
-            new Form().Add("command", encoded.Command).Add("input-data", encoded.Input),
-            cancellationToken
-        );
+        JsonElement response;
+        try
+        {
+            response = await WriteAsync(
+                HttpMethod.Post,
+                GuestPath("/agent/exec", node, GuestType.Qemu, vmid),
+                new Form().Add("command", encoded.Command).Add("input-data", encoded.Input),
+                cancellationToken
+            );
+        }
+        catch (ProxmoxException e) when (e.IsAgentCommandDisabled)
+        {
+            throw e.Wrap(e.Kind, ProxmoxException.AgentCommandDisabled, e.Diagnostic);
+        }
+
         return
             response.ValueKind == JsonValueKind.Object
             && response.TryGetProperty("pid", out var pid)
@@ -228,6 +237,31 @@ public sealed partial class ProxmoxClient
                 ProxmoxFailure.OutcomeUnknown,
                 $"VM {vmid} accepted the command but returned no process ID."
             );
+    }
+
+    /// <summary>Trims the file systems of a VM through the guest agent, and returns the errors.</summary>
+    /// <remarks>
+    /// Needs VM.GuestAgent.FileSystemMgmt or VM.GuestAgent.Unrestricted, or VM.Monitor before Proxmox VE 9. The call
+    /// answers only when the trim has ended, and returns the agent's own error as a result.
+    /// </remarks>
+    public async Task<IReadOnlyList<string>> TrimGuestAsync(string node, int vmid, CancellationToken cancellationToken)
+    {
+        var path = GuestPath("/agent/fstrim", node, GuestType.Qemu, vmid);
+        var response = await WriteAsync(HttpMethod.Post, path, new Form(), cancellationToken);
+        var trim = Deserialize(response, json.AgentResponseAgentTrim, HttpMethod.Post, path).Result;
+        if (trim.Error is { } error)
+        {
+            return [error.Desc ?? "the agent gave no reason"];
+        }
+
+        // As for "fstrim --all", it is no error if a file system cannot be trimmed at all.
+        return
+        [
+            .. from fileSystem in trim.Paths ?? []
+            where fileSystem.Error is not (null or "trim not supported")
+            where !fileSystem.Error!.EndsWith("Read-only file system", StringComparison.Ordinal)
+            select $"{fileSystem.Path}: {fileSystem.Error}",
+        ];
     }
 
     /// <summary>Returns the status of a command, with its output decoded as UTF-8.</summary>

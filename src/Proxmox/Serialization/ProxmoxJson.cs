@@ -20,6 +20,7 @@ internal sealed record AgentResponse<T>
 }
 
 [JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata)]
+[JsonSerializable(typeof(AgentResponse<AgentTrim>))]
 [JsonSerializable(typeof(Envelope<AgentResponse<GuestOs>>))]
 [JsonSerializable(typeof(Envelope<AgentResponse<IReadOnlyList<GuestFileSystem>>>))]
 [JsonSerializable(typeof(Envelope<AgentResponse<IReadOnlyList<GuestInterface>>>))]

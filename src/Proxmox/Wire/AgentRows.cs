@@ -68,6 +68,13 @@ public sealed record GuestFileSystem
     public long? UsedBytes { get; init; }
 }
 
+/// <summary>The result of a trim: one row for each file system, or the agent's error.</summary>
+internal sealed record AgentTrim(IReadOnlyList<AgentTrimmedPath>? Paths = null, AgentError? Error = null);
+
+internal sealed record AgentTrimmedPath(string? Path = null, string? Error = null);
+
+internal sealed record AgentError(string? Desc = null);
+
 /// <summary>The status of a command run by the guest agent.</summary>
 public sealed record AgentExecution
 {

@@ -237,6 +237,7 @@ internal static class EndpointCallSequence
             Post(guestPath + "/status/resume"),
             Post(guestPath + "/status/reset"),
             Post("/nodes/pve2/qemu/102/agent/ping"),
+            Post("/nodes/pve2/qemu/102/agent/fstrim"),
             Post("/nodes/pve2/qemu/102/agent/exec", ("command", "uptime")),
             Get("/nodes/pve2/qemu/102/agent/exec-status?pid=<pid>"),
             Post("/nodes/pve3/qemu", ("vmid", "300"), ("name", "fresh"), ("memory", "512"), ("scsi0", "local-lvm:4")),

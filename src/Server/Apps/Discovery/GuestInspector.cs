@@ -89,6 +89,7 @@ internal sealed class GuestInspector(GuestAppShell shell, ContainerBatchRunner b
             ProxmoxException failure when Mentions(failure, "guest agent configured") => NoAgent,
             ProxmoxException failure when Mentions(failure, "agent is not running") =>
                 "The QEMU guest agent is not running. Install and start qemu-guest-agent in the VM.",
+            ProxmoxException { IsAgentCommandDisabled: true } => ProxmoxException.AgentCommandDisabled,
             ProxmoxException { Kind: ProxmoxFailure.ServerError } =>
                 "The guest agent could not run the command. Check that the VM has sh, and that its agent allows guest-exec.",
             ProxmoxException or ObjectDisposedException or OperationCanceledException =>

@@ -126,6 +126,10 @@ internal sealed class GuestSpaceReader(GuestAppShell shell, TargetResolver resol
                 denial.Commands
             );
         }
+        catch (ProxmoxException e) when (e.IsAgentCommandDisabled)
+        {
+            throw new WrongStateException($"Cannot read {handle.Guest.DisplayName}. {e.Message}");
+        }
         catch (ProxmoxException e) when (e.Kind is ProxmoxFailure.ServerError)
         {
             throw new WrongStateException(

@@ -22,14 +22,17 @@ internal sealed class GuestTrimmer(
     TargetResolver resolver,
     NodeShellService shellService,
     GuestCommandRunner commands,
-    ProtectionReader protection
+    ProtectionReader protection,
+    TimeProvider time
 )
 {
     private const int MaxParallelReads = 4;
     private const int PartlyTrimmed = 64;
+    private const string NotAllTrimmed = "Some file systems were not trimmed";
 
     [Limit("Time to trim one guest")]
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(30);
+    private static readonly TimeSpan PingInterval = TimeSpan.FromSeconds(10);
 
     public async Task<List<TrimCandidate>> FindAsync(
         LiveCluster cluster,
@@ -75,9 +78,7 @@ internal sealed class GuestTrimmer(
         await TargetResolver.RequireUnlockedAsync(handle, cancellationToken);
         if (handle.Guest.Type is GuestType.Vm)
         {
-            var inVm = await commands.RunAsync(handle, ["fstrim", "--all", "--verbose"], Timeout, cancellationToken);
-            var failure = inVm.ExitCode is PartlyTrimmed ? "Some file systems were not trimmed" : "fstrim failed";
-            return inVm.ExitCode is 0 ? null : $"{failure}: {NodeShellService.Tail(inVm.Errors.Trim())}";
+            return await TrimVmAsync(handle, cancellationToken);
         }
 
         // An interrupted command would leave the container locked.
@@ -91,6 +92,63 @@ internal sealed class GuestTrimmer(
             result.ExitCode is not 0 || (result.Output + result.Errors).Contains("fstrim: ", StringComparison.Ordinal);
         var output = NodeShellService.Tail((result.Output + result.Errors).Trim());
         return hasFailed ? $"pct fstrim failed: {output}{NodeSetupCommand.GetAdvice(handle.Guest.Node, result)}" : null;
+    }
+
+    /// <summary>A command comes first, because Jarvis can follow it for longer than one request lasts.</summary>
+    private async Task<string?> TrimVmAsync(GuestHandle handle, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var result = await commands.RunAsync(handle, ["fstrim", "--all", "--verbose"], Timeout, cancellationToken);
+            var failure = result.ExitCode is PartlyTrimmed ? NotAllTrimmed : "fstrim failed";
+            return result.ExitCode is 0 ? null : $"{failure}: {NodeShellService.Tail(result.Errors.Trim())}";
+        }
+        catch (ProxmoxException e) when (e.IsAgentError)
+        {
+            // RHEL and its derivatives forbid guest-exec, but allow the agent's own trim.
+            var errors = await TrimWithAgentAsync(handle, cancellationToken);
+            return errors.Count == 0 ? null : $"{NotAllTrimmed}: {NodeShellService.Tail(string.Join("; ", errors))}";
+        }
+    }
+
+    private async Task<IReadOnlyList<string>> TrimWithAgentAsync(
+        GuestHandle handle,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return await handle.Client.TrimGuestAsync(handle.Guest.Node, handle.Vmid, cancellationToken);
+        }
+        catch (ProxmoxException e) when (e.Kind is ProxmoxFailure.OutcomeUnknown)
+        {
+            // The trim outlasts the request, and the agent is silent until it ends. A second trim has little left to do.
+            var startedAt = time.GetTimestamp();
+            while (!await AnswersAsync(handle, cancellationToken))
+            {
+                if (time.GetElapsedTime(startedAt) > Timeout)
+                {
+                    throw;
+                }
+
+                await Task.Delay(PingInterval, time, cancellationToken);
+            }
+
+            return await handle.Client.TrimGuestAsync(handle.Guest.Node, handle.Vmid, cancellationToken);
+        }
+    }
+
+    private static async Task<bool> AnswersAsync(GuestHandle handle, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await handle.Client.PingAgentAsync(handle.Guest.Node, handle.Vmid, cancellationToken);
+            return true;
+        }
+        catch (ProxmoxException)
+        {
+            return false;
+        }
     }
 
     private static string? FindVmObstacle(

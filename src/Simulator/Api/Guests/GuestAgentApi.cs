@@ -98,6 +98,23 @@ internal static class GuestAgentApi
         });
     }
 
+    public static void Trim(ApiCall call, Utf8JsonWriter json)
+    {
+        var systems = call.Cluster.Agent.Trim(call.Guest);
+        WriteResult(json, () =>
+        {
+            json.WriteStartObject();
+            json.WritePropertyName("paths"u8);
+            json.WriteObjectArray(systems, fs =>
+            {
+                json.WriteString("path"u8, fs.MountPoint);
+                json.WriteNumber("trimmed"u8, fs.Total - fs.Used);
+                json.WriteNumber("minimum"u8, 0);
+            });
+            json.WriteEndObject();
+        });
+    }
+
     public static void Exec(ApiCall call, Utf8JsonWriter json)
     {
         // Version 7 takes a string list, so it splits a single value.

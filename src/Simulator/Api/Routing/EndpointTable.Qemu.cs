@@ -141,6 +141,12 @@ internal static partial class EndpointTable
             Get("/nodes/{node}/qemu/{vmid}/agent/get-host-name", AgentAudit, "", GuestAgentApi.HostName),
             Post("/nodes/{node}/qemu/{vmid}/agent/ping", AgentAudit, "", GuestAgentApi.Ping),
             Post(
+                "/nodes/{node}/qemu/{vmid}/agent/fstrim",
+                "/vms/{vmid} VM.GuestAgent.FileSystemMgmt|VM.GuestAgent.Unrestricted",
+                "",
+                GuestAgentApi.Trim
+            ),
+            Post(
                 "/nodes/{node}/qemu/{vmid}/agent/exec",
                 "/vms/{vmid} VM.GuestAgent.Unrestricted",
                 "command:array input-data?",

@@ -135,10 +135,23 @@ internal sealed class GuestAgentService(VirtualCluster cluster)
     public IReadOnlyList<GuestFileSystem> GetGuestFileSystems(VirtualGuest guest) =>
         new GuestDiskSpace(cluster, guest).GetFileSystems();
 
+    /// <summary>Trims the guest's file systems and returns them.</summary>
+    public IReadOnlyList<GuestFileSystem> Trim(VirtualGuest guest)
+    {
+        Ping(guest);
+        new GuestDiskSpace(cluster, guest).Trim();
+        return GetGuestFileSystems(guest);
+    }
+
     /// <summary>Runs a command in the guest and returns the process ID with which its result can be queried.</summary>
     public int Exec(VirtualGuest guest, IReadOnlyList<string> command, string input = "")
     {
         Ping(guest);
+        if (cluster.Faults.OfKind("guest-exec-disabled").Any(f => FaultKind.FindGuest(cluster, f.Target) == guest))
+        {
+            throw PveException.Failed("Agent error: Command guest-exec has been disabled: the command is not allowed");
+        }
+
         // Proxmox sends a truncated message for such a command, and the agent keeps waiting for the rest.
         if (command.Sum(argument => argument.Count(character => !char.IsAscii(character))) > 1)
         {

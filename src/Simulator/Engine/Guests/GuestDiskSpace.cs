@@ -137,7 +137,7 @@ internal sealed class GuestDiskSpace(VirtualCluster cluster, VirtualGuest guest)
         return string.Concat(lines) + Invariant($"{fileSystem.Used / 1024}\t.\n");
     }
 
-    private string Trim()
+    public string Trim()
     {
         foreach (var disk in _disks.Where(disk => !disk.IsHostPath && disk.HasOption("discard=on")))
         {

@@ -211,3 +211,12 @@
   cause: "The volume name {volume} does not have the form that its storage expects."
   nextStep: "Correct it in the guest's configuration. `pvesm list` shows the valid names on a storage."
   sample: 'TASK ERROR: unable to parse volume ID ''vm-100-disk-0'''
+
+- id: guest-agent-command-disabled
+  pattern: '[Cc]ommand (?<request>guest-[a-z-]+) has been disabled'
+  appliesTo: [task]
+  specificity: 80
+  title: Guest agent forbids the command
+  cause: "The configuration of the VM's guest agent forbids {request}. RHEL, Rocky Linux and AlmaLinux forbid some commands by default."
+  nextStep: "Allow {request} in /etc/sysconfig/qemu-ga in the VM, and restart qemu-guest-agent."
+  sample: 'TASK ERROR: Agent error: Command guest-exec has been disabled: the command is not allowed'

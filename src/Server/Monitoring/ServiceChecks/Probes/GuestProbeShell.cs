@@ -44,6 +44,7 @@ internal sealed class GuestProbeShell(TargetResolver resolver, GuestCommandRunne
         {
             ProxmoxException { Kind: ProxmoxFailure.Forbidden } =>
                 "The API token lacks VM.GuestAgent.Unrestricted (VM.Monitor before Proxmox VE 9). See docs/guide/privileges.md.",
+            ProxmoxException { IsAgentCommandDisabled: true } => ProxmoxException.AgentCommandDisabled,
             ProxmoxException { Kind: ProxmoxFailure.ServerError } =>
                 "The guest agent could not run the command. Check that the agent is running and the program is installed.",
             ProxmoxException or InvalidOperationException => "The Proxmox API is unavailable.",
