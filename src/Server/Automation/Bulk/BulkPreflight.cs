@@ -61,12 +61,12 @@ internal static class BulkPreflight
                 catch (ProxmoxException e)
                 {
                     check.Warnings.Add(
-                        $"Could not check {handle.DisplayName} in advance: {e.Reason ?? e.Kind.ToString()}"
+                        $"Could not check {handle.Guest.DisplayName} in advance: {e.Reason ?? e.Kind.ToString()}"
                     );
                 }
                 catch (OperationCanceledException) when (!token.IsCancellationRequested)
                 {
-                    check.Warnings.Add($"Could not check {handle.DisplayName} in time.");
+                    check.Warnings.Add($"Could not check {handle.Guest.DisplayName} in time.");
                 }
             }
         );
@@ -102,7 +102,11 @@ internal static class BulkPreflight
                 )
                 {
                     check.IsSuspended = true;
-                    check.Warnings.Add($"Proxmox will suspend {handle.DisplayName} during its backup: {reason}.");
+                    check.Warnings.Add(
+                        PlanWarning.Downtime(
+                            $"Proxmox will suspend {handle.Guest.DisplayName} during its backup: {reason}."
+                        )
+                    );
                 }
 
                 BackupPreflight.RequireRoomInRetention(

@@ -90,7 +90,8 @@ internal sealed class BulkTools(
         "{action=backup}back up {guests}"
     )]
     [Traits(ToolTraits.PublicPlan)]
-    public async Task<BulkReport> BulkGuestsAsync(
+    [ReportsTargets]
+    public async Task BulkGuestsAsync(
         BulkAction action,
         GuestSelector selector,
         ToolRun run,
@@ -105,59 +106,41 @@ internal sealed class BulkTools(
         var (liveCluster, selected) = SelectGuests(resolver, selector, order, cluster);
         var guests = selected.Where(g => approvedIds.Contains(PlanText.FormatNumber(g.Vmid))).ToList();
         var snapshotName = $"bulk-{Timestamps.FormatForName(time.GetUtcNow())}";
-        var results = new BulkStep[guests.Count];
         var startedCount = 0;
-        var queues = guests.Index().GroupBy(entry => RunsOnAllNodes(action, stopAtFailure) ? entry.Item.Node : "");
+        run.Expect(GetPastVerb(action), "guest", guests.Select(guest => guest.DisplayName));
+        run.RecordExclusions(selected);
+        foreach (var guest in selected.Except(guests).Where(guest => IsInRequestedState(action, guest)))
+        {
+            run.Record(TargetResult.NothingToDo(guest.DisplayName, $"already {GetResultingState(action)}"));
+        }
+
+        var queues = guests.GroupBy(guest => RunsOnAllNodes(action, stopAtFailure) ? guest.Node : "");
         await Task.WhenAll(queues.Select(RunInSequenceAsync));
-        var steps = results.ToList();
 
-        // A caller that confirmed in advance has not seen the plan, so the report repeats what it skipped.
-        foreach (var guest in selected.Except(guests))
+        async Task RunInSequenceAsync(IEnumerable<GuestView> queue)
         {
-            if (run.Plan?.WarningDetails.FirstOrDefault(w => w.Skipped?.Vmid == guest.Vmid)?.Skipped is { } skipped)
+            foreach (var guest in queue)
             {
-                steps.Add(new(guest.Vmid, guest.Name, BulkStep.Skipped, skipped.Reason));
+                var result = await run.RunTargetAsync(guest.DisplayName, () => RunAsync(guest));
+                if (stopAtFailure && result.Outcome is not TargetOutcome.Done)
+                {
+                    return;
+                }
             }
         }
 
-        var report = new BulkReport(steps);
-        BulkStep.ThrowIfUnsuccessful([.. steps.Select(s => s.Outcome)], report.Describe());
-        return report;
-
-        async Task RunInSequenceAsync(IEnumerable<(int Index, GuestView Guest)> queue)
-        {
-            var skip = false;
-            foreach (var (index, guest) in queue)
-            {
-                results[index] = skip ? new(guest.Vmid, guest.Name, BulkStep.Skipped, null) : await RunAsync(guest);
-                skip |= stopAtFailure && results[index].Outcome is BulkStep.Failed or BulkStep.Unknown;
-            }
-        }
-
-        async Task<BulkStep> RunAsync(GuestView guest)
+        async Task<TargetResult> RunAsync(GuestView guest)
         {
             var number = Interlocked.Increment(ref startedCount);
             run.BeginItem($"{GetActivity(action)} {guest.Name}", number - 1, guests.Count);
-            try
-            {
-                var handle = resolver.CreateHandle(liveCluster, guest);
-                var taskReport = await lockWaiter.RunAsync(
-                    handle,
-                    run,
-                    () => ApplyAsync(action, handle, snapshotName, run, cancellationToken),
-                    cancellationToken
-                );
-                return new(guest.Vmid, guest.Name, BulkStep.Done, taskReport.Upid);
-            }
-            catch (OutcomeUnknownException e)
-            {
-                return new(guest.Vmid, guest.Name, BulkStep.Unknown, e.Message);
-            }
-            catch (Exception e)
-                when (e is TaskFailedException or WrongStateException or ProxmoxException or InvalidOperationException)
-            {
-                return new(guest.Vmid, guest.Name, BulkStep.Failed, e.Message);
-            }
+            var handle = resolver.CreateHandle(liveCluster, guest);
+            await lockWaiter.RunAsync(
+                handle,
+                run,
+                () => ApplyAsync(action, handle, snapshotName, run, cancellationToken),
+                cancellationToken
+            );
+            return TargetResult.Done(guest.DisplayName, action is BulkAction.Snapshot ? snapshotName : null);
         }
     }
 
@@ -191,6 +174,11 @@ internal sealed class BulkTools(
             ? await FindPausedAsync(liveCluster, eligible, cancellationToken)
             : [];
         var planned = eligible.Except(paused).ToList();
+        if (matching.Count > 0 && matching.TrueForAll(guest => IsInRequestedState(action, guest)))
+        {
+            throw StateErrors.AlreadyDone($"All matching guests are already {GetResultingState(action)}.");
+        }
+
         if (planned.Count == 0)
         {
             throw new WrongStateException(
@@ -239,9 +227,6 @@ internal sealed class BulkTools(
         };
         await privileges.RequireOnGuestsAsync(liveCluster, "bulk_guests", planned, privilege, cancellationToken);
         var suspended = checks.Where(c => c.IsSuspended).Select(c => c.Guest.Vmid).ToHashSet();
-        var haManaged =
-            action is BulkAction.Shutdown ? planned.Where(g => g.HaState is not (null or "ignored")).ToList() : [];
-        var containers = planned.FindAll(g => g.Type is GuestType.Container);
         return new()
         {
             Summary =
@@ -271,28 +256,11 @@ internal sealed class BulkTools(
             Excludes = [.. excluded.Select(g => g.Vmid)],
             WarningDetails =
             [
-                .. action is BulkAction.Restart && containers.Count > 0
-                    ? (PlanWarning[])
-                        [
-                            PlanWarning.DataLoss(
-                                $"Proxmox kills containers that have not shut down after {Durations.FormatSeconds(ShutdownTimeout)}, and "
-                                    + $"their unsaved data is lost: {FormatGuestList(containers, g => PlanText.FormatNumber(g.Vmid))}."
-                            ),
-                        ]
-                    : [],
+                .. planned.SelectMany(guest => DescribeInterruption(action, guest)),
                 .. skipped.Select(c => PlanWarning.Skip(c.Guest.Vmid, c.Guest.DisplayName, c.Refusal!, c.RefusalCause)),
                 .. checks.Where(c => c.Refusal is null).SelectMany(c => c.Warnings),
                 .. action is BulkAction.Backup ? DescribeBackupSpace(liveCluster, planned) : [],
                 .. OutlineBulkGuests(action).Warnings,
-                .. haManaged.Count > 0
-                    ? (PlanWarning[])
-                        [
-                            PlanWarning.DataLoss(
-                                $"HA WILL FORCE STOP these guests if they have not shut down after {Durations.FormatSeconds(ShutdownTimeout)}, "
-                                    + $"even though no force stop was requested: {FormatGuestList(haManaged, g => g.HaState!)}."
-                            ),
-                        ]
-                    : [],
                 .. excluded.Count > 0
                     ? (PlanWarning[])
                         [
@@ -318,6 +286,37 @@ internal sealed class BulkTools(
 
         string DescribeState(GuestView guest) =>
             paused.Contains(guest) ? "paused" : guest.Status.ToString().ToLowerInvariant();
+    }
+
+    private static IEnumerable<PlanWarning> DescribeInterruption(BulkAction action, GuestView guest)
+    {
+        var timeout = Durations.FormatSeconds(ShutdownTimeout);
+        if (action is BulkAction.Restart)
+        {
+            yield return PlanWarning.Downtime($"{guest.DisplayName} is unavailable while it reboots.");
+        }
+
+        if (action is BulkAction.Restart && guest.Type is GuestType.Container)
+        {
+            yield return PlanWarning.DataLoss(
+                $"Proxmox kills {guest.DisplayName} if it has not shut down after {timeout}, and unsaved data is lost."
+            ) with
+            {
+                Plural =
+                    $"Proxmox kills containers that have not shut down after {timeout}, and their unsaved data is lost: {{0}}.",
+            };
+        }
+
+        if (action is BulkAction.Shutdown && guest.HaState is not (null or "ignored"))
+        {
+            yield return PlanWarning.DataLoss(
+                $"HA WILL FORCE STOP {guest.DisplayName} if it has not shut down after {timeout}, even though no force stop was requested."
+            ) with
+            {
+                Plural =
+                    $"HA WILL FORCE STOP these guests if they have not shut down after {timeout}, even though no force stop was requested: {{0}}.",
+            };
+        }
     }
 
     private IEnumerable<PlanWarning> DescribeBackupSpace(LiveCluster cluster, List<GuestView> guests) =>
@@ -442,6 +441,15 @@ internal sealed class BulkTools(
             _ => guest.Status is not GuestStatus.Unknown,
         };
 
+    private static bool IsInRequestedState(BulkAction action, GuestView guest) =>
+        !guest.Template
+        && action switch
+        {
+            BulkAction.Start => guest.Status is GuestStatus.Running,
+            BulkAction.Shutdown or BulkAction.Stop => guest.Status is GuestStatus.Stopped,
+            _ => false,
+        };
+
     private static bool IsHibernated(GuestView guest) =>
         guest is { Status: GuestStatus.Suspended, Lock: PowerTransition.HibernationLock };
 
@@ -468,6 +476,17 @@ internal sealed class BulkTools(
             BulkAction.Restart => "Reboot",
             BulkAction.Backup => "Back up",
             _ => "Create a snapshot of",
+        };
+
+    private static string GetPastVerb(BulkAction action) =>
+        action switch
+        {
+            BulkAction.Start => "Started",
+            BulkAction.Shutdown => "Shut down",
+            BulkAction.Stop => "Stopped",
+            BulkAction.Restart => "Rebooted",
+            BulkAction.Backup => "Backed up",
+            _ => "Created snapshots of",
         };
 
     private static string? GetResultingState(BulkAction action) =>

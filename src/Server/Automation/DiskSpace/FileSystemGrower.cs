@@ -46,7 +46,7 @@ internal sealed class FileSystemGrower(
         List<Change> changes = [.. diskPlan?.Changes ?? []];
         changes.AddRange(
             from number in steps.Partitions
-            select new Change($"partition {number}", null, $"extended to the end of {layout.Disk!.Name}")
+            select new Change($"Partition {number}", null, $"extended to the end of {layout.Disk!.Name}")
             {
                 IsUntrusted = true,
             }
@@ -54,7 +54,7 @@ internal sealed class FileSystemGrower(
         if (layout.Volume is { } volume)
         {
             changes.Add(
-                new("logical volume", null, $"{volume.Group}/{volume.Name} grows by {Sizes.Format(steps.AddedBytes)}")
+                new("Logical volume", null, $"{volume.Group}/{volume.Name} grows by {Sizes.Format(steps.AddedBytes)}")
                 {
                     IsUntrusted = true,
                 }
@@ -95,17 +95,38 @@ internal sealed class FileSystemGrower(
     )
     {
         var (steps, slot) = await PrepareAsync(handle, mountPoint, addGib, cancellationToken);
-        var subject = Describe(handle, mountPoint);
-        var retry = slot is null ? "" : $" {slot} has already grown, so add 0 GiB to use that space.";
         if (slot is not null)
         {
             await resizer.GrowAsync(handle, slot, steps.DiskGib, run, cancellationToken);
-            if (!await WaitForDiskAsync(handle, mountPoint, steps.Layout.Disk!, cancellationToken))
-            {
-                throw new TaskFailedException(
-                    $"{handle.Guest.DisplayName} does not see the new size of its disk. Reboot the VM.{retry}"
-                );
-            }
+        }
+
+        try
+        {
+            return (slot, await GrowInGuestAsync(handle, mountPoint, steps, slot, run, cancellationToken));
+        }
+        catch (Exception) when (slot is not null)
+        {
+            DiskResizer.RecordFileSystemFailure(run, slot);
+            throw;
+        }
+    }
+
+    private async Task<long?> GrowInGuestAsync(
+        GuestHandle handle,
+        string mountPoint,
+        GrowthSteps steps,
+        string? slot,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var subject = Describe(handle, mountPoint);
+        var retry = slot is null ? "" : $" {slot} has already grown, so add 0 GiB to use that space.";
+        if (slot is not null && !await WaitForDiskAsync(handle, mountPoint, steps.Layout.Disk!, cancellationToken))
+        {
+            throw new TaskFailedException(
+                $"{handle.Guest.DisplayName} does not see the new size of its disk. Reboot the VM.{retry}"
+            );
         }
 
         run.Progress($"Growing {subject}.");
@@ -127,7 +148,7 @@ internal sealed class FileSystemGrower(
             bytes = (await reader.ReadLayoutAsync(handle, mountPoint, token)).FileSystem?.Bytes;
             return CheckGained(subject, bytes, bytes - steps.Layout.FileSystem!.Bytes, steps.AddedBytes);
         });
-        return (slot, bytes);
+        return bytes;
     }
 
     public static Verification CheckGained(string subject, long? bytes, long? gained, long planned) =>

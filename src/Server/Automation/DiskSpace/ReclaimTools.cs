@@ -1,7 +1,6 @@
 using System.ComponentModel;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Automation.GuestUpdates.Parts;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Clusters.Tools;
@@ -11,8 +10,8 @@ using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Automation.DiskSpace;
 
-/// <summary>The outcome for each guest, and how much less the storage uses than before. That is null if it could not be read.</summary>
-public sealed record ReclaimReport([Unit(UnitKind.Bytes)] long? FreedBytes, IReadOnlyList<BulkStep> Guests);
+/// <summary>How much less the storage uses than before. Null if that could not be read.</summary>
+public sealed record ReclaimReport([Unit(UnitKind.Bytes)] long? FreedBytes);
 
 /// <summary>The tool that returns the space of deleted files to a thin storage.</summary>
 internal sealed class ReclaimTools(
@@ -49,6 +48,7 @@ internal sealed class ReclaimTools(
     [ReadBack("the storage's usage")]
     [Phrase("reclaim space on {storage}")]
     [Traits(ToolTraits.PublicPlan | ToolTraits.Slow)]
+    [ReportsTargets]
     public async Task<ReclaimReport> ReclaimSpaceAsync(
         [Target(Kind.Storage, Effect = Effect.Changes)] StorageId storage,
         ToolRun run,
@@ -64,18 +64,26 @@ internal sealed class ReclaimTools(
             .Targets.Where(target => target.State.Target.Kind is Kind.Guest)
             .ToDictionary(target => target.State.Target.Id, target => target.State.Target);
         var candidates = await trimmer.FindAsync(live, view, cancellationToken);
-        List<BulkStep> steps = [];
-        foreach (var (guest, obstacle, _) in candidates)
+        run.Expect("Trimmed", "guest", candidates.Select(candidate => candidate.Guest.DisplayName));
+        foreach (var (index, (guest, obstacle, _)) in candidates.Index())
         {
             cancellationToken.ThrowIfCancellationRequested();
-            if (obstacle is not null || !planned.TryGetValue(PlanText.FormatNumber(guest.Vmid), out var target))
+            var label = guest.DisplayName;
+            if (!planned.TryGetValue(PlanText.FormatNumber(guest.Vmid), out var target))
             {
-                steps.Add(new(guest.Vmid, guest.Name, BulkStep.Skipped, obstacle ?? "It was not in the plan."));
-                continue;
+                run.Record(TargetResult.Excluded(label, obstacle ?? "It was not in the plan."));
             }
-
-            run.Progress($"Trimming {guest.DisplayName}.", steps.Count / (double)candidates.Count);
-            steps.Add(await TrimAsync(resolver.CreateHandle(live, guest), target, run, cancellationToken));
+            else if (obstacle is not null)
+            {
+                run.Record(TargetResult.Skipped(label, obstacle));
+            }
+            else
+            {
+                run.Progress($"Trimming {label}.", index / (double)candidates.Count);
+                await run.RunTargetAsync(label, () =>
+                    TrimAsync(resolver.CreateHandle(live, guest), target, run, cancellationToken)
+                );
+            }
         }
 
         var freed = before - await ReadSettledAsync(client, view, cancellationToken);
@@ -86,15 +94,8 @@ internal sealed class ReclaimTools(
             > 0 => $"{view.Id} uses {Sizes.Format(freed)} less than before",
             _ => $"{view.Id} uses no less than before",
         };
-        var details = $"{new BulkReport(steps).Describe()} {result}.";
-        BulkStep.ThrowIfUnsuccessful([.. steps.Select(step => step.Outcome)], details);
-        if (!steps.Exists(step => step.Outcome is BulkStep.Done))
-        {
-            throw new TaskFailedException($"No guest was trimmed. {details}");
-        }
-
         run.Report(freed is null ? Verification.NotConfirmed(result) : Verification.Verified(result));
-        return new(freed is < 0 ? 0 : freed, steps);
+        return new(freed is < 0 ? 0 : freed);
     }
 
     private static async Task<long?> ReadUsedAsync(
@@ -139,29 +140,23 @@ internal sealed class ReclaimTools(
         return used;
     }
 
-    private async Task<BulkStep> TrimAsync(
+    private async Task<TargetResult> TrimAsync(
         GuestHandle handle,
         Target target,
         ToolRun run,
         CancellationToken cancellationToken
     )
     {
-        var guest = handle.Guest;
+        var label = handle.Guest.DisplayName;
         try
         {
             await run.RequireAllowedAsync([target], cancellationToken);
             var error = await trimmer.TrimAsync(handle, cancellationToken);
-            return new(guest.Vmid, guest.Name, error is null ? BulkStep.Done : BulkStep.Failed, error);
+            return error is null ? TargetResult.Done(label) : TargetResult.Failed(label, error);
         }
-        catch (Exception e) when (GuestAptRunner.IsCommandError(e))
+        catch (WrongStateException e)
         {
-            var outcome = e switch
-            {
-                WrongStateException => BulkStep.Skipped,
-                OutcomeUnknownException => BulkStep.Unknown,
-                _ => BulkStep.Failed,
-            };
-            return new(guest.Vmid, guest.Name, outcome, e.Message);
+            return TargetResult.Skipped(label, e.Message);
         }
     }
 

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
@@ -82,7 +83,23 @@ public sealed record GuestUpdate : IRunRecord
 
     internal string DescribeRestorePoint() => Snapshot is null ? $"backup {Backup}" : $"snapshot {Snapshot}";
 
-    internal string Describe() => $"{ResourceRef.FormatGuest(Name, Vmid)}: {Message}";
+    internal string GetDisplayName() => ResourceRef.FormatGuest(Name, Vmid);
+
+    internal string Describe() => $"{GetDisplayName()}: {Message}";
+
+    internal TargetResult ToResult()
+    {
+        var outcome = State switch
+        {
+            GuestUpdateState.Updated or GuestUpdateState.NotVerified => TargetOutcome.Done,
+            GuestUpdateState.UpToDate => TargetOutcome.NothingToDo,
+            GuestUpdateState.Skipped => TargetOutcome.Excluded,
+            GuestUpdateState.RolledBack => TargetOutcome.Undone,
+            GuestUpdateState.Blocked or GuestUpdateState.Failed => TargetOutcome.Failed,
+            _ => TargetOutcome.Unknown,
+        };
+        return new(GetDisplayName(), outcome, Message);
+    }
 
     /// <summary>Describes how far an update got before its run ended.</summary>
     internal GuestUpdate MarkInterrupted()

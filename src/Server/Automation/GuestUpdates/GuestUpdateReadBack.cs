@@ -1,5 +1,4 @@
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
 
@@ -8,17 +7,6 @@ internal static class GuestUpdateReadBack
 {
     public static void Report(ToolRun run, IReadOnlyList<GuestUpdate> updates)
     {
-        // The dashboard shows the read-back of a rollback in place of the report, so it must not hide a worse result.
-        if (updates.Any(update => update.State is GuestUpdateState.RolledBack))
-        {
-            foreach (var failed in updates.Where(u => u.State is GuestUpdateState.Failed or GuestUpdateState.Blocked))
-            {
-                var guest = ResourceRef.FormatGuest(failed.Name, failed.Vmid);
-                var result = failed.State is GuestUpdateState.Blocked ? "could not start" : "failed without a rollback";
-                run.Report(Verification.Contradicted($"the update of {guest} {result}"));
-            }
-        }
-
         foreach (var verification in updates.Select(ToVerification).OfType<Verification>())
         {
             run.Report(verification);
@@ -27,7 +15,7 @@ internal static class GuestUpdateReadBack
 
     private static Verification? ToVerification(GuestUpdate update)
     {
-        var guest = ResourceRef.FormatGuest(update.Name, update.Vmid);
+        var guest = update.GetDisplayName();
         return update.State switch
         {
             GuestUpdateState.Updated when update.Gap is { } gap => Verification.Unverifiable(

@@ -51,7 +51,8 @@ internal sealed class UpdateCheckTools(
     [Title("Check all guests for updates")]
     [Phrase("check all guests for updates")]
     [Traits(ToolTraits.PublicPlan | ToolTraits.Slow)]
-    public async Task<BulkReport> CheckAllGuestsAsync(
+    [ReportsTargets]
+    public async Task CheckAllGuestsAsync(
         ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
@@ -59,31 +60,30 @@ internal sealed class UpdateCheckTools(
     {
         var live = resolver.GetCluster(cluster).Cluster;
         var guests = GetRunningGuests(live);
-        var steps = new BulkStep[guests.Count];
+        run.Expect("Checked", "guest", guests.Select(guest => guest.DisplayName));
+        var hasChecked = false;
         var finished = 0;
         var progressLock = new Lock();
         await Parallel.ForEachAsync(
-            guests.Index(),
+            guests,
             new ParallelOptions { MaxDegreeOfParallelism = MaxParallelGuests, CancellationToken = cancellationToken },
             async (guest, token) =>
             {
-                steps[guest.Index] = await CheckAsync(resolver.CreateHandle(live, guest.Item), run, token);
+                var result = await CheckAsync(resolver.CreateHandle(live, guest), run, token);
+                run.Record(result);
                 lock (progressLock)
                 {
+                    hasChecked |= result.Outcome is TargetOutcome.Done;
                     finished++;
                     run.Step = $"Checked {finished} of {Plural.Format(guests.Count, "guest")}.";
                     run.Progress("", (double)finished / guests.Count);
                 }
             }
         );
-
-        // The Updates page shows each guest's error. A schedule would otherwise report one broken repository twice a day.
-        var report = new BulkReport(steps);
-        return Array.Exists(steps, step => step.Outcome is BulkStep.Done) || steps.Length == 0
-            ? report
-            : throw new TaskFailedException(
-                $"No guest could be checked. {report.Describe()} The Updates page has the reasons."
-            );
+        if (guests.Count > 0 && !hasChecked)
+        {
+            throw new TaskFailedException("No guest could be checked. The Updates page has the reasons.");
+        }
     }
 
     private static List<GuestView> GetRunningGuests(LiveCluster cluster) =>
@@ -93,7 +93,7 @@ internal sealed class UpdateCheckTools(
             ),
         ];
 
-    private async Task<BulkStep> CheckAsync(GuestHandle handle, ToolRun run, CancellationToken cancellationToken)
+    private async Task<TargetResult> CheckAsync(GuestHandle handle, ToolRun run, CancellationToken cancellationToken)
     {
         var guest = handle.Guest;
         try
@@ -110,7 +110,7 @@ internal sealed class UpdateCheckTools(
             var config = await handle.ReadConfigAsync(cancellationToken);
             if (config.Lock is { } lockName)
             {
-                return new(guest.Vmid, guest.Name, BulkStep.Skipped, $"It is locked ({lockName}).");
+                return TargetResult.Excluded(guest.DisplayName, $"It is locked ({lockName}).");
             }
 
             if (GuestUpdatePlanner.FindCommandObstacle(handle, config) is { } obstacle)
@@ -130,13 +130,17 @@ internal sealed class UpdateCheckTools(
                 await apt.CheckAsync(handle, system, run, cancellationToken),
                 system.OtherManager
             );
-            return new(guest.Vmid, guest.Name, BulkStep.Done, null);
+            return TargetResult.Done(guest.DisplayName);
         }
         catch (Exception e) when (GuestAptRunner.IsCommandError(e))
         {
             var reason = ShortText.Cut(run.Redact(e.Message), MaxReasonLength);
             cache.SaveError(handle.Cluster, guest.Vmid, reason);
-            return new(guest.Vmid, guest.Name, e is WrongStateException ? BulkStep.Skipped : BulkStep.Failed, reason);
+            return new(
+                guest.DisplayName,
+                e is WrongStateException ? TargetOutcome.Excluded : TargetOutcome.Failed,
+                reason
+            );
         }
     }
 

@@ -57,7 +57,8 @@ internal sealed class SnapshotRetentionTools(
     [ReadBack("each guest's snapshots")]
     [Phrase("create snapshots of {guests}")]
     [Traits(ToolTraits.PublicPlan | ToolTraits.EndsWithTask | ToolTraits.NotInRunbooks)]
-    public async Task<BulkReport> CreateScheduledSnapshotAsync(
+    [ReportsTargets]
+    public async Task CreateScheduledSnapshotAsync(
         ToolRun run,
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef? guest = null,
         GuestSelector? selector = null,
@@ -75,9 +76,9 @@ internal sealed class SnapshotRetentionTools(
             throw new WrongStateException("This action runs only from a schedule. Use “Create snapshot” instead.");
         }
 
-        return await ForEachGuestAsync(run, CreateAndPruneAsync, cancellationToken);
+        await ForEachGuestAsync(run, "Created snapshots of", CreateAndPruneAsync, cancellationToken);
 
-        async Task<string> CreateAndPruneAsync(GuestHandle handle)
+        async Task<string?> CreateAndPruneAsync(GuestHandle handle)
         {
             var view = handle.Guest;
             var key = handle.Cluster.Key;
@@ -120,7 +121,8 @@ internal sealed class SnapshotRetentionTools(
             }
 
             var own = await FindExistingAsync(handle, schedule.Id, cancellationToken);
-            return $"Created {snapshot}. {await DeleteAsync(handle, [.. own.SkipLast(count)], run, cancellationToken)}";
+            var deleted = await DeleteAsync(handle, [.. own.SkipLast(count)], run, cancellationToken);
+            return $"Created {snapshot}. {deleted}".TrimEnd();
         }
     }
 
@@ -146,7 +148,8 @@ internal sealed class SnapshotRetentionTools(
     [Title("Delete old safety snapshots")]
     [Phrase("delete old safety snapshots")]
     [Traits(ToolTraits.PublicPlan)]
-    public Task<BulkReport> ExpireSafetySnapshotsAsync(
+    [ReportsTargets]
+    public Task ExpireSafetySnapshotsAsync(
         [Range(1, 3650)] int olderThanDays,
         ClusterKey cluster,
         ToolRun run,
@@ -154,9 +157,9 @@ internal sealed class SnapshotRetentionTools(
     )
     {
         var cutoff = time.GetUtcNow().AddDays(-olderThanDays);
-        return ForEachGuestAsync(run, ExpireAsync, cancellationToken);
+        return ForEachGuestAsync(run, "Deleted old snapshots of", ExpireAsync, cancellationToken);
 
-        async Task<string> ExpireAsync(GuestHandle handle)
+        async Task<string?> ExpireAsync(GuestHandle handle)
         {
             var existing = await FindExistingAsync(handle, null, cancellationToken);
             return await DeleteAsync(handle, existing.FindAll(r => r.CreatedAt < cutoff), run, cancellationToken);
@@ -285,9 +288,11 @@ internal sealed class SnapshotRetentionTools(
         new(new(Kind.Guest, PlanText.FormatNumber(vmid), cluster), effect);
 
     /// <summary>Runs an action on each guest that the gate evaluated, under the guest's snapshot lock.</summary>
-    private async Task<BulkReport> ForEachGuestAsync(
+    /// <remarks>The action returns what it has changed, or null if there was nothing to do.</remarks>
+    private async Task ForEachGuestAsync(
         ToolRun run,
-        Func<GuestHandle, Task<string>> action,
+        string verb,
+        Func<GuestHandle, Task<string?>> action,
         CancellationToken cancellationToken
     )
     {
@@ -296,43 +301,27 @@ internal sealed class SnapshotRetentionTools(
             .Targets.Select(t => (t.State, Vmid: int.Parse(t.State.Target.Id, CultureInfo.InvariantCulture)))
             .OrderBy(g => snapshotLock.IsHeld(g.State.Target.Cluster, g.Vmid))
             .ToList();
-        List<BulkStep> steps = [];
+        run.Expect(verb, "guest", guests.Select(guest => ResourceRef.FormatGuest(guest.State.Name, guest.Vmid)));
         foreach (var (state, vmid) in guests)
         {
             var key = state.Target.Cluster;
+            var label = ResourceRef.FormatGuest(state.Name, vmid);
             if (snapshotLock.IsHeld(key, vmid))
             {
-                run.Progress($"Waiting for another operation on {ResourceRef.FormatGuest(state.Name, vmid)}");
+                run.Progress($"Waiting for another operation on {label}");
             }
 
             using var lease = await snapshotLock.AcquireAsync(key, vmid, cancellationToken);
-            try
+            await run.RunTargetAsync(label, async () =>
             {
                 await lockWaiter.WaitAsync(GetHandle(key, vmid), run, cancellationToken);
                 var handle = GetHandle(key, vmid);
                 await RequireSameGuestAsync(handle, state, cancellationToken);
-                steps.Add(new(vmid, state.Name, BulkStep.Done, await action(handle)));
-            }
-            catch (OutcomeUnknownException e)
-            {
-                steps.Add(new(vmid, state.Name, BulkStep.Unknown, e.Message));
-            }
-            catch (Exception e)
-                when (e
-                        is TaskFailedException
-                            or WrongStateException
-                            or ProxmoxException
-                            or InvalidOperationException
-                            or DbException
-                )
-            {
-                steps.Add(new(vmid, state.Name, BulkStep.Failed, e.Message));
-            }
+                return await action(handle) is { } changes
+                    ? TargetResult.Done(label, changes)
+                    : TargetResult.NothingToDo(label);
+            });
         }
-
-        var report = new BulkReport(steps);
-        BulkStep.ThrowIfUnsuccessful([.. steps.Select(s => s.Outcome)], report.Describe());
-        return report;
     }
 
     // Hours can pass after the gate's check, in which the guest may have moved or been replaced.
@@ -406,7 +395,7 @@ internal sealed class SnapshotRetentionTools(
         return existing;
     }
 
-    private async Task<string> DeleteAsync(
+    private async Task<string?> DeleteAsync(
         GuestHandle handle,
         List<ManagedSnapshotEntity> snapshots,
         ToolRun run,
@@ -433,6 +422,6 @@ internal sealed class SnapshotRetentionTools(
             await records.DeleteAsync(snapshot.Id, cancellationToken);
         }
 
-        return snapshots.Count == 0 ? "Deleted none." : $"Deleted {string.Join(", ", snapshots.Select(s => s.Name))}.";
+        return snapshots.Count == 0 ? null : $"Deleted {string.Join(", ", snapshots.Select(s => s.Name))}.";
     }
 }

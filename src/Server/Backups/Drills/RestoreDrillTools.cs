@@ -5,6 +5,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Backups.Actions;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Hosts.Tools;
+using Jarvis.Server.Operations;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
@@ -87,11 +88,20 @@ internal sealed class RestoreDrillTools(
         var leftover = drill.CleanupMessage is null
             ? ""
             : $" Temporary guest {drill.TemporaryVmid} has not been removed: {drill.CleanupMessage}";
-        return drill.Result is RestoreDrillResult.Passed
-            ? drill
-            : throw new TaskFailedException(
+        if (drill.Result is not RestoreDrillResult.Passed)
+        {
+            throw new TaskFailedException(
                 $"The restore test of {source.Guest.DisplayName} did not pass. {drill.Message}{leftover}"
             );
+        }
+
+        if (drill.CleanupMessage is not null)
+        {
+            run.RecordFailedStep(["Restore and boot the backup", "Delete the temporary guest"], 1);
+            throw new TaskFailedException($"The restore test of {source.Guest.DisplayName} passed.{leftover}");
+        }
+
+        return drill;
     }
 
     // Root in a privileged container can reach the host, so a command needs the same approval as in any guest.

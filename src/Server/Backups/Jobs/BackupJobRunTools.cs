@@ -3,6 +3,7 @@ using System.ComponentModel.DataAnnotations;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Backups.Actions;
+using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Rules;
@@ -11,11 +12,12 @@ using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Backups.Jobs;
 
-/// <summary>A finished run of a backup job, with one task per node.</summary>
-public sealed record BackupJobRunReport(string Cluster, string Job, IReadOnlyList<TaskReport> Tasks);
-
 /// <summary>Runs a backup job. Proxmox has no endpoint for that, so each node gets a vzdump call with its options.</summary>
-internal sealed class BackupJobRunTools(TargetResolver resolver, ProxmoxTaskRunner taskRunner)
+internal sealed class BackupJobRunTools(
+    TargetResolver resolver,
+    ProxmoxTaskRunner taskRunner,
+    BackupDataReader backupData
+)
 {
     [Limit("Time for which Jarvis follows a backup job that it has started")]
     private const int TwelveHours = 43_200;
@@ -41,7 +43,8 @@ internal sealed class BackupJobRunTools(TargetResolver resolver, ProxmoxTaskRunn
     [ReadBack("the backups on the storage")]
     [Phrase("run the backup job {job_name}", "run a backup job")]
     [Traits(ToolTraits.PublicPlan)]
-    public async Task<BackupJobRunReport> RunBackupJobAsync(
+    [ReportsTargets]
+    public async Task RunBackupJobAsync(
         [Description("ID from get_backup_jobs"), ValuesFrom("get_backup_jobs"), MaxLength(BackupJobTools.MaxIdLength)]
             string job,
         ToolRun run,
@@ -53,57 +56,86 @@ internal sealed class BackupJobRunTools(TargetResolver resolver, ProxmoxTaskRunn
         var settings = await BackupJobTools.ReadJobAsync(client, job, cancellationToken);
         var options = await client.GetBackupJobOptionsAsync(job, cancellationToken);
         var guests = settings.SelectGuests(liveCluster.Current.View);
-        var nodes = guests.Select(guest => guest.Node).Distinct();
+        run.Expect("Backed up", "guest", guests.Select(guest => guest.DisplayName));
 
         // As in a scheduled run, all nodes start together, and a failure on one does not stop the others.
-        var results = await Task.WhenAll(nodes.Order(StringComparer.Ordinal).Select(RunOnNodeAsync));
-        var errors = results.Select(result => result.Error).OfType<string>().ToList();
-        return errors.Count == 0
-            ? new(liveCluster.Key, job, [.. results.Select(result => result.Value!)])
-            : throw new TaskFailedException(string.Join(' ', errors));
+        var nodes = guests.GroupBy(guest => guest.Node).OrderBy(node => node.Key, StringComparer.Ordinal);
+        await Task.WhenAll(nodes.Select(node => RunOnNodeAsync(node.Key, [.. node])));
 
-        async Task<Result<TaskReport, string>> RunOnNodeAsync(string node)
+        async Task RunOnNodeAsync(string node, List<GuestView> onNode)
         {
             if (liveCluster.Current.Node(node) is not { Status: NodeStatus.Online })
             {
-                return $"{node} is not online, so its guests were not backed up.";
+                Record(onNode, TargetOutcome.Skipped, $"{node} is not online.");
+                return;
             }
 
-            var operation = $"Running {settings.Description} on {node}";
+            onNode.ForEach(guest => run.Begin(guest.DisplayName));
+            Upid? upid = null;
+            TaskReport? task = null;
             try
             {
-                var task = await taskRunner.RunAsync(
+                task = await taskRunner.RunAsync(
                     liveCluster,
                     client,
-                    operation,
-                    token => client.RunBackupJobAsync(node, options, token),
+                    $"Running {settings.Description} on {node}",
+                    async token => upid = await client.RunBackupJobAsync(node, options, token),
                     run,
                     cancellationToken
                 );
                 if (settings["storage"] is { } storage)
                 {
-                    await run.RequireBackupsAsync(
-                        client,
-                        task,
-                        storage,
-                        [.. guests.Where(guest => guest.Node == node)]
-                    );
+                    await run.RequireBackupsAsync(client, task, storage, onNode);
                 }
                 else
                 {
                     run.Report(Verification.Unverifiable("the job names no storage whose backups Proxmox could list"));
                 }
 
-                return task;
+                Record(onNode, TargetOutcome.Done, null);
             }
             catch (TaskFailedException e)
             {
-                return e.Message;
+                Record(onNode, TargetOutcome.Failed, e.Message);
+                if (task is null && upid is not null)
+                {
+                    await RecordFromLogAsync(liveCluster, upid, onNode, run, cancellationToken);
+                }
+            }
+            catch (OutcomeUnknownException e)
+            {
+                Record(onNode, TargetOutcome.Unknown, e.Message);
             }
             catch (ProxmoxException e) when (PermissionDenial.FromRequest(e, resolver.GetTokenId(liveCluster)) is null)
             {
-                return $"{operation}: {e.Message}";
+                Record(onNode, TargetOutcome.Failed, e.Message);
             }
+        }
+
+        void Record(List<GuestView> onNode, TargetOutcome outcome, string? detail) =>
+            onNode.ForEach(guest => run.Record(new(guest.DisplayName, outcome, detail)));
+    }
+
+    /// <summary>One guest's failure fails the node's task, and only the log has the result of each guest.</summary>
+    private async Task RecordFromLogAsync(
+        LiveCluster cluster,
+        Upid task,
+        List<GuestView> guests,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var log = await backupData.GetBackupLogAsync(cluster, task.ToString(), cancellationToken);
+        // If no guest has failed, the error is the job's own, such as that of its hook script.
+        if (log is null || log.ErrorsByVmid.Values.All(error => error is null))
+        {
+            return;
+        }
+
+        foreach (var guest in guests.Where(guest => log.ErrorsByVmid.ContainsKey(guest.Vmid)))
+        {
+            var error = log.ErrorsByVmid[guest.Vmid];
+            run.Record(new(guest.DisplayName, error is null ? TargetOutcome.Done : TargetOutcome.Failed, error));
         }
     }
 

@@ -33,15 +33,24 @@ internal sealed class DiskResizer(ProxmoxTaskRunner taskRunner)
             ConfigReadBacks.CheckGrown(handle.Guest.DisplayName, disk, before, await handle.ReadConfigAsync(token))
         );
         // Proxmox only logs this failure, and ends the task with OK.
-        return
-            report.LastLogLines.FirstOrDefault(line => line.Contains(FileSystemError, StringComparison.Ordinal))
-                is { } error
-            ? throw new TaskFailedException(
-                $"Grew {disk} of {handle.DisplayName} by {addGib} GiB, but not its file system, so the space is not "
-                    + $"usable yet. Run resize2fs on the volume instead of growing the disk again. {error}"
-            )
-            : report;
+        var error = report.LastLogLines.FirstOrDefault(line =>
+            line.Contains(FileSystemError, StringComparison.Ordinal)
+        );
+        if (error is null)
+        {
+            return report;
+        }
+
+        RecordFileSystemFailure(run, disk);
+        throw new TaskFailedException(
+            $"Grew {disk} of {handle.DisplayName} by {addGib} GiB, but not its file system, so the space is not "
+                + $"usable yet. Run resize2fs on the volume instead of growing the disk again. {error}"
+        );
     }
+
+    /// <summary>Records that the disk has grown, before the error of its file system is thrown.</summary>
+    public static void RecordFileSystemFailure(ToolRun run, string disk) =>
+        run.RecordFailedStep([$"Grow {disk}", "Grow the file system"], 1);
 
     /// <exception cref="WrongStateException">Proxmox cannot grow the disk.</exception>
     public static async Task<Plan> PlanAsync(

@@ -28,23 +28,30 @@ internal sealed class NewGuestFinisher(ProxmoxTaskRunner taskRunner)
     /// <exception cref="TaskFailedException">A step failed. The message says that the guest exists.</exception>
     public async Task FinishAsync(NewGuest guest, ToolRun run, CancellationToken cancellationToken)
     {
-        try
+        List<(string Label, Func<Task> Run)> steps = [];
+        if (guest.GetSettings is not null || guest.DiskGib is not null)
         {
-            if (guest.GetSettings is not null || guest.DiskGib is not null)
-            {
-                await ConfigureAsync(guest, run, cancellationToken);
-            }
-
-            if (guest.Start)
-            {
-                await StartAsync(guest, run, cancellationToken);
-            }
+            steps.Add(($"Configure {guest.DisplayName}", () => ConfigureAsync(guest, run, cancellationToken)));
         }
-        catch (Exception e) when (e is TaskFailedException or ProxmoxException)
+
+        if (guest.Start)
         {
-            throw new TaskFailedException(
-                $"Created {guest.DisplayName}, but a later step failed. {e.Message}"
-            ).WithFixCommands(e.GetFixCommands());
+            steps.Add(($"Start {guest.DisplayName}", () => StartAsync(guest, run, cancellationToken)));
+        }
+
+        foreach (var (index, step) in steps.Index())
+        {
+            try
+            {
+                await step.Run();
+            }
+            catch (Exception e) when (e is TaskFailedException or ProxmoxException)
+            {
+                run.RecordFailedStep([$"Create {guest.DisplayName}", .. steps.Select(each => each.Label)], index + 1);
+                throw new TaskFailedException(
+                    $"Created {guest.DisplayName}, but a later step failed. {e.Message}"
+                ).WithFixCommands(e.GetFixCommands());
+            }
         }
     }
 

@@ -21,12 +21,8 @@ public sealed class BulkPreflightTests
             confirmed: true
         );
 
-        var steps = run.GetProperty("result").GetProperty("guests").EnumerateArray().ToList();
-        Assert.Equal(
-            ["105 done", "106 left alone"],
-            steps.Select(s => $"{s.GetProperty("vmid")} {s.GetProperty("outcome")}")
-        );
-        Assert.Contains("no container snapshots", steps[1].GetProperty("detail").GetString(), StringComparison.Ordinal);
+        Assert.Equal(["spare (105) done", "files (106) excluded"], run.ListTargets());
+        Assert.Contains("no container snapshots", $"{run.GetProperty("summary")}", StringComparison.Ordinal);
         var after = await rig.GetGuestStatesAsync();
         Assert.Contains("bulk-", after[105], StringComparison.Ordinal);
         Assert.Equal(before[106], after[106]);

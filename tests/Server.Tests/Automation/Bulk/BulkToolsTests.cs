@@ -36,6 +36,21 @@ public sealed class BulkToolsTests(SharedServers shared) : IClassFixture<SharedS
     }
 
     [Fact]
+    public async Task Guests_that_are_all_in_the_requested_state_leave_nothing_to_do()
+    {
+        var rig = await shared.GetToolRigAsync();
+
+        var (_, answer) = await rig.CallAsync(
+            "bulk_guests",
+            new { action = "start", selector = new { names = new[] { 100, 104 } } },
+            confirmed: true
+        );
+
+        Assert.Contains("All matching guests are already running.", $"{answer}", StringComparison.Ordinal);
+        Assert.Contains("nothingToDo", $"{answer}", StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Bulk_backup_leaves_the_guests_unchanged()
     {
         await using var rig = await ToolRig.StartAsync();
@@ -120,8 +135,8 @@ public sealed class BulkToolsTests(SharedServers shared) : IClassFixture<SharedS
     }
 
     [Theory]
-    [InlineData(true, "Left alone: spare (105).")]
-    [InlineData(false, "Done: spare (105).")]
+    [InlineData(true, "Skipped: spare (105).")]
+    [InlineData(false, "Done: spare (105): bulk-")]
     public async Task Failure_stops_or_continues_as_requested_and_every_outcome_is_reported(
         bool stopAtFailure,
         string expectedText

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Jarvis.Server.Tests.Automation.Schedules;
 using Jarvis.Server.Tests.Consistency;
 using Jarvis.Server.Tests.Operations;
@@ -151,15 +150,13 @@ public sealed class DiskSpaceToolsTests
         await using var rig = await ToolRig.StartAsync();
         var before = await ReadUsedAsync();
 
-        var result = (
-            await rig.RunAsync("reclaim_space", new { storage = "local-lvm", node = "pve3" }, confirmed: true)
-        ).GetProperty("result");
+        var run = await rig.RunAsync("reclaim_space", new { storage = "local-lvm", node = "pve3" }, confirmed: true);
 
         var freed = before - await ReadUsedAsync();
         Assert.True(freed > Gib, $"{freed}");
         // The guests keep writing.
-        Assert.InRange(result.GetProperty("freedBytes").GetInt64(), freed * 0.99, freed * 1.01);
-        Assert.Equal(["104 done", "105 left alone"], ListOutcomes(result.GetProperty("guests")));
+        Assert.InRange(run.GetProperty("result").GetProperty("freedBytes").GetInt64(), freed * 0.99, freed * 1.01);
+        Assert.Equal(["ci (104) done", "spare (105) excluded"], run.ListTargets());
         await rig.AssertRefusedAsync("reclaim_space", new { storage = "nfs" }, "Only LVM-thin, ZFS and Ceph RBD");
 
         async Task<long> ReadUsedAsync() =>
@@ -177,11 +174,21 @@ public sealed class DiskSpaceToolsTests
         var runs = await rig.FinishRunsAsync(1);
         ScheduleTestSupport.AssertSucceeded(runs);
         var run = await rig.Cluster.RequestAsync($"/api/tools/runs/{runs[0].AuditId}");
-        Assert.Equal(["104 done", "105 done"], ListOutcomes(run.GetProperty("result").GetProperty("guests")));
+        Assert.Equal(["ci (104) done", "spare (105) done"], run.ListTargets());
     }
 
-    private static IEnumerable<string> ListOutcomes(JsonElement steps) =>
-        steps.EnumerateArray().Select(step => $"{step.GetProperty("vmid")} {step.GetText("outcome")}");
+    [Fact]
+    public async Task A_VM_that_forbids_commands_is_trimmed_by_its_agent_and_other_tools_name_the_file()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.FaultAsync("guest-exec-disabled", "104");
+
+        var run = await rig.RunAsync("reclaim_space", new { storage = "local-lvm", node = "pve3" }, confirmed: true);
+
+        Assert.Contains("ci (104) done", run.ListTargets());
+        Assert.True(run.GetProperty("result").GetProperty("freedBytes").GetInt64() > Gib);
+        await rig.AssertRefusedAsync("add_space", new { guest = 104 }, "/etc/sysconfig/qemu-ga");
+    }
 
     private static async Task<string> GetSizeAsync(ToolRig rig, string guest, string slot) =>
         (await rig.GetFromProxmoxAsync($"/nodes/{guest}/config"))

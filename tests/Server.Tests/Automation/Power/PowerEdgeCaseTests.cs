@@ -81,8 +81,9 @@ public sealed class PowerEdgeCaseTests
             ("status", "403")
         );
 
-        await rig.CompleteAsync("shutdown_cluster");
+        var result = await rig.RunAsync("shutdown_cluster");
 
+        Assert.Equal("partlyDone", result.GetProperty("summary").GetProperty("result").GetString());
         var problem = Assert.Single((await rig.FindSequenceAsync())!.ShutdownProblems);
         Assert.StartsWith("Could not release the HA watchdog of pve1", problem, StringComparison.Ordinal);
         SimulatedState.AssertShutDownInOrder(rig.Simulator);
@@ -98,7 +99,8 @@ public sealed class PowerEdgeCaseTests
         await rig.Tools.FaultAsync("errors", "*", ("path", "/nodes/pve1/status"), ("status", "595"));
         var result = await rig.Tools.WaitForRunAsync(run, TimeSpan.FromSeconds(2));
 
-        Assert.Equal("notConfirmed", result.GetProperty("verification").GetProperty("state").GetString());
+        Assert.Equal("unknown", result.GetProperty("outcome").GetString());
+        Assert.Contains("pve1 unknown", result.ListTargets());
         Assert.EndsWith(
             "but pve1 did not confirm the power-off and may be on.",
             (await rig.FindSequenceAsync())?.Message,

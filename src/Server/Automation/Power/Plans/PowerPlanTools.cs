@@ -113,6 +113,7 @@ internal sealed class PowerPlanTools(
     [Traits(
         ToolTraits.RestartsNodes | ToolTraits.StopsCluster | ToolTraits.NotSchedulable | ToolTraits.StaysInSimulator
     )]
+    [ReportsTargets]
     public async Task<PowerSequenceReport> RunPowerPlanAsync(
         PowerPlanStep step,
         PowerPlanSettings settings,

@@ -15,6 +15,7 @@ internal sealed class PowerPlanWorker(
     PowerSequenceStore sequences,
     LongRunTracker longRuns,
     PowerPlanInvoker invoker,
+    PowerSequenceRunner runner,
     PowerReporter reporter,
     ShutdownProtection protection,
     IUpsStatusSource upses,
@@ -139,7 +140,7 @@ internal sealed class PowerPlanWorker(
                 return true;
             }
 
-            if (outcome is ToolOutcome.Completed)
+            if (runner.HasEndedInOrder(cluster.Key, run.AuditId))
             {
                 _runs.Remove(cluster.Key);
             }

@@ -79,7 +79,7 @@ internal sealed class CephPowerSteps(CephLocator locator, TargetResolver resolve
         );
         if (!isReady)
         {
-            await session.AddProblemAsync(
+            await session.AddFailedStepAsync(
                 $"Ceph was not ready after {Durations.FormatMinutes(ReadyTimeout)}: {pending}."
             );
         }

@@ -44,6 +44,7 @@ internal sealed class ClusterPowerTools(
             | ToolTraits.StaysInSimulator
     )]
     [NeedsPrivileges(AclPaths.Node, "Sys.PowerMgmt")]
+    [ReportsTargets]
     public Task<PowerSequenceReport> ShutdownNodeAsync(
         [Target(Kind.Node, Effect = Effect.Interrupts)] NodeName node,
         ToolRun run,
@@ -93,6 +94,7 @@ internal sealed class ClusterPowerTools(
             | ToolTraits.StopsCluster
             | ToolTraits.StaysInSimulator
     )]
+    [ReportsTargets]
     public Task<PowerSequenceReport> ShutdownClusterAsync(
         ToolRun run,
         [Description(ShutdownPlanner.IncludeDescription), Format(ValueFormat.Resource)]
@@ -129,6 +131,7 @@ internal sealed class ClusterPowerTools(
             | ToolTraits.OnlyStarts
             | ToolTraits.StaysInSimulator
     )]
+    [ReportsTargets]
     public async Task<PowerSequenceReport> StartClusterAsync(
         ToolRun run,
         [Description("undo the shutdown of only this node")] NodeName? node = null,
@@ -190,12 +193,11 @@ internal sealed class ClusterPowerTools(
             .ToList();
         if (offline.Count == 0)
         {
-            throw new WrongStateException(
-                isUnreachable
-                    ? $"Cannot start {cluster.Entry.Name}: Jarvis did not shut it down and does not know its nodes. "
-                        + "Power them on."
-                    : $"{cluster.Entry.Name} is already running."
-            );
+            throw isUnreachable
+                ? new WrongStateException(
+                    $"Cannot start {cluster.Entry.Name}: Jarvis did not shut it down and does not know its nodes. Power them on."
+                )
+                : StateErrors.AlreadyDone($"{cluster.Entry.Name} is already running.");
         }
 
         return PowerSequenceRunner.CreateEmpty(cluster.Key, null, time.GetUtcNow()) with

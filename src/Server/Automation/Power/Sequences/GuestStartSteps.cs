@@ -32,8 +32,10 @@ internal sealed class GuestStartSteps(Lazy<IGuestServiceChecks> serviceChecks)
                 session,
                 stage,
                 (guest, handle) =>
-                    session.TryAsync($"start {guest.GetDisplayName()}", () =>
-                        StartAsync(session, guest, handle, cancellationToken)
+                    session.TryAsync(
+                        $"start {guest.GetDisplayName()}",
+                        () => StartAsync(session, guest, handle, cancellationToken),
+                        guest.GetDisplayName()
                     ),
                 cancellationToken
             );
@@ -57,8 +59,10 @@ internal sealed class GuestStartSteps(Lazy<IGuestServiceChecks> serviceChecks)
             session,
             guests,
             (guest, handle) =>
-                session.TryAsync($"check {guest.GetDisplayName()}", () =>
-                    CheckAsync(session, guest, handle, cancellationToken)
+                session.TryAsync(
+                    $"check {guest.GetDisplayName()}",
+                    () => CheckAsync(session, guest, handle, cancellationToken),
+                    guest.GetDisplayName()
                 ),
             cancellationToken
         );
@@ -74,7 +78,10 @@ internal sealed class GuestStartSteps(Lazy<IGuestServiceChecks> serviceChecks)
         if (isRunning != guest.WasRunning)
         {
             var difference = isRunning ? "is running, but was stopped before" : "is not running";
-            await session.AddProblemAsync($"{guest.GetDisplayName()} {difference}.");
+            await session.AddProblemAsync(
+                $"{guest.GetDisplayName()} {difference}.",
+                isRunning ? null : guest.GetDisplayName()
+            );
             return;
         }
 
@@ -90,7 +97,8 @@ internal sealed class GuestStartSteps(Lazy<IGuestServiceChecks> serviceChecks)
             if (session.Now >= deadline)
             {
                 await session.AddProblemAsync(
-                    $"The service check “{failed.Name}” of {guest.GetDisplayName()} does not pass. {failed.Message}"
+                    $"The service check “{failed.Name}” of {guest.GetDisplayName()} does not pass. {failed.Message}",
+                    guest.GetDisplayName()
                 );
                 return;
             }
@@ -106,11 +114,13 @@ internal sealed class GuestStartSteps(Lazy<IGuestServiceChecks> serviceChecks)
         CancellationToken cancellationToken
     )
     {
+        session.Run.Begin(guest.GetDisplayName());
         for (var attempt = 1; ; attempt++)
         {
             try
             {
                 await StartOnceAsync(session, guest, handle, cancellationToken);
+                session.RecordDone(guest.GetDisplayName());
                 return;
             }
             catch (Exception e) when (e is ProxmoxException or TaskFailedException && attempt < MaxAttempts)
@@ -132,7 +142,8 @@ internal sealed class GuestStartSteps(Lazy<IGuestServiceChecks> serviceChecks)
         if (await SequenceGuests.IsReplacedAsync(guest, handle, cancellationToken))
         {
             await session.AddProblemAsync(
-                $"{guest.GetDisplayName()} was replaced by another guest, which Jarvis did not start."
+                $"{guest.GetDisplayName()} was replaced by another guest, which Jarvis did not start.",
+                guest.GetDisplayName()
             );
             return;
         }
@@ -153,7 +164,8 @@ internal sealed class GuestStartSteps(Lazy<IGuestServiceChecks> serviceChecks)
         if (await FindInactiveStorageAsync(session, guest, node, cancellationToken) is { } storage)
         {
             await session.AddProblemAsync(
-                $"Could not start {guest.GetDisplayName()}: the storage {storage} is not available on {node}."
+                $"Could not start {guest.GetDisplayName()}: the storage {storage} is not available on {node}.",
+                guest.GetDisplayName()
             );
             return;
         }

@@ -59,6 +59,8 @@ internal static class GuestStopSteps
         CancellationToken cancellationToken
     )
     {
+        var name = guest.GetDisplayName();
+        session.Run.Begin(name);
         var timeout = TimeSpan.FromSeconds(guest.TimeoutSeconds);
         var deadline = session.Now + timeout;
         var isRequested = false;
@@ -71,13 +73,18 @@ internal static class GuestStopSteps
         );
         if (!hasStopped)
         {
-            await session.AddProblemAsync($"{guest.GetDisplayName()} did not stop{obstacle}.");
+            await session.AddProblemAsync($"{name} did not stop{obstacle}.", name);
         }
         else if ((isRequested || isForced) && session.Now >= deadline)
         {
             await session.AddProblemAsync(
-                $"{guest.GetDisplayName()} did not shut down within {guest.TimeoutSeconds} s and was forced off."
+                $"{name} did not shut down within {guest.TimeoutSeconds} s and was forced off."
             );
+            session.RecordDone(name, $"forced off after {guest.TimeoutSeconds} s");
+        }
+        else
+        {
+            session.RecordDone(name);
         }
 
         async Task<bool> AdvanceAsync()

@@ -55,13 +55,17 @@ internal sealed class NodePowerSteps(NodeWaker waker)
                 await session.SaveAsync(s => s with { State = PowerSequenceState.Off });
             }
 
-            await session.TryAsync($"power off {node.Name}", async () =>
-            {
-                if (await RequestPowerOffAsync(session, node, cancellationToken))
+            await session.TryAsync(
+                $"power off {node.Name}",
+                async () =>
                 {
-                    unconfirmed.Remove(node.Name);
-                }
-            });
+                    if (await RequestPowerOffAsync(session, node, cancellationToken))
+                    {
+                        unconfirmed.Remove(node.Name);
+                    }
+                },
+                node.Name
+            );
             if (unconfirmed.Contains(node.Name))
             {
                 await session.SaveNodeAsync(requested with { IsPowerOffUnconfirmed = true });
@@ -124,7 +128,8 @@ internal sealed class NodePowerSteps(NodeWaker waker)
             await session.SaveNodeAsync(node with { IsMissing = true });
             await session.AddProblemAsync(
                 $"{node.Name} did not come back within {Durations.FormatMinutes(BootTimeout)}. "
-                    + (attempt?.Error ?? "Power it on, and check that Wake-on-LAN is enabled in its firmware.")
+                    + (attempt?.Error ?? "Power it on, and check that Wake-on-LAN is enabled in its firmware."),
+                node.Name
             );
         }
 
@@ -142,6 +147,7 @@ internal sealed class NodePowerSteps(NodeWaker waker)
                             IsMissing = false,
                         }
                     );
+                    session.RecordDone(node.Name);
                     pending.TryRemove(node, out _);
                 }
             }

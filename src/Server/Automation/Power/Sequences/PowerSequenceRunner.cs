@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Data.Common;
 using Jarvis.Safety;
 using Jarvis.Server.Automation.Power.Plans;
@@ -27,6 +28,12 @@ internal sealed class PowerSequenceRunner(
     IHostApplicationLifetime lifetime
 )
 {
+    private readonly ConcurrentDictionary<string, string> _lastOrderlyRuns = new(StringComparer.Ordinal);
+
+    /// <summary>Whether the run has reached its end or a pause, even if some nodes or guests have failed.</summary>
+    public bool HasEndedInOrder(string cluster, string auditId) =>
+        _lastOrderlyRuns.GetValueOrDefault(cluster) == auditId;
+
     /// <param name="cluster">The cluster.</param>
     /// <param name="node">The node to shut down, or null for all.</param>
     /// <param name="included">The protected targets that the gate has accepted.</param>
@@ -192,6 +199,12 @@ internal sealed class PowerSequenceRunner(
             {
                 absence.Cancel(sequence);
             }
+        }
+
+        _lastOrderlyRuns[cluster.Key] = run.AuditId;
+        if (session.FailedSteps.Count > 0)
+        {
+            throw new TaskFailedException(string.Join(' ', session.FailedSteps));
         }
 
         var ended = session.Sequence;

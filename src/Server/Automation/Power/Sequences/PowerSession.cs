@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
@@ -21,12 +22,16 @@ internal sealed class PowerSession(
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
 
     private readonly Lock _lock = new();
+    private readonly ConcurrentDictionary<string, string> _problemsByTarget = new(StringComparer.Ordinal);
+    private readonly ConcurrentQueue<string> _failedSteps = new();
 
     public LiveCluster Cluster => cluster;
 
     public ToolRun Run => run;
 
     public PowerSequence Sequence { get; private set; } = sequence;
+
+    public IReadOnlyCollection<string> FailedSteps => _failedSteps;
 
     public ProxmoxClient Client => services.Resolver.GetClient(cluster);
 
@@ -51,9 +56,37 @@ internal sealed class PowerSession(
     public Task SaveNodeAsync(SequenceNode node) =>
         SaveAsync(s => s with { Nodes = [.. s.Nodes.Select(other => other.Name == node.Name ? node : other)] });
 
-    /// <summary>Records something that went wrong but does not stop the run.</summary>
-    public Task AddProblemAsync(string problem)
+    /// <summary>Names nodes or guests that the run is to stop or start.</summary>
+    public void Expect(IEnumerable<string> targets)
     {
+        if (targets.Any())
+        {
+            run.Expect(Sequence.State is PowerSequenceState.Starting ? "Started" : "Shut down", "resource", targets);
+        }
+    }
+
+    public bool HasFailed(string target) => _problemsByTarget.ContainsKey(target);
+
+    /// <summary>Records that a node or guest has reached its state, unless a problem has failed it.</summary>
+    public void RecordDone(string target, string? detail = null)
+    {
+        if (!HasFailed(target))
+        {
+            run.Record(TargetResult.Done(target, detail));
+        }
+    }
+
+    /// <summary>Records something that went wrong but does not stop the run.</summary>
+    /// <param name="problem">A sentence.</param>
+    /// <param name="target">The node or guest that has failed. Null for a remark.</param>
+    public Task AddProblemAsync(string problem, string? target = null)
+    {
+        if (target is not null)
+        {
+            // The first problem is the cause of the later ones.
+            run.Record(TargetResult.Failed(target, _problemsByTarget.GetOrAdd(target, problem)));
+        }
+
         string[] redacted = [run.Redact(problem)];
         return SaveAsync(s =>
             s.State is PowerSequenceState.Starting
@@ -68,10 +101,18 @@ internal sealed class PowerSession(
         );
     }
 
+    /// <summary>Records the failure of a step that concerns no single node or guest. The run continues.</summary>
+    public Task AddFailedStepAsync(string problem)
+    {
+        _failedSteps.Enqueue(problem);
+        return AddProblemAsync(problem);
+    }
+
     /// <summary>Runs a part whose failure must not stop the run. Returns false if it failed.</summary>
     /// <param name="action">Completes "Could not …".</param>
     /// <param name="part">The calls to Proxmox.</param>
-    public async Task<bool> TryAsync(string action, Func<Task> part)
+    /// <param name="target">The node or guest that the part stops or starts, if any.</param>
+    public async Task<bool> TryAsync(string action, Func<Task> part, string? target = null)
     {
         try
         {
@@ -80,7 +121,8 @@ internal sealed class PowerSession(
         }
         catch (Exception e) when (e is ProxmoxException or TaskFailedException)
         {
-            await AddProblemAsync($"Could not {action}: {e.Message.TrimEnd('.')}.");
+            var problem = $"Could not {action}: {e.Message.TrimEnd('.')}.";
+            await (target is null ? AddFailedStepAsync(problem) : AddProblemAsync(problem, target));
             return false;
         }
     }

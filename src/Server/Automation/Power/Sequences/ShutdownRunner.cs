@@ -32,6 +32,7 @@ internal sealed class ShutdownRunner(
     {
         var nodes = GetTargetIds(session, Kind.Node);
         var isOnBattery = reason is not null;
+        session.Expect(nodes);
         await session.BeginStepAsync(PowerSequenceStep.Prepare, "Recording what is running.", cancellationToken);
         var survey = await RecordAsync(session, nodes, isOnBattery, cancellationToken);
         var untouchable = await RequireIncludedAsync(session, nodes, included, cancellationToken);
@@ -58,7 +59,9 @@ internal sealed class ShutdownRunner(
         var changed = guests.FindAll(guest => StartAtBootSteps.NeedsChange(guest, all, session.Sequence.Node is null));
         await StartAtBootSteps.ChangeAsync(session, changed, cancellationToken);
         var running = survey.Guests.Where(guest => guest.WasRunning).Select(guest => guest.Vmid).ToHashSet();
-        foreach (var stage in ShutdownOrder.GetStopStages(guests.Where(guest => running.Contains(guest.Vmid))))
+        var stages = ShutdownOrder.GetStopStages(guests.Where(guest => running.Contains(guest.Vmid)));
+        session.Expect(stages.SelectMany(stage => stage).Select(guest => guest.GetDisplayName()));
+        foreach (var stage in stages)
         {
             // The message can need the router or the DNS server.
             if (stage.Exists(guest => ShutdownOrder.IsEssential(guest, all)))
@@ -111,6 +114,7 @@ internal sealed class ShutdownRunner(
             )
             .ToList();
         await session.SaveAsync(s => SequenceMerger.Merge(s, survey with { Nodes = [], Guests = guests }));
+        session.Expect(guests.Select(guest => guest.GetDisplayName()));
         await session.TryAsync("read the state of HA", () => HaPowerSteps.RecordAsync(session, cancellationToken));
 
         await session.BeginStepAsync(PowerSequenceStep.StopGuests, "Shutting down the guests.", cancellationToken);
@@ -120,7 +124,8 @@ internal sealed class ShutdownRunner(
             await GuestStopSteps.StopStageAsync(session, stage, cancellationToken);
         }
 
-        var message = $"Stopped {Plural.Format(guests.Count, "guest")} to save the battery.";
+        var stopped = guests.Count(guest => !session.HasFailed(guest.GetDisplayName()));
+        var message = $"Stopped {Plural.Format(stopped, "guest")} to save the battery.";
         await session.SaveAsync(s => s with { State = PowerSequenceState.Paused, Message = message });
         session.Run.Report(
             session.Sequence.ShutdownProblems.Count == 0
@@ -186,16 +191,25 @@ internal sealed class ShutdownRunner(
         var names = NameList.Format([.. nodes.Select(node => node.Name)], 8);
         await session.SaveAsync(s => s with { Message = $"Requested the power-off of {names}." });
         var unconfirmed = await NodePowerSteps.PowerOffAsync(session, nodes, cancellationToken);
-        if (nodes.Exists(node => node.RunsJarvis && !unconfirmed.Contains(node.Name)))
+        nodes.ForEach(node => session.Run.Record(TargetResult.Unknown(node.Name, "Its power-off is not confirmed.")));
+        var stopsJarvis = nodes.Exists(node => node.RunsJarvis && !unconfirmed.Contains(node.Name));
+        var answering = stopsJarvis ? [] : await NodePowerSteps.WaitUntilOffAsync(session, nodes, cancellationToken);
+        foreach (var name in nodes.Select(node => node.Name).Except(unconfirmed))
+        {
+            session.Run.Record(TargetResult.Done(name));
+        }
+
+        if (stopsJarvis)
         {
             session.Run.Report(Verification.Unverifiable("Jarvis stops with its node"));
             return;
         }
 
-        if (await NodePowerSteps.WaitUntilOffAsync(session, nodes, cancellationToken) is [_, ..] answering)
+        if (answering.Count > 0)
         {
             var detail =
                 $"still on after {Durations.FormatMinutes(NodePowerSteps.PowerOffTimeout)}: {string.Join(", ", answering)}";
+            answering.ForEach(name => session.Run.Record(TargetResult.Failed(name, "It is still on.")));
             session.Run.Report(Verification.Contradicted(detail));
             throw new TaskFailedException($"Not every node has powered off. These are {detail}.");
         }

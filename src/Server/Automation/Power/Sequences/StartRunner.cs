@@ -25,6 +25,9 @@ internal sealed class StartRunner(
         CancellationToken cancellationToken
     )
     {
+        var pending = session.Sequence.Guests.Where(guest => !guest.IsRestored).ToList();
+        session.Expect(nodes.Select(node => node.Name));
+        session.Expect(pending.Where(guest => guest.WasRunning).Select(guest => guest.GetDisplayName()));
         await session.BeginStepAsync(
             PowerSequenceStep.Wake,
             "Waking the nodes and waiting for quorum.",
@@ -41,7 +44,6 @@ internal sealed class StartRunner(
         }
 
         // The guests of a missing node wait for a later start.
-        var pending = session.Sequence.Guests.Where(guest => !guest.IsRestored).ToList();
         var reachable = pending.FindAll(guest => SequenceGuests.Find(session, guest) is not null);
         await session.BeginStepAsync(PowerSequenceStep.StartGuests, "Starting the guests.", cancellationToken);
         await GuestStartSteps.StartAllAsync(session, reachable.FindAll(guest => guest.WasRunning), cancellationToken);
@@ -123,9 +125,13 @@ internal sealed class StartRunner(
         );
         reporter.PublishSummary(session.Sequence);
 
-        Task ReportAsync(string label, IEnumerable<SequenceGuest> guests) =>
-            guests.Where(guest => guest.WasRunning).Select(guest => guest.GetDisplayName()).ToList() is [_, ..] names
+        Task ReportAsync(string label, IEnumerable<SequenceGuest> guests)
+        {
+            var names = guests.Where(guest => guest.WasRunning).Select(guest => guest.GetDisplayName()).ToList();
+            names.ForEach(name => session.Run.Record(TargetResult.Skipped(name, $"{label}.")));
+            return names.Count > 0
                 ? session.AddProblemAsync($"{label}: {NameList.Format(names, 10)}.")
                 : Task.CompletedTask;
+        }
     }
 }
