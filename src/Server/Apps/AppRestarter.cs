@@ -43,11 +43,8 @@ internal sealed class AppRestarter(
         {
             Summary =
                 $"Restart {Describe(target)}{(dependents.Count == 0 ? "" : $", and then {ListNames(dependents)}")}.",
-            Changes =
-            [
-                .. from app in dependents.Prepend(target)
-                select new Change(app.App.Name, app.Item.State.ToString().ToLowerInvariant(), "restarted"),
-            ],
+            // The last report can be minutes old, so the rows claim no present state.
+            Changes = [.. from app in dependents.Prepend(target) select new Change(app.App.Name, null, "restarted")],
             Touches = [new(new(Kind.Guest, vmid, target.Cluster.Key), Effect.Changes)],
             WarningDetails =
             [
@@ -68,6 +65,12 @@ internal sealed class AppRestarter(
         var apps = await ReadAgainAsync(target, handle, cancellationToken);
         var before = Find(apps, target);
         var dependents = ListDependents(before, apps);
+        if (AppCommands.ResetStartLimit(before.App) is { } reset)
+        {
+            // The restart reports a unit that systemd still refuses.
+            await shell.RunAsync(handle, reset, RestartTimeout, cancellationToken);
+        }
+
         var result = await shell.RunAsync(handle, AppCommands.Restart(before.App), RestartTimeout, cancellationToken);
         if (result.ExitCode != 0)
         {
@@ -92,10 +95,26 @@ internal sealed class AppRestarter(
             var current = await ReadAgainAsync(target, handle, token);
             var own = CheckRestart(before, after = Find(current, target));
             var results = dependents.ConvertAll(dependent => CheckRestart(dependent, Find(current, dependent)));
+            RecordResults(run, [target, .. dependents], [own, .. results]);
             return results.Prepend(own).FirstOrDefault(check => check.State is not VerificationState.Verified)
                 ?? (dependents.Count == 0 ? own : Verification.Verified(DescribeAll(target, dependents)));
         });
         return after;
+    }
+
+    private static void RecordResults(ToolRun run, List<CurrentApp> apps, List<Verification> checks)
+    {
+        if (apps.Count == 1)
+        {
+            return;
+        }
+
+        run.Expect("Restarted", "app", apps.Select(app => app.App.Name));
+        foreach (var (app, check) in apps.Zip(checks))
+        {
+            var name = app.App.Name;
+            run.Record(check.Contradicts() ? TargetResult.Failed(name, check.Detail) : TargetResult.Done(name));
+        }
     }
 
     /// <summary>Nearest first, because a container can join the network through another one.</summary>

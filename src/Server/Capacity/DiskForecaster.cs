@@ -143,7 +143,7 @@ internal sealed class DiskForecaster(
         )
         {
             HasVolatileSummary = true,
-            Facts = AlertFacts.Write(new ItemFacts([new(usage.MountPoint, usage.GrowableBytes)])),
+            Facts = AlertFacts.Write(new ItemFacts([new(usage.MountPoint, usage.GrowableBytes) { Disk = usage.Disk }])),
         };
     }
 }

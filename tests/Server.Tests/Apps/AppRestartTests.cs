@@ -40,6 +40,23 @@ public sealed class AppRestartTests
             "vpn, client in web (100) have restarted",
             run.GetProperty("verification").GetProperty("detail").GetString()
         );
+        Assert.Equal(["vpn done", "client done"], run.ListTargets());
         rig.AccessGuest(100, guest => Assert.Equal(["vpn", "client"], guest.AppRestarts.Keys));
+    }
+
+    [Fact]
+    public async Task A_service_that_has_hit_its_start_limit_since_the_last_report_is_restarted()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.EnableDiscoveryAsync(new { names = (int[])[104] });
+        await rig.RefreshAppsAsync(104);
+        await rig.AddAppFaultAsync("app-start-limit", 104, "nginx");
+        var args = new { app = "nginx", guest = 104 };
+
+        var row = (await rig.PreviewPlanAsync("restart_app", args)).GetProperty("changes")[0];
+        await rig.RunAsync("restart_app", args);
+
+        Assert.DoesNotContain("running", $"{row}", StringComparison.Ordinal);
+        rig.AccessGuest(104, guest => Assert.Equal(["nginx"], guest.AppRestarts.Keys));
     }
 }

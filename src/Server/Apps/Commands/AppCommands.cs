@@ -25,7 +25,7 @@ internal static class AppCommands
         };
     }
 
-    /// <exception cref="WrongStateException">The app has no service, its name is not safe, or Swarm manages it.</exception>
+    /// <exception cref="WrongStateException">The app has no service, its name is not safe, or a restart cannot work.</exception>
     public static string[] Restart(GuestApp app)
     {
         if (app.Container?.SwarmSlot is { } slot)
@@ -37,8 +37,15 @@ internal static class AppCommands
             );
         }
 
-        // systemd removes the container of a unit when it stops, so Podman cannot restart it.
-        var (kind, name) = app.Container?.Unit is { } unit ? (AppKind.Systemd, RequireSafe(unit)) : GetTarget(app);
+        var (kind, name) = GetRestartTarget(app);
+        if (kind is AppKind.Docker && app.Container?.Status is "dead")
+        {
+            throw new WrongStateException(
+                $"Docker cannot start {name}, because it failed to remove that container. Run docker rm {name} in the guest, and create it again.",
+                "app"
+            );
+        }
+
         return kind switch
         {
             AppKind.Docker => ["docker", "restart", "--", name],
@@ -49,6 +56,12 @@ internal static class AppCommands
             _ => ["rc-service", "--", name, "restart"],
         };
     }
+
+    /// <summary>Returns the command that resets systemd's start limit, or null if the app does not need it.</summary>
+    public static string[]? ResetStartLimit(GuestApp app) =>
+        !app.IsRunning() && GetRestartTarget(app) is (AppKind.Systemd, var unit)
+            ? ["systemctl", "reset-failed", "--", unit]
+            : null;
 
     public static void RequireSuccess(CommandOutput result, string problem)
     {
@@ -62,6 +75,10 @@ internal static class AppCommands
             );
         }
     }
+
+    /// <summary>systemd removes the container of a unit when it stops, so Podman cannot restart it.</summary>
+    private static (AppKind Kind, string Name) GetRestartTarget(GuestApp app) =>
+        app.Container?.Unit is { } unit ? (AppKind.Systemd, RequireSafe(unit)) : GetTarget(app);
 
     private static (AppKind Kind, string Name) GetTarget(GuestApp app)
     {

@@ -1,6 +1,8 @@
 using System.ComponentModel;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Hosts.Commands;
+using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Hosts.Tools;
@@ -166,11 +168,14 @@ internal sealed class ServiceTools(NodeShellService shellService, ApiServiceRest
     {
         var current = await FindInApiAsync(node, service, cluster, cancellationToken)
             ?? await ReadStateAsync(shellService.GetShell(node, cluster), service, cancellationToken);
+        RequireStartable(current);
         return new()
         {
             Summary = $"Restart {service} on {current.Node}.",
             Changes = [new(service.Value, current.ActiveState, "restarted")],
-            WarningDetails = ["The service will be unavailable briefly."],
+            WarningDetails = current.ActiveState is "failed" or "inactive"
+                ? []
+                : ["The service will be unavailable briefly."],
             Undo = UndoTexts.Restart,
         };
     }
@@ -198,6 +203,11 @@ internal sealed class ServiceTools(NodeShellService shellService, ApiServiceRest
     )
     {
         var current = await ReadStateAsync(shellService.GetShell(node, cluster), service, cancellationToken);
+        if (action is ServiceAction.Start or ServiceAction.Restart)
+        {
+            RequireStartable(current);
+        }
+
         var (before, after, undo) = action switch
         {
             ServiceAction.Start => (current.ActiveState, "active", "stop the service"),
@@ -226,11 +236,24 @@ internal sealed class ServiceTools(NodeShellService shellService, ApiServiceRest
     )
     {
         var before = await ReadPropertiesAsync(shell, service, cancellationToken);
-        await shellService.RunCheckedAsync(
-            shell,
-            new("systemctl", GetVerb(action), service.Value) { AsRoot = true, Timeout = TimeSpan.FromMinutes(2) },
-            cancellationToken
-        );
+        var starts = action is ServiceAction.Start or ServiceAction.Restart;
+        var advice =
+            starts && before.GetValueOrDefault("ActiveState") is "failed"
+                ? await ResetFailedAsync(shell, service, cancellationToken)
+                : "";
+        try
+        {
+            await shellService.RunCheckedAsync(
+                shell,
+                new("systemctl", GetVerb(action), service.Value) { AsRoot = true, Timeout = TimeSpan.FromMinutes(2) },
+                cancellationToken
+            );
+        }
+        catch (ShellFailedException e) when (advice.Length > 0)
+        {
+            throw new ShellFailedException($"Could not reset the start limit of {service}.{advice} {e.Message}");
+        }
+
         await shellService.RefreshAsync(shell);
         Dictionary<string, string> after = [];
         await run.VerifyAsync(async token =>
@@ -239,6 +262,32 @@ internal sealed class ServiceTools(NodeShellService shellService, ApiServiceRest
             return CheckState(action, $"{service} on {shell.Node}", before, after);
         });
         return ToReport(shell, service, after);
+    }
+
+    /// <summary>
+    /// systemd refuses to start a unit that has reached its start limit, and its result does not always say so. Returns
+    /// the advice if sudo refuses the reset, without which the start can still succeed.
+    /// </summary>
+    private async Task<string> ResetFailedAsync(
+        NodeShell shell,
+        ServiceUnit service,
+        CancellationToken cancellationToken
+    )
+    {
+        var command = new RemoteCommand("systemctl", "reset-failed", service.Value) { AsRoot = true };
+        return NodeSetupCommand.GetAdvice(shell.Node, await shellService.RunAsync(shell, command, cancellationToken));
+    }
+
+    /// <exception cref="WrongStateException">The service is masked.</exception>
+    private static void RequireStartable(ServiceReport service)
+    {
+        if (service.UnitState.StartsWith("masked", StringComparison.Ordinal))
+        {
+            throw new WrongStateException(
+                $"Cannot start {service.Service} on {service.Node}: it is masked. Run this on the node: "
+                    + $"systemctl unmask {service.Service}"
+            );
+        }
     }
 
     private static Verification CheckState(

@@ -9,6 +9,10 @@ internal sealed record ItemFacts(IReadOnlyList<AlertItem>? Items);
 /// <summary>A part of an alert's target. The name of a file system is untrusted text.</summary>
 internal sealed record AlertItem(string Name, long? SizeBytes = null)
 {
+    /// <summary>The disk of a Windows drive, such as <c>scsi0</c>, if it is known.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Disk { get; init; }
+
     /// <summary>A second value that the item's command needs.</summary>
     [JsonIgnore]
     public string? Value { get; init; }

@@ -134,7 +134,12 @@ internal sealed class FileSystemEvaluator
             HasVolatileSummary = true,
             CauseKeys = breaches.ConvertAll(breach => breach.Path),
             Facts = AlertFacts.Write(
-                new ItemFacts(breaches.ConvertAll(b => new AlertItem(b.Mount.MountPoint, b.Mount.GrowableBytes)))
+                new ItemFacts(
+                    breaches.ConvertAll(b => new AlertItem(b.Mount.MountPoint, b.Mount.GrowableBytes)
+                    {
+                        Disk = b.Mount.Disk,
+                    })
+                )
             ),
         };
         if (breaches.TrueForAll(breach => breach.Mount.LimitedBy is not null))

@@ -47,6 +47,7 @@ internal static class RemedyValues
         [
             ("item", item.Name),
             ("value", item.Value),
+            ("disk", item.Disk),
             Flag("path", item.Name.StartsWith('/')),
             (
                 "add_gib",
@@ -89,6 +90,7 @@ internal static class RemedyValues
                 Flag(guest.Type is GuestType.Vm ? "vm" : "container", true),
                 Flag("running", guest.Status is GuestStatus.Running),
                 Flag("stopped", guest.Status is GuestStatus.Stopped),
+                Flag("locked", guest.Lock is not null),
                 (
                     "more_memory_mib",
                     guest.MaxMemory is { } bytes

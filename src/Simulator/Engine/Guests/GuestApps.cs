@@ -82,10 +82,23 @@ internal sealed class GuestApps(VirtualCluster cluster, VirtualGuest guest)
             ),
             ["tail", .., var file] when Find(Path.GetFileNameWithoutExtension(file), isContainer: false) is { } app =>
                 ReadLog(app, file, words, "-n"),
+            ["systemctl", "reset-failed", "--", var unit] when Find(unit, isContainer: false) is { } app => ResetFailed(
+                app
+            ),
             ["systemctl", "restart", .., var unit] => Restart(Find(unit, isContainer: false), unit),
             ["rc-service", "--", var name, .., "restart" or "start"] => Restart(Find(name, isContainer: false), name),
             _ => null,
         };
+
+    private (int Exit, string Out, string Err) ResetFailed(VirtualApp app)
+    {
+        if (FindFault("app-start-limit", app.Spec) is { } fault)
+        {
+            cluster.Faults.Discard(fault);
+        }
+
+        return (0, "", "");
+    }
 
     private IEnumerable<Fault> GetFaults(string kind) =>
         cluster.Faults.OfKind(kind).Where(fault => FaultKind.FindGuest(cluster, fault.Target) == guest);
@@ -108,7 +121,7 @@ internal sealed class GuestApps(VirtualCluster cluster, VirtualGuest guest)
             return new(spec, AppCondition.Stopped, startedAt, stopped.Since) { ExitCode = 143 };
         }
 
-        if (FindFault("app-exit", spec) is { } exit)
+        if ((FindFault("app-exit", spec) ?? FindFault("app-start-limit", spec)) is { } exit)
         {
             var code = (int)FaultKind.GetNumber(exit, "code", 1);
             return new(spec, code == 0 ? AppCondition.Finished : AppCondition.Failed, startedAt, exit.Since)
@@ -150,6 +163,11 @@ internal sealed class GuestApps(VirtualCluster cluster, VirtualGuest guest)
         if (app is null)
         {
             return (1, "", $"Error: no such container or service: {name}\n");
+        }
+
+        if (FindFault("app-start-limit", app.Spec) is not null)
+        {
+            return (1, "", $"Job for {name} failed because start of the service was attempted too often.\n");
         }
 
         guest.AppRestarts[app.Spec.Name] = cluster.Now;

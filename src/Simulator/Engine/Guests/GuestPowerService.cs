@@ -204,7 +204,7 @@ internal sealed class GuestPowerService(VirtualCluster cluster)
         RequireRunning(guest);
         return cluster.Tasks.LaunchForGuest(guest, "resume", user, run =>
         {
-            guest.CheckLock(skiplock);
+            guest.CheckLock(skiplock || guest.Lock is "backup");
             run.After(cluster.Random.NextDuration(.1, .4), () =>
             {
                 guest.Resume(cluster.Now);

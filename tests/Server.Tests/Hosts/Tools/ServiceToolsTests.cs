@@ -60,6 +60,36 @@ public sealed class ServiceToolsTests
     }
 
     [Fact]
+    public async Task A_service_at_its_start_limit_is_reset_before_the_restart_and_a_masked_one_is_refused()
+    {
+        await using var rig = await HostRig.StartAsync();
+        var state = Path.Combine(rig.Host.StubFolder, "state");
+        await File.WriteAllTextAsync(state, "failed", ToolRig.Cancellation);
+        rig.Host.AddStub(
+            "systemctl",
+            $$"""
+            verb=$1; for unit; do :; done
+            case "$verb $unit $(cat {{state}})" in
+              "show masked.service"*) echo LoadState=masked; echo ActiveState=inactive; echo UnitFileState=masked;;
+              show*) echo LoadState=loaded; echo "ActiveState=$(cat {{state}})"; echo UnitFileState=enabled;;
+              reset-failed*) echo inactive > {{state}};;
+              restart*failed) echo "Start request repeated too quickly." >&2; exit 1;;
+              restart*) echo active > {{state}};;
+            esac
+            """
+        );
+
+        var answer = await rig.RunAsync("restart_service", new { node = "pve1", service = "nginx" });
+
+        Assert.True(answer.GetProperty("outcome").GetString() == "completed", answer.ToString());
+        await rig.Tools.AssertRefusedAsync(
+            "restart_service",
+            new { node = "pve1", service = "masked" },
+            "systemctl unmask masked.service"
+        );
+    }
+
+    [Fact]
     public async Task Critical_services_need_the_keyword_and_units_that_stop_the_node_are_always_refused()
     {
         await using var rig = await HostRig.StartAsync();

@@ -1,10 +1,14 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Jarvis.Server.Clusters.KnownErrors;
+using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Monitoring.Problems;
 using Jarvis.Server.Monitoring.Remedies;
+using Jarvis.Server.Operations.Placement;
+using Jarvis.Server.Tests.Clusters;
 
 namespace Jarvis.Server.Tests.Monitoring.Remedies;
 
@@ -88,6 +92,37 @@ public sealed partial class RemedyTests(ITestOutputHelper output)
             ["add_gib"] = 10,
         };
         Assert.True(JsonNode.DeepEquals(expected, JsonNode.Parse(offer.Arguments)), offer.Arguments);
+    }
+
+    [Theory]
+    [InlineData("C:\\", 63, "scsi0=64G", "scsi0")]
+    [InlineData("D:\\", 499, "scsi0=64G scsi1=500G", "scsi1")]
+    [InlineData("D:\\", 63, "scsi0=64G scsi1=64G", null)]
+    public void A_Windows_drive_gets_a_button_that_resizes_its_disk(string drive, long gib, string disks, string? slot)
+    {
+        var settings = disks
+            .Split(' ')
+            .Select(disk => disk.Split('='))
+            .ToDictionary(disk => disk[0], disk => $"tank:vm-104-disk-0,size={disk[1]}");
+        var mount = new MountUsage(drive, gib << 30, gib << 30).OnDisks(new GuestNeeds(true, settings).Volumes);
+        var item = new AlertItem(drive, mount.GrowableBytes) { Disk = mount.Disk };
+
+        var offer = Remedy.Resolve("disk", RemedyValues.Create(null, "guest/104", [item])).Offers.SingleOrDefault();
+
+        Assert.Equal(slot is null ? null : $"Resize disk {slot}", offer?.Description);
+    }
+
+    [Theory]
+    [InlineData(null, "Start VM")]
+    [InlineData("backup", "Unlock and start VM")]
+    public void A_crash_that_leaves_a_lock_gets_a_button_that_removes_it_first(string? lockName, string label)
+    {
+        var view = Readings.Build(Readings.Reading(0, Readings.Node("pve1"), Readings.Guest(100)));
+        view = view with { Guests = [view.Guests[0] with { Status = GuestStatus.Stopped, Lock = lockName }] };
+
+        var offers = Remedy.Resolve("guest-crashed", RemedyValues.Create(view, "guest/100", [])).Offers;
+
+        Assert.Equal(label, Assert.Single(offers).Description);
     }
 
     [GeneratedRegex(@"\{[a-z_]+\}")]

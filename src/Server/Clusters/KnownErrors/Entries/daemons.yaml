@@ -147,3 +147,12 @@
   nextStep: "Check the mains power and the UPS battery."
   severity: critical
   sample: 'upsmon[1001]: UPS ups@localhost battery is low'
+
+- id: service-start-limit
+  pattern: 'Job for (?<unit>[\w.@-]+) failed because start of the service was attempted too often'
+  appliesTo: [task]
+  specificity: 80
+  title: Service has reached its start limit
+  cause: "{unit} has failed so often in a short time that systemd refuses to start it."
+  nextStep: "Read `journalctl -u {unit}` and fix the cause. Then run `systemctl reset-failed {unit}`, and start it again."
+  sample: 'Job for postfix.service failed because start of the service was attempted too often.'

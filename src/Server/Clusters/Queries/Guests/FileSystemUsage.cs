@@ -29,6 +29,9 @@ internal sealed record MountUsage(string MountPoint, long UsedBytes, long TotalB
     /// <summary>A subvolume that reports less than this share of its quota has run into the end of its pool.</summary>
     private const double MinQuotaShare = 0.9;
 
+    /// <summary>A Windows drive fills its disk, except for the partitions for booting and recovery.</summary>
+    private const double MinDriveShare = 0.8;
+
     /// <summary>A root file system with at most this share available counts as full.</summary>
     private const double FullShare = 0.005;
 
@@ -37,6 +40,9 @@ internal sealed record MountUsage(string MountPoint, long UsedBytes, long TotalB
 
     /// <summary>Where space has to be freed if a larger volume would not help. Null if the file system can grow.</summary>
     public string? LimitedBy { get; private init; }
+
+    /// <summary>The disk of a Windows drive, such as <c>scsi0</c>. Null if it is not known, and for other systems.</summary>
+    public string? Disk { get; private init; }
 
     /// <summary>The size from which a growth is proposed, or null.</summary>
     public long? GrowableBytes => LimitedBy is null ? TotalBytes : null;
@@ -72,6 +78,22 @@ internal sealed record MountUsage(string MountPoint, long UsedBytes, long TotalB
                 : isLimited ? $"the storage {volume.Storage}"
                 : null,
         };
+    }
+
+    /// <summary>Finds the disk of a Windows drive: the VM's only disk, or the only one of its size.</summary>
+    public MountUsage OnDisks(IReadOnlyList<GuestVolume> disks)
+    {
+        var candidates =
+            disks.Count == 1
+                ? disks
+                :
+                [
+                    .. disks.Where(disk =>
+                        TotalBytes <= disk.SizeBytes && TotalBytes >= disk.SizeBytes * MinDriveShare
+                    ),
+                ];
+        var isDrive = MountPoint is [_, ':', '\\'];
+        return isDrive && candidates is [{ IsHostPath: false } only] ? this with { Disk = only.Slot } : this;
     }
 
     /// <summary>The guest chooses its mount points, and alerts reach notifications and model prompts.</summary>

@@ -266,7 +266,9 @@ internal sealed class GuestFileSystems(
                     .Where(CanFillUp)
                     .OrderBy(f => f.MountPoint.Length)
                     .DistinctBy(f => (f.Name ?? f.MountPoint, f.TotalBytes))
-                    .Select(f => new MountUsage(f.MountPoint, f.UsedBytes!.Value, f.TotalBytes!.Value));
+                    .Select(f =>
+                        new MountUsage(f.MountPoint, f.UsedBytes!.Value, f.TotalBytes!.Value).OnDisks(known.Disks)
+                    );
                 return CreateReading(cluster, guest, mounts, []);
             }
         }

@@ -12,6 +12,8 @@ namespace Jarvis.Server.Clusters.Queries.Guests;
 /// <param name="RootVolume">A container's root disk.</param>
 internal sealed record GuestOptions(bool HasAgent, IReadOnlyList<GuestVolume> MountPoints, GuestVolume? RootVolume)
 {
+    public IReadOnlyList<GuestVolume> Disks { get; init; } = [];
+
     public static GuestOptions From(Jarvis.Proxmox.GuestConfig config)
     {
         var volumes = GuestVolume.From(config);
@@ -23,7 +25,10 @@ internal sealed record GuestOptions(bool HasAgent, IReadOnlyList<GuestVolume> Mo
                 ),
             ],
             volumes.FirstOrDefault(volume => volume.Slot is "rootfs")
-        );
+        )
+        {
+            Disks = [.. volumes.Where(volume => volume.IsDataDisk)],
+        };
     }
 }
 
