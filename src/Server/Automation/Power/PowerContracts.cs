@@ -27,6 +27,9 @@ public sealed record PowerPlanView
     /// <summary>Whether a shutdown condition is met, so that arming the plan starts the shutdown.</summary>
     public required bool IsShutdownDue { get; init; }
 
+    /// <summary>Whether a UPS is on battery, but enough others have mains power, so that no shutdown follows.</summary>
+    public bool IsCutBridged { get; init; }
+
     /// <summary>For each UPS, its present readings and when they would lead to a shutdown.</summary>
     public required IReadOnlyList<string> Forecast { get; init; }
 

@@ -60,6 +60,7 @@ internal sealed class PowerService(
             RequiredUpses = supply.Required,
             Status = PowerPlanText.DescribeStatus(plan, supply, settings.Outage, open, time.GetUtcNow()),
             IsShutdownDue = settings.Outage?.ShutdownReason is not null,
+            IsCutBridged = supply.HasMains && supply.Upses.Any(ups => ups.State is UpsState.OnBattery),
             Forecast = [.. supply.Upses.Select(ups => PowerPlanForecast.Describe(arguments.Settings, ups))],
             Refusal = canCheck
                 ? await invoker.FindRefusalAsync(cluster.Key, plan, step, cancellationToken)

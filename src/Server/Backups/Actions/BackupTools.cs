@@ -343,7 +343,8 @@ internal sealed class BackupTools(
                 config,
                 version
             );
-            var home = backup.IsOfEarlierGuest ? null : FindOriginalGuest(liveCluster, backup)?.Node;
+            var existing = backup.IsOfEarlierGuest ? null : FindOriginalGuest(liveCluster, backup);
+            var home = existing?.Node ?? RestorePreflight.FindHome(liveCluster, backup.Storage);
             var needs = RestorePreflight.GetNeeds(config, isContainer) with { Home = home };
             startWarnings = await RestorePreflight.CheckStartAsync(
                 new(liveCluster, client),
@@ -556,7 +557,7 @@ internal sealed class BackupTools(
                 ? storedName
                 : GetSubject(liveCluster, backup)?.Name;
         var guest = name is null ? $"guest {id}" : ResourceRef.FormatGuest(name, vmid);
-        return $"the backup of {guest} from {Timestamps.FormatLong(createdAt)} (storage {backup.Storage.Name})";
+        return $"the backup of {guest} from {Timestamps.Format(createdAt)} (storage {backup.Storage.Name})";
     }
 }
 

@@ -1,6 +1,7 @@
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Placement;
 
@@ -20,6 +21,10 @@ internal static class RestorePreflight
             guest.Volumes.Where(v => v.Storage is not null && (v.IsCloudInit || !v.IsCdrom))
         );
     }
+
+    /// <summary>Returns the node on which a lost guest ran, if its backup's storage or the cluster has only one.</summary>
+    public static string? FindHome(LiveCluster cluster, StorageView storage) =>
+        storage.Node ?? (cluster.Unfiltered.View.Nodes is [var only] ? only.Name : null);
 
     /// <summary>Returns the warnings about the start of the restored guest.</summary>
     /// <exception cref="WrongStateException">The guest is to start, and cannot.</exception>

@@ -23,6 +23,9 @@ public sealed record DeletedGuest(
 {
     /// <summary>The disks that were deleted without being in the final backup, such as <c>scsi1</c>.</summary>
     public IReadOnlyList<string> LostDisks { get; init; } = [];
+
+    /// <summary>Whether the final backup was removed outside Jarvis.</summary>
+    public bool IsBackupMissing { get; init; }
 }
 
 /// <summary>Deleted guests, newest first.</summary>

@@ -19,6 +19,7 @@ namespace Jarvis.Server.Backups.Deletion;
 internal sealed class DeletedGuestTools(
     TargetResolver resolver,
     DeletedGuestStore store,
+    DeletedGuestLister lister,
     BackupVolumeReader backups,
     ProxmoxTaskRunner taskRunner,
     TimeProvider time
@@ -35,10 +36,10 @@ internal sealed class DeletedGuestTools(
         "list the deleted VMs and containers",
         "what is in the recycle bin"
     )]
-    public async Task<DeletedGuestList> GetDeletedGuestsAsync(
+    public Task<DeletedGuestList> GetDeletedGuestsAsync(
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) => new((await ListAsync(cluster, cancellationToken)).ConvertAll(guest => guest.ToContract()));
+    ) => lister.ListAsync(resolver.GetClusters(cluster), cancellationToken);
 
     [Tool(
         Tier.Red,
@@ -253,8 +254,8 @@ internal sealed class DeletedGuestTools(
         var disks = isContainer
             ? BackupTools.ChooseContainerStorage(cluster, target, storage, GuestVolume.From(config))
             : BackupTools.ChooseVmStorage(cluster, target, storage, GuestVolume.From(config));
-        var isFree = await client.FindVmidObstacleAsync(guest.Vmid, cancellationToken) is null;
-        var vmid = isFree ? guest.Vmid : await GuestIds.SuggestAsync(cluster, client, cancellationToken);
+        var obstacle = await client.FindVmidObstacleAsync(guest.Vmid, cancellationToken);
+        var vmid = obstacle is null ? guest.Vmid : await GuestIds.SuggestAsync(cluster, client, cancellationToken);
         RestorePreflight.RequireAllowedForToken(new(volume, isContainer, nodeName, vmid, disks), config, node.Version);
 
         var restore = new PreparedRestore(
@@ -269,11 +270,9 @@ internal sealed class DeletedGuestTools(
             restore.Settings["storage"] = disks;
         }
 
-        if (!isFree)
+        if (obstacle is not null)
         {
-            restore.Warnings.Add(
-                $"The ID {PlanText.FormatNumber(guest.Vmid)} is in use or may not be used again, so the guest gets the ID {PlanText.FormatNumber(vmid)}."
-            );
+            restore.Warnings.Add(GuestIds.DescribeChange(guest.Vmid, obstacle, vmid));
         }
 
         if (BackupTools.DescribeDroppedSettings(config.Settings.Keys) is { } dropped)
@@ -281,7 +280,7 @@ internal sealed class DeletedGuestTools(
             restore.Warnings.Add(dropped);
         }
 
-        var needs = RestorePreflight.GetNeeds(config, isContainer);
+        var needs = RestorePreflight.GetNeeds(config, isContainer) with { Home = guest.Node };
         restore.Warnings.AddRange(
             await RestorePreflight.CheckStartAsync(
                 new(cluster, client),

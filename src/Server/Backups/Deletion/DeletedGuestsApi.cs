@@ -22,7 +22,7 @@ internal static class DeletedGuestsApi
     private static async Task<Results<Ok<DeletedGuestList>, ProblemHttpResult>> ListAsync(
         string? cluster,
         LiveClusters clusters,
-        DeletedGuestStore store,
+        DeletedGuestLister lister,
         CancellationToken cancellationToken
     )
     {
@@ -37,7 +37,6 @@ internal static class DeletedGuestsApi
             selected = [match];
         }
 
-        var guests = await store.ListVisibleAsync(selected.Select(live => live.Key), cancellationToken);
-        return TypedResults.Ok(new DeletedGuestList(guests.ConvertAll(guest => guest.ToContract())));
+        return TypedResults.Ok(await lister.ListAsync(selected, cancellationToken));
     }
 }

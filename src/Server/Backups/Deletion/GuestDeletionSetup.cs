@@ -10,6 +10,7 @@ internal static class GuestDeletionSetup
         builder
             .Services.AddSingleton<DeletedGuestStore>()
             .AddClusterTable<DeletedGuestEntity>("The list of recently deleted guests, but not their final backups")
+            .AddSingleton<DeletedGuestLister>()
             .AddSingleton<DeletionPlanner>()
             .AddSingleton<DeletionRunner>()
             .AddSingleton<DeletionRecorder>()

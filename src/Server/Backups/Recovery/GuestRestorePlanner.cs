@@ -51,8 +51,9 @@ internal sealed class GuestRestorePlanner(
                 var mayKeepVmid =
                     !candidate.NeedsNewAddresses
                     && ReferenceEquals(candidate, candidates.First(other => other.Vmid == candidate.Vmid));
-                var vmid = await ChooseVmidAsync(candidate, mayKeepVmid, cancellationToken);
-                _placements.Add(await PlaceAsync(candidate, vmid, cancellationToken));
+                var obstacle = await client.FindVmidObstacleAsync(candidate.Vmid, cancellationToken);
+                var vmid = await ChooseVmidAsync(candidate, obstacle, mayKeepVmid, cancellationToken);
+                _placements.Add(await PlaceAsync(candidate, vmid, cancellationToken) with { VmidObstacle = obstacle });
             }
             catch (Exception e) when (e is WrongStateException or ProxmoxException)
             {
@@ -82,9 +83,7 @@ internal sealed class GuestRestorePlanner(
         }
         else if (vmid != candidate.Vmid)
         {
-            warnings.Add(
-                $"The ID {candidate.Vmid} is in use or may not be used again, so the guest gets the ID {vmid}."
-            );
+            warnings.Add(GuestIds.DescribeChange(candidate.Vmid, placement.VmidObstacle, vmid));
         }
 
         if (candidate.Group.Files[0].CreatedAt > candidate.Backup.CreatedAt)
@@ -179,11 +178,11 @@ internal sealed class GuestRestorePlanner(
     /// <exception cref="WrongStateException">The guest may exist, or no VMID is free.</exception>
     private async Task<int> ChooseVmidAsync(
         RestoreCandidate candidate,
+        string? obstacle,
         bool mayKeepVmid,
         CancellationToken cancellationToken
     )
     {
-        var obstacle = await client.FindVmidObstacleAsync(candidate.Vmid, cancellationToken);
         if (obstacle is null && mayKeepVmid)
         {
             return candidate.Vmid;
@@ -281,7 +280,12 @@ internal sealed class GuestRestorePlanner(
 
         var needs = RestorePreflight.GetNeeds(config, candidate.IsContainer);
         var unmet = await _nodes.CheckAsync(needs, node.Name, cancellationToken);
-        if (unmet.FirstOrDefault(item => item.IsCertain && item.Requirement is Requirement.Bridge) is { } bridge)
+        // A bridge that the guest's own node seems to lack can be unlisted. The guest is then restored without a start.
+        var home = RestorePreflight.FindHome(cluster, candidate.Storage);
+        var unmetWithHome = await _nodes.CheckAsync(needs with { Home = home }, node.Name, cancellationToken);
+        if (
+            unmetWithHome.FirstOrDefault(item => item.IsCertain && item.Requirement is Requirement.Bridge) is { } bridge
+        )
         {
             throw new WrongStateException(bridge.Explanation);
         }
@@ -308,6 +312,8 @@ internal sealed class GuestRestorePlanner(
     /// <summary>Where a guest is restored. Without a storage, each disk returns to its own.</summary>
     private sealed record Placement(RestoreCandidate Candidate, int Vmid, string Node, string? Storage)
     {
+        public string? VmidObstacle { get; init; }
+
         public string? StartObstacle { get; init; }
 
         public IReadOnlyList<UnmetRequirement> Unmet { get; init; } = [];

@@ -132,7 +132,7 @@ internal sealed class VmTemplateTools(TargetResolver resolver, ProxmoxTaskRunner
         var config = await handle.ReadConfigAsync(cancellationToken);
         var overrides = new Overrides(cores, memoryMib, onboot, network, login);
         var node = targetNode?.Value ?? handle.Guest.Node;
-        var warnings = await network.ValidateAsync(handle.Client, node, cancellationToken);
+        var warnings = await network.ValidateAsync(new(handle.Cluster, handle.Client), node, cancellationToken);
         var changes = GuestEditChecker.ToChanges(GetSettings(config, overrides));
         var plan = await GuestCloner.PlanAsync(
             handle,
@@ -163,7 +163,13 @@ internal sealed class VmTemplateTools(TargetResolver resolver, ProxmoxTaskRunner
                 .. DescribeDisk(config, diskGib),
                 .. login.Describe(),
             ],
-            WarningDetails = [.. plan.WarningDetails, .. warnings, .. editWarnings],
+            WarningDetails =
+            [
+                .. plan.WarningDetails,
+                .. warnings,
+                .. editWarnings,
+                .. GuestMemory.WarnOfExcess(handle.Cluster.Current.Node(node), handle.Guest.Type, memoryMib),
+            ],
         };
     }
 
@@ -223,24 +229,24 @@ internal sealed class VmTemplateTools(TargetResolver resolver, ProxmoxTaskRunner
         var settings = GetSettings(config, overrides);
         if (settings.TryGetValue("cores", out var cores))
         {
-            yield return new("cores", config["cores"], cores);
+            yield return new("Cores", config["cores"], cores);
         }
 
         if (settings.TryGetValue("memory", out var memory))
         {
             var before = config.MemoryMib is { } mib ? Sizes.FormatMib(mib) : null;
-            yield return new("memory", before, Sizes.FormatMib(int.Parse(memory, CultureInfo.InvariantCulture)));
+            yield return new("Memory", before, Sizes.FormatMib(int.Parse(memory, CultureInfo.InvariantCulture)));
         }
 
         if (overrides.OnBoot is { } onBoot)
         {
-            yield return new("start at boot", config.OnBoot ? "yes" : "no", onBoot ? "yes" : "no");
+            yield return new("Start at boot", config.OnBoot ? "yes" : "no", onBoot ? "yes" : "no");
         }
 
         if ((settings.GetValueOrDefault("net0") ?? config["net0"]) is { } after)
         {
             yield return new(
-                "network",
+                "Network",
                 config["net0"] is { } before ? NetworkSettings.Describe(before, config["ipconfig0"]) : null,
                 NetworkSettings.Describe(after, settings.GetValueOrDefault("ipconfig0") ?? config["ipconfig0"])
             );

@@ -60,6 +60,22 @@ public sealed class DeleteGuestTests(SharedServers shared) : IClassFixture<Share
         Assert.Empty(await rig.ListDeletedAsync());
     }
 
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_final_backup_that_was_removed_in_Proxmox_is_listed_as_missing()
+    {
+        await using var rig = await DeletionRig.StartAsync();
+        var volume = (await rig.RunApprovedAsync(Spare)).GetProperty("volume").GetString();
+        Assert.False(Assert.Single(await rig.ListDeletedAsync()).GetProperty("isBackupMissing").GetBoolean());
+
+        var path = $"/nodes/pve3/storage/nfs/content/{Uri.EscapeDataString(volume!)}";
+        await rig.PutToProxmoxAsync(path, ("protected", "0"));
+        await rig.RunInProxmoxAsync(HttpMethod.Delete, path);
+        await rig.AdvanceOneMinuteAsync();
+
+        Assert.True(Assert.Single(await rig.ListDeletedAsync()).GetProperty("isBackupMissing").GetBoolean());
+    }
+
     [Theory]
     [InlineData(105, "Spare", "The name does not match. Type spare to delete this guest.")]
     [InlineData(105, "105", "The name does not match. Type spare to delete this guest.")]
@@ -471,7 +487,7 @@ public sealed class DeleteGuestTests(SharedServers shared) : IClassFixture<Share
     }
 
     private static void AssertOutdated(JsonElement refusal) =>
-        Assert.Contains("the targets have changed", refusal.ToString(), StringComparison.Ordinal);
+        Assert.Contains("The plan has changed", refusal.ToString(), StringComparison.Ordinal);
 
     private static async Task<string> GetRefusalAsync(ToolRig rig, string tool, object args, string? bearer = null)
     {

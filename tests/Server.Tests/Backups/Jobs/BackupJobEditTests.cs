@@ -48,6 +48,17 @@ public sealed class BackupJobEditTests
         );
 
     [Fact]
+    public void A_job_that_selects_no_guest_gets_a_warning()
+    {
+        var plan = BackupJobPlans.ForChange("Change the job.", Job, Job.WithAllExcept([100, 101]), View);
+
+        Assert.Contains(
+            "The job selects no existing guest, so it backs up nothing.",
+            plan.WarningDetails.Select(w => w.Text)
+        );
+    }
+
+    [Fact]
     public void An_invalid_setting_is_refused_with_its_argument()
     {
         (BackupJobEdit Edit, string Argument)[] cases =

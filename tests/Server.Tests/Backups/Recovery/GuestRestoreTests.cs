@@ -90,6 +90,38 @@ public sealed class GuestRestoreTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_bridge_that_the_guests_own_node_does_not_list_only_prevents_the_automatic_start()
+    {
+        await using var rig = await DeletionRig.StartAsync();
+        await rig.PutToProxmoxAsync("/nodes/pve3/qemu/105/config", ("net1", "virtio,bridge=vmbr9"));
+        await rig.RunInProxmoxAsync(HttpMethod.Post, "/nodes/pve3/vzdump", ("vmid", "105"), ("storage", "local"));
+        await LoseAsync(rig, 105);
+
+        var plan = await rig.ReadAsync(Tool, new { start = true });
+
+        Assert.Contains(
+            "It will not be started: pve3 has no bridge vmbr9",
+            $"{Assert.Single(plan.GetProperty("guests").EnumerateArray())}",
+            StringComparison.Ordinal
+        );
+        var volume = plan.GetProperty("steps")[0].GetProperty("args").GetProperty("volume");
+        Assert.Contains(
+            "may not start on pve3",
+            await rig.PlanTextAsync(
+                "restore_backup",
+                new
+                {
+                    volume,
+                    node = "pve3",
+                    start = true,
+                }
+            ),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
     public async Task Guests_that_cannot_return_are_left_out_with_the_reason()
     {
         await using var rig = await DeletionRig.StartAsync();

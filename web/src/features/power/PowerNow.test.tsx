@@ -76,6 +76,10 @@ it('requests nothing for a user with a scope', () => {
 
 it.each([
   [plan, 'The power plan shuts down Lab at 40% charge, or on low battery.'],
+  [
+    { ...plan, isCutBridged: true, status: 'On mains power through 1 of 2 UPSes.' },
+    'On mains power through 1 of 2 UPSes. No shutdown is needed.',
+  ],
   [{ ...plan, mode: 'reportOnly' }, 'No power plan is armed. Shut down Lab before the battery is empty.'],
   [
     { ...plan, refusal: 'The kill switch is on.' },

@@ -39,6 +39,9 @@ export function describeSequence(sequence: PowerSequence, cluster: Cluster): str
 
 /** What happens next while a UPS is on battery. `plan` is null if none acts on that UPS. */
 export function describeOutlook(plan: PowerPlanView | null, subject: string): string {
+  if (plan?.isCutBridged) {
+    return `${plan.status} No shutdown is needed.`
+  }
   const advice = `Shut down ${subject} before the battery is empty.`
   if (plan?.mode !== 'armed') {
     return `No power plan is armed. ${advice}`

@@ -33,6 +33,9 @@ function RestoreAction({ guest, onRestore }: ActionsProps) {
       </Link>
     )
   }
+  if (guest.isBackupMissing) {
+    return <span className="dim">Backup is gone</span>
+  }
   return (
     isOperator && (
       <button
@@ -50,13 +53,15 @@ function RestoreAction({ guest, onRestore }: ActionsProps) {
 
 function Actions({ guest, onRestore }: ActionsProps) {
   const hasWholeClusters = useHasWholeClusters()
-  const { id, cluster, volume } = guest
+  const { id, cluster, volume, isBackupMissing } = guest
   if (volume === null) {
     return <span className="dim">Cannot be restored</span>
   }
   const request = {
-    title: `Delete the final backup of ${formatGuest(guest)}`,
-    confirmLabel: 'Delete backup',
+    title: isBackupMissing
+      ? `Remove ${formatGuest(guest)} from the list`
+      : `Delete the final backup of ${formatGuest(guest)}`,
+    confirmLabel: isBackupMissing ? 'Remove entry' : 'Delete backup',
     tool: 'delete_final_backup',
     args: { id, cluster },
   }
@@ -65,7 +70,7 @@ function Actions({ guest, onRestore }: ActionsProps) {
       <RestoreAction guest={guest} onRestore={onRestore} />
       {hasWholeClusters && (
         <ActionButton cluster={cluster} request={request} danger>
-          Delete backup…
+          {request.confirmLabel}…
         </ActionButton>
       )}
     </span>
@@ -95,8 +100,8 @@ const COLUMNS: readonly Column<DeletedGuest>[] = [
     id: 'backup',
     header: 'Final backup',
     value: ({ backupBytes }) => backupBytes,
-    cell: ({ volume, backupBytes, lostDisks = [] }) =>
-      volume === null ? (
+    cell: ({ volume, backupBytes, isBackupMissing, lostDisks = [] }) =>
+      volume === null || isBackupMissing ? (
         'None'
       ) : (
         <span title={volume}>
