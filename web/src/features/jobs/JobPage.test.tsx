@@ -136,5 +136,5 @@ it('says that an unknown job was not found', async () => {
 
 it('leaves the steps and the undo of a job out of the tray', () => {
   const report = buildReport({ status: 'completed', undo: { tool: 'run_job', args: {} } }, {})
-  expect(parseRunReport(report)).toEqual({ summary: null, hasWarning: false, steps: [] })
+  expect(parseRunReport(report)).toEqual({ summary: null, hasWarning: false })
 })
