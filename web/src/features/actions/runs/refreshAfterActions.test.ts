@@ -10,8 +10,10 @@ const KEYS = [
   ['monitorStatus', ''],
 ]
 
+let lastId = 0
+
 const createEvent = (type: string, data: unknown): EventView => ({
-  id: 1,
+  id: ++lastId,
   at: '2026-01-31T12:00:00Z',
   type,
   severity: 'info',
