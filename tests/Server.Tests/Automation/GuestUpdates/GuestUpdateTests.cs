@@ -108,7 +108,11 @@ public sealed class GuestUpdateTests
         var outcome = await rig.WaitForRunAsync(run, ClockStep);
 
         Assert.Equal("failed", outcome.GetProperty("outcome").GetString());
-        Assert.StartsWith("ci (104): Rolled back", outcome.GetProperty("why").GetString(), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "Updated 1 of 2 guests. Rolled back: ci (104): Rolled back",
+            outcome.GetProperty("why").GetString(),
+            StringComparison.Ordinal
+        );
         Assert.Equal(
             "the update broke ci (104), which was rolled back",
             outcome.GetProperty("verification").GetProperty("detail").GetString()
