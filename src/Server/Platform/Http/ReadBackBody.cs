@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using System.Text.Json.Serialization.Metadata;
 using Microsoft.AspNetCore.Http.Metadata;
 using Microsoft.AspNetCore.Routing.Patterns;
@@ -58,18 +59,31 @@ internal sealed record ReadBackBody(JsonElement Body, JsonTypeInfo? ReadType)
                 return new(body, type);
             }
 
-            if (
-                wrapped is not null
-                && !hasRequestField
-                && names.TrueForAll(name => BodyFields.FindMember(type, name) is not null)
-                && body.TryGetProperty(wrapped.Name, out var inner)
-            )
+            if (wrapped is not null && body.TryGetProperty(wrapped.Name, out var inner))
             {
-                return new(inner, null);
+                return new(Overlay(inner, body, type), null);
             }
         }
 
         return null;
+    }
+
+    /// <summary>The fields that a client has added to a page replace those of the request that the page holds.</summary>
+    private static JsonElement Overlay(JsonElement request, JsonElement page, JsonTypeInfo pageType)
+    {
+        if (request.ValueKind is not JsonValueKind.Object)
+        {
+            return request;
+        }
+
+        var added = page.EnumerateObject().Where(field => BodyFields.FindMember(pageType, field.Name) is null);
+        var fields = new JsonObject(new JsonNodeOptions { PropertyNameCaseInsensitive = true });
+        foreach (var field in request.EnumerateObject().Concat(added))
+        {
+            fields[field.Name] = JsonNode.Parse(field.Value.GetRawText());
+        }
+
+        return JsonElement.Parse(fields.ToJsonString());
     }
 
     private static bool IsWhole(JsonTypeInfo type, List<string> names) =>

@@ -117,10 +117,26 @@ public sealed class StrictRequestTests
         Assert.Equal(notifications.GetRawText(), (await rig.RequestAsync("/api/notifications")).GetRawText());
     }
 
+    [Fact]
+    public async Task A_field_added_to_a_response_replaces_only_that_field()
+    {
+        await using var rig = await ClusterRig.StartAsync([1], [], TestServices.RemoveMonitor);
+        var page = await SendAsync(rig, "PUT", "/api/monitor/settings", Thresholds, HttpStatusCode.OK);
+        var body = JsonNode.Parse(page.GetRawText())!;
+        body["targets"] = JsonNode.Parse("""{"lab1 guest/100":{"guest-disk:/data":{"ignored":true}}}""");
+
+        var saved = await SendAsync(rig, "PUT", "/api/monitor/settings", body.ToJsonString(), HttpStatusCode.OK);
+
+        var targets = saved.GetProperty("settings").GetProperty("targets");
+        Assert.Equal("lab1 guest/100", Assert.Single(targets.EnumerateObject()).Name);
+        Assert.Equal(50, await GetThresholdAsync(rig));
+    }
+
     [Theory]
     [InlineData("""{"limit":{"guest-memory":{"warning":60}}}""", "limit")]
     [InlineData("""{"measures":[]}""", "measures")]
     [InlineData("""{"measures":[],"settings":{"limit":{}}}""", "limit")]
+    [InlineData("""{"measures":[],"settings":{},"target":{}}""", "target")]
     public async Task Misspelled_thresholds_keep_the_stored_ones(string body, string field)
     {
         await using var rig = await ClusterRig.StartAsync([], [], TestServices.RemoveMonitor);
