@@ -156,6 +156,13 @@ public sealed class SimulatorHost : IAsyncDisposable
                 : ""
         );
 
+    /// <summary>Does what <c>ha-manager crm-command node-maintenance</c> does.</summary>
+    public void SetHaMaintenance(string node, bool isOn)
+    {
+        using var scope = Cluster.Enter();
+        Cluster.HaController.SetMaintenance(Cluster.Nodes[node], isOn);
+    }
+
     /// <summary>Starts a power cut unless one is active, or ends all power cuts.</summary>
     public void SetPowerCut(bool isCut)
     {

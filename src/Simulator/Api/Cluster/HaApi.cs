@@ -49,7 +49,7 @@ internal static class HaApi
                 node.Name,
                 node switch
                 {
-                    { Maintenance: true } => "maintenance",
+                    { IsInMaintenance: true } => "maintenance",
                     { IsMember: true } => "online",
                     _ => "unknown",
                 }
@@ -77,7 +77,7 @@ internal static class HaApi
         foreach (var node in cluster.Nodes.Values)
         {
             json.WriteStartObject(node.Name);
-            json.WriteString("mode"u8, node.Maintenance ? "maintenance" : "active");
+            json.WriteString("mode"u8, node.IsInMaintenance ? "maintenance" : "active");
             json.WriteString("state"u8, HasResources(cluster, node) ? "active" : "wait_for_agent_lock");
             json.WriteStartObject("results"u8);
             json.WriteEndObject();

@@ -19,12 +19,12 @@ internal sealed class HaController(VirtualCluster cluster)
     /// </summary>
     public string GetLrmState(VirtualNode node)
     {
-        if (cluster.Now - node.LostAt > LrmTimeout)
+        if (cluster.Now - node.LostAt > LrmTimeout && !node.MaintenanceRequested)
         {
             return "old timestamp - dead?";
         }
 
-        if (node.Maintenance)
+        if (node.IsInMaintenance)
         {
             return "maintenance mode";
         }
@@ -37,10 +37,17 @@ internal sealed class HaController(VirtualCluster cluster)
     {
         if (node.IsMember)
         {
-            return node.Maintenance ? "maintenance" : "online";
+            return node.IsInMaintenance ? "maintenance" : "online";
         }
 
         return cluster.Ha.Resources.Values.Any(h => h.Node == node.Name && h.State == "fence") ? "fence" : "unknown";
+    }
+
+    /// <summary>The manager ignores the request to enable the mode for a node that is not online.</summary>
+    public void SetMaintenance(VirtualNode node, bool isOn)
+    {
+        node.MaintenanceRequested = isOn && (node.IsMember || node.MaintenanceRequested);
+        ScheduleStep();
     }
 
     public void Start() => cluster.ScheduleAtWithoutRefresh(cluster.Now + CycleInterval, RunCycle);
@@ -84,7 +91,7 @@ internal sealed class HaController(VirtualCluster cluster)
                     guest.Running
                         ? resource is { RequestedState: "started", State: "started" }
                             && cluster.Nodes[guest.Node].WatchdogArmed
-                            && cluster.HaPlacement.FindFailbackNode(resource) is null
+                            && cluster.HaPlacement.FindBetterNode(resource) is null
                         : resource is { RequestedState: "stopped", State: "stopped" }
                 );
             if (!settled && resource.RequestedState != "ignored")
@@ -185,9 +192,19 @@ internal sealed class HaController(VirtualCluster cluster)
             return;
         }
 
-        if (guest.Running && resource is { RequestedState: "started", State: "started" })
+        if (resource.MigrateTo is { } requested && cluster.Nodes[requested].MaintenanceRequested)
         {
-            resource.MigrateTo ??= cluster.HaPlacement.FindFailbackNode(resource);
+            resource.MigrateTo = null;
+        }
+
+        if (
+            guest.Running
+            && resource is { RequestedState: "started", State: "started", MigrateTo: null }
+            && cluster.HaPlacement.FindBetterNode(resource) is { } better
+        )
+        {
+            resource.MigrateTo = better;
+            resource.MaintenanceNode = node.MaintenanceRequested ? node.Name : null;
         }
 
         if (resource.MigrateTo is { } target)

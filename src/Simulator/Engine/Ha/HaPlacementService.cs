@@ -141,27 +141,32 @@ internal sealed class HaPlacementService(VirtualCluster cluster)
     }
 
     /// <summary>The node to which the manager moves a running resource by itself, or null if it stays.</summary>
-    public string? FindFailbackNode(HaResource resource)
+    public string? FindBetterNode(HaResource resource)
     {
-        if (groups.Count == 0 && rules.Count == 0)
+        var mustLeave = cluster.Nodes[resource.Node].MaintenanceRequested;
+        if (groups.Count == 0 && rules.Count == 0 && !mustLeave && resource.MaintenanceNode is null)
         {
             return null;
         }
 
-        var current = GetPriority(resource, resource.Node);
+        var current = mustLeave ? null : GetPriority(resource, resource.Node);
         var failback = groups.TryGetValue(resource.Group ?? "", out var group) ? !group.NoFailback : resource.Failback;
         if (current is not null && !failback)
         {
             return null;
         }
 
-        return cluster
-            .Nodes.Values.Where(n => n is { IsResponding: true, IsMember: true, Maintenance: false })
+        var best = cluster
+            .Nodes.Values.Where(n => n is { IsResponding: true, IsMember: true, IsInMaintenance: false })
             .Select(n => (n.Name, Priority: GetPriority(resource, n.Name)))
-            .Where(n => n.Priority > (current ?? int.MinValue) && GetBlockers(resource, n.Name).Count == 0)
+            .Where(n => n.Priority >= (current ?? int.MinValue) && GetBlockers(resource, n.Name).Count == 0)
+            .Where(n => n.Priority != current || n.Name == resource.MaintenanceNode)
             .OrderByDescending(n => n.Priority)
+            .ThenByDescending(n => n.Name == resource.MaintenanceNode)
+            .ThenBy(n => cluster.Ha.Resources.Values.Count(r => r.Node == n.Name && r.State == "started"))
             .Select(n => n.Name)
             .FirstOrDefault();
+        return best == resource.Node ? null : best;
     }
 
     private IEnumerable<HaResource> GetRelated(HaResource resource, string affinity) =>

@@ -96,7 +96,8 @@ internal sealed class HaRecoveryService(VirtualCluster cluster)
     {
         var nodes = cluster
             .Nodes.Values.Where(n =>
-                n is { IsResponding: true, IsMember: true, Maintenance: false } && !cluster.Faults.IsPartitioned(n.Name)
+                n is { IsResponding: true, IsMember: true, IsInMaintenance: false }
+                && !cluster.Faults.IsPartitioned(n.Name)
             )
             .GroupBy(n => cluster.HaPlacement.GetPriority(resource, n.Name), n => n.Name)
             .Where(group => group.Key is not null)

@@ -19,4 +19,7 @@ internal sealed class HaResource
     public bool Failback { get; set; } = true;
     public int Failures { get; set; }
     public string? MigrateTo { get; set; }
+
+    /// <summary>The node that the resource had to leave for its maintenance mode, and to which it returns.</summary>
+    public string? MaintenanceNode { get; set; }
 }

@@ -125,6 +125,11 @@ internal sealed class VirtualNode
     /// <summary>HA maintenance mode, entered by a planned reboot or shutdown.</summary>
     public bool Maintenance { get; set; }
 
+    /// <summary>Whether an administrator has put the node into HA maintenance mode, which outlasts a reboot.</summary>
+    public bool MaintenanceRequested { get; set; }
+
+    public bool IsInMaintenance => Maintenance || MaintenanceRequested;
+
     /// <summary>Since when the node has had no quorum. The watchdog counts from this time.</summary>
     public DateTimeOffset? IsolatedSince { get; set; }
 
