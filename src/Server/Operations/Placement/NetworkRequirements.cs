@@ -9,6 +9,12 @@ internal static class NetworkRequirements
 {
     private const int DefaultMtu = 1500;
 
+    /// <summary>False also if the node's bridges are unknown, or the API token may not see this one.</summary>
+    public static bool LacksBridge(NodeFacts node, string name) =>
+        node.Bridges is not null
+        && FindBridge(node, name) is null
+        && node.CanSee($"/sdn/zones/localnetwork/{name}", "SDN.Audit", "SDN.Use");
+
     public static IEnumerable<UnmetRequirement> CheckBridges(GuestNeeds guest, NodeFacts node, NodeFacts? home)
     {
         foreach (var (key, options) in guest.Networks)
@@ -29,7 +35,7 @@ internal static class NetworkRequirements
                         : Unknown(key, reason);
                 }
             }
-            else if (node.Bridges is null || !node.CanSee($"/sdn/zones/localnetwork/{name}", "SDN.Audit", "SDN.Use"))
+            else if (!LacksBridge(node, name))
             {
                 yield return Unknown(key, $"the bridges of {node.Name} could not be read, and {key} needs {name}");
             }

@@ -188,7 +188,11 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner)
     {
         var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
         var network = new NetworkSettings(bridge, vlan, ipAddress, gateway) { AllowsNoAddress = true };
-        var warnings = await network.ValidateAsync(edited.Handle.Client, edited.Node, cancellationToken);
+        var warnings = await network.ValidateAsync(
+            new(edited.Handle.Cluster, edited.Handle.Client),
+            edited.Node,
+            cancellationToken
+        );
         var request = new InterfaceRequest(device, network, firewall, connected)
         {
             MacAddress = macAddress,

@@ -4,6 +4,7 @@ using System.Net;
 using System.Net.Sockets;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
+using Jarvis.Server.Operations.Placement;
 
 namespace Jarvis.Server.Operations.Provisioning;
 
@@ -64,7 +65,7 @@ internal sealed record NetworkSettings(string? Bridge, int? Vlan, string? IpAddr
     /// <summary>Validates the addresses and the bridge, and returns warnings about them.</summary>
     /// <exception cref="WrongStateException">An address is invalid, or the node does not have the bridge.</exception>
     public async Task<IReadOnlyList<PlanWarning>> ValidateAsync(
-        ProxmoxClient client,
+        NodeFactsReader nodes,
         string node,
         CancellationToken cancellationToken
     )
@@ -75,11 +76,12 @@ internal sealed record NetworkSettings(string? Bridge, int? Vlan, string? IpAddr
             return warnings;
         }
 
-        var bridges = await client.GetBridgesAsync(node, cancellationToken);
-        return bridges.Any(b => b.Iface == Bridge)
+        var needs = new GuestNeeds(IsVm: false, new Dictionary<string, string> { ["net0"] = $"bridge={Bridge}" });
+        var facts = await nodes.ReadAsync(node, [needs], cancellationToken);
+        return !NetworkRequirements.LacksBridge(facts, Bridge)
             ? warnings
             : throw new WrongStateException(
-                $"{node} has no bridge {Bridge}. Available: {PlanText.FormatList(bridges.Select(b => b.Iface))}.",
+                $"{node} has no bridge {Bridge}. Available: {PlanText.FormatList(facts.Bridges!.Select(b => b.Iface))}.",
                 "bridge"
             );
     }

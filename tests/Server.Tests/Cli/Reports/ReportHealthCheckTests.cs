@@ -101,11 +101,12 @@ public sealed class ReportHealthCheckTests
         var responses = new Dictionary<string, ApiValue>();
         foreach (var (key, response) in facts.Responses)
         {
-            var request = GetRequest(key);
+            var path = key.Split('#')[0];
+            var request = GetRequest(path);
             var isGuest = key.StartsWith("guest/", StringComparison.Ordinal);
             var data = key is AuditFixture.Vm ? ToPendingRows(response) : response.Json;
             var redacted = new ApiValue(JsonSerializer.SerializeToElement(redactor.RedactData(request.Template, data)));
-            responses[isGuest ? key : redactor.RedactPath(request)] =
+            responses[isGuest ? key : redactor.RedactPath(request) + key[path.Length..]] =
                 key is AuditFixture.Vm ? AuditReader.ToVmConfig(redacted) : redacted;
         }
 

@@ -341,6 +341,12 @@ internal static class AuditCases
             "'guest/100':{'net0':'virtio=BC:24:11:00:00:01,bridge=vnet1'}"
         ),
         (
+            "guest-missing-bridge",
+            "guest/100",
+            "'guest/100':{'net0':'virtio=BC:24:11:00:00:01,bridge=vnet2'}",
+            "'guest/100':{'net0':'virtio=BC:24:11:00:00:01'}"
+        ),
+        (
             "storage-unguarded-mount",
             "cluster",
             "'/storage':[{'storage':'usb','type':'dir','path':'/mnt/usb'}]",

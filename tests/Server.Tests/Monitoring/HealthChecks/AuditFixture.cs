@@ -70,6 +70,7 @@ internal static class AuditFixture
           'network': [
             {'iface':'eno1','type':'eth','active':1},{'iface':'eno2','type':'eth'},
             {'iface':'vmbr0','type':'bridge','active':1,'autostart':1,'bridge_ports':'eno1'}],
+          'network#bridges': [{'iface':'vmbr0','type':'bridge','active':1},{'iface':'vnet1','type':'vnet'}],
           'certificates/info': [{'filename':'pve-ssl.pem','public-key-type':'rsaEncryption','public-key-bits':2048}],
           'disks/lvmthin': [{'vg':'pve','lv':'data','metadata_size':1000,'metadata_used':20}],
           'disks/zfs': [{'name':'tank','size':1000,'alloc':100}],

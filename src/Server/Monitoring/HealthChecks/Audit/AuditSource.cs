@@ -35,6 +35,15 @@ internal sealed record AuditSource(string Template, string Name)
     public static AuditSource Time { get; } = new("/nodes/{node}/time", "time zone");
     public static AuditSource Network { get; } =
         new("/nodes/{node}/network", "network") { FilteredWithout = ("/sdn/zones/localnetwork", "SDN.Audit") };
+
+    /// <summary>Unlike <see cref="Network"/>, this includes the SDN vnets.</summary>
+    public static AuditSource Bridges { get; } =
+        new("/nodes/{node}/network", "bridges")
+        {
+            FilteredWithout = ("/sdn/zones", "SDN.Audit"),
+            Query = [new("type", "any_bridge")],
+            KeySuffix = "#bridges",
+        };
     public static AuditSource Certificates { get; } = new("/nodes/{node}/certificates/info", "certificates");
     public static AuditSource ThinPools { get; } = new("/nodes/{node}/disks/lvmthin", "thin pools");
     public static AuditSource ZfsPools { get; } = new("/nodes/{node}/disks/zfs", "ZFS pools");
@@ -65,16 +74,33 @@ internal sealed record AuditSource(string Template, string Name)
     ];
 
     public static IReadOnlyList<AuditSource> PerNode { get; } =
-    [Status, Repositories, Packages, Subscription, Services, Dns, Time, Network, Certificates, ThinPools, ZfsPools];
+    [
+        Status,
+        Repositories,
+        Packages,
+        Subscription,
+        Services,
+        Dns,
+        Time,
+        Network,
+        Bridges,
+        Certificates,
+        ThinPools,
+        ZfsPools,
+    ];
 
     /// <summary>Without this privilege, Proxmox leaves entries out of the list and reports no error.</summary>
     public (string Path, string Privilege)? FilteredWithout { get; private init; }
 
     public IReadOnlyList<KeyValuePair<string, string>> Query { get; private init; } = [];
 
+    /// <summary>Tells the response from that of another source with the same path.</summary>
+    private string KeySuffix { get; init; } = "";
+
     /// <summary>The key of the response in <see cref="AuditFacts.Responses"/>.</summary>
     public string GetKey(string node = "", string name = "") =>
-        Template.Replace("{node}", node, StringComparison.Ordinal).Replace("{name}", name, StringComparison.Ordinal);
+        Template.Replace("{node}", node, StringComparison.Ordinal).Replace("{name}", name, StringComparison.Ordinal)
+        + KeySuffix;
 
     /// <summary>Whether Ceph runs on the cluster itself. Only an external Ceph storage names its monitors.</summary>
     public static bool HasOwnCeph(ApiValue storages) =>

@@ -1,6 +1,7 @@
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Operations.Placement;
 using static Jarvis.Server.Monitoring.HealthChecks.Audit.AuditCheck;
 
 namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
@@ -56,9 +57,19 @@ internal sealed class GuestChecks : IAuditCheckSet
     private static IEnumerable<Evidence> FindMissingBridges(AuditContext context, GuestSettings guest) =>
         from network in guest.Networks
         let bridge = network.Value.GetOption("bridge")
-        where bridge.StartsWith("vmbr", StringComparison.Ordinal)
-        where !context.List(AuditSource.Network).Any(item => item["iface"].Text == bridge)
+        where bridge.Length > 0 && NetworkRequirements.LacksBridge(ReadBridges(context), bridge)
         select new Evidence(network.Key, bridge);
+
+    private static NodeFacts ReadBridges(AuditContext context) =>
+        new(context.Facts.View, context.Node)
+        {
+            Bridges =
+            [
+                .. context
+                    .List(AuditSource.Bridges)
+                    .Select(item => new Proxmox.Wire.NetworkInterface { Iface = item["iface"].Text }),
+            ],
+        };
 
     /// <summary>A restored copy has its original's name, and a clone its static address.</summary>
     private static IEnumerable<Evidence> FindOriginals(AuditContext context, GuestSettings copy)
