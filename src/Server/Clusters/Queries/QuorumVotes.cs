@@ -28,7 +28,7 @@ internal sealed record QuorumVotes(int Remaining, int Expected, string? Note)
         CancellationToken cancellationToken
     )
     {
-        var nodes = cluster.Current.View.Nodes.Where(n => !n.Missing).ToList();
+        var nodes = await ReadNodesAsync(client, cluster, cancellationToken);
         var members = await ReadMembersAsync(client, cancellationToken);
         try
         {
@@ -60,6 +60,33 @@ internal sealed record QuorumVotes(int Remaining, int Expected, string? Note)
         return device.IsConnected
             ? new(remaining + (remaining > 0 ? votes : 0), expected + votes, "The QDevice's vote is included.")
             : new(remaining, expected + votes, "The QDevice is disconnected and does not vote.");
+    }
+
+    /// <summary>A node whose pvestatd has stalled has an unknown status, but votes as long as corosync lists it as online.</summary>
+    private static async Task<List<NodeView>> ReadNodesAsync(
+        ProxmoxClient client,
+        LiveCluster cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var nodes = cluster.Current.View.Nodes.Where(n => !n.Missing).ToList();
+        if (!nodes.Exists(n => n.Status is NodeStatus.Unknown))
+        {
+            return nodes;
+        }
+
+        try
+        {
+            var rows = await client.GetClusterStatusAsync(cancellationToken);
+            var online = rows.Where(row => row is { Type: "node", Online: true }).Select(row => row.Name).ToList();
+            return nodes.ConvertAll(n =>
+                n.Status is NodeStatus.Unknown && online.Contains(n.Name) ? n with { Status = NodeStatus.Online } : n
+            );
+        }
+        catch (ProxmoxException)
+        {
+            return nodes;
+        }
     }
 
     private static async Task<IReadOnlyList<JoinNode>> ReadMembersAsync(
