@@ -76,6 +76,8 @@ internal static class DependencyRules
         ["Hosts.Terminals.GuestConsoleConnector"] = "Requests console tickets. Terminals bypass the gate by design.",
         ["Monitoring.Detection.GuestStopAnalyzer"] = "Runs fixed commands that read the journal.",
         ["Monitoring.ServiceChecks.Probes.ServiceProber"] = "Runs the fixed, read-only commands of service checks.",
+        ["Operations.Nodes.HaMaintenanceCleanupWorker"] =
+            "Only ends an HA maintenance mode that an approved run started.",
         ["Showcase.DemoUpdateChecker"] = "Lists the pending packages of guests in the embedded simulator only.",
         ["Gate.Targets.TargetStateProvider.SnapshotAsync"] = "The gate itself calls it before an approved change.",
     };

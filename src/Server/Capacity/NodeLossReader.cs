@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Text.Json;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.Actions;
@@ -7,6 +6,7 @@ using Jarvis.Server.Clusters.Dependencies;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Placement;
 using Jarvis.Server.Platform.Tools;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
@@ -22,14 +22,9 @@ internal sealed record HaConfiguration(
     string Scheduler
 )
 {
-    public bool IsDisarmed => Status.Any(r => r.ArmedState is "disarming" or "disarmed");
+    public bool IsDisarmed => HaManagerState.IsDisarmed(Status);
 
-    public bool IsInMaintenance(string node) =>
-        Status.Any(r =>
-            r.Type == "lrm"
-            && r.Node == node
-            && r.Status?.Contains("maintenance mode", StringComparison.Ordinal) is true
-        );
+    public bool IsInMaintenance(string node) => HaManagerState.IsInMaintenance(Status, node);
 }
 
 /// <summary>The input of a prediction. <c>Configs</c> has the readable configurations of the node's HA guests.</summary>
@@ -282,13 +277,7 @@ internal static class NodeLossReader
 
     private static async Task<string> ReadSchedulerAsync(ProxmoxClient client)
     {
-        var crs = (await client.GetClusterOptionsAsync(CancellationToken.None)).GetValueOrDefault("crs");
-        var mode = crs.ValueKind switch
-        {
-            JsonValueKind.Object when crs.TryGetProperty("ha", out var value) => value.ToString(),
-            JsonValueKind.String => PropertyString.Parse(crs.ToString(), "ha")["ha"],
-            _ => null,
-        };
+        var mode = await HaManagerState.ReadSchedulerOptionAsync(client, "ha", CancellationToken.None);
         return mode is "static" or "dynamic" ? mode : "basic";
     }
 }

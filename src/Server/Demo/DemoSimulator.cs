@@ -65,6 +65,9 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
 
     public void SetPowerCut(bool isCut) => (_simulator as SimulatorHost)?.SetPowerCut(isCut);
 
+    /// <inheritdoc cref="SimulatorHost.SetHaMaintenance"/>
+    public void SetHaMaintenance(string node, bool isOn) => (_simulator as SimulatorHost)?.SetHaMaintenance(node, isOn);
+
     /// <summary>The loopback address on which the simulated nodes receive Wake-on-LAN packets.</summary>
     public IPEndPoint? GetWakeEndpoint() => (_simulator as SimulatorHost)?.WakeEndpoint;
 

@@ -3,6 +3,7 @@ using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Nodes;
 
 namespace Jarvis.Server.Gate;
 
@@ -119,7 +120,8 @@ internal sealed class TaskRunReconciler(LiveClusters clusters, LiveStateReader f
             return new(RunState.Unknown, "A guest is still migrating.");
         }
 
-        var migrated = guests.Where(g => g.Node != node.Id).Select(g => $"{g.DisplayName} on {g.Node}").ToList();
+        var away = guests.FindAll(g => g.Node != node.Id);
+        var migrated = away.ConvertAll(g => $"{g.DisplayName} on {g.Node}");
         var stopped = guests.Where(g => g.Status is GuestStatus.Stopped).Select(g => g.DisplayName).ToList();
         return new(
             RunState.Failed,
@@ -131,7 +133,7 @@ internal sealed class TaskRunReconciler(LiveClusters clusters, LiveStateReader f
                             + $"itself, such as an upgrade, continues. {node.Id} is {row.Status.ToString().ToLowerInvariant()}.",
                         migrated.Count == 0
                             ? "None of its guests is on another node."
-                            : $"Migrated: {string.Join(", ", migrated)}. They stay there until you migrate them back.",
+                            : $"Migrated: {string.Join(", ", migrated)}. {MaintenanceRunner.DescribeReturn(away)}",
                         .. stopped.Count == 0 ? Array.Empty<string>() : [$"Stopped: {string.Join(", ", stopped)}."],
                     ]
             )

@@ -9,6 +9,7 @@ using Jarvis.Server.Operations.Provisioning.Uploads;
 using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Operations.Storages;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Operations;
 
@@ -18,15 +19,21 @@ internal static class OperationsSetup
     public static IHostApplicationBuilder AddOperations(this IHostApplicationBuilder builder)
     {
         builder.Services.AddSingleton<DeviceChangeRunner>();
-        builder.Services.AddSingleton<GuestMigrator>();
+        builder.Services.AddSingleton<GuestMigrator>().AddSingleton<HaMoveWatcher>();
+        builder.Services.AddSingleton<TargetAssigner>().AddSingleton<MigrationSequencer>();
+        builder.Services.AddSingleton<DrainPlanner>().AddSingleton<NodeDrainer>().AddSingleton<EvacuationLog>();
+        builder
+            .Services.AddSingleton<IHaManagerCommand, HaManagerCommand>()
+            .AddSingleton<HaMaintenanceMode>()
+            .AddWorker<HaMaintenanceCleanupWorker>();
         builder.Services.AddSingleton<GuestPowerService>();
         builder.Services.AddSingleton<NewGuestFinisher>().AddSingleton<DownloadUrlChecker>();
         builder.Services.AddSingleton<ProvisioningChoicesReader>();
         builder.Services.AddSingleton<IsoUploader>();
-        builder.Services.AddSingleton<NodeWaker>();
+        builder.Services.AddSingleton<NodeWaker>().AddSingleton<MaintenanceRunner>();
         builder.Services.AddSingleton(new AptLimits()).AddSingleton<AptRunner>();
         builder.Services.AddSingleton<CephRebootGuard>().AddSingleton<QDeviceRebootGuard>();
-        builder.Services.AddSingleton<PackageUpgrader>().AddSingleton<CephNooutLog>();
+        builder.Services.AddSingleton<PackageUpgrader>().AddSingleton<MaintenanceFlagLog>();
         builder.Services.AddSingleton<PendingUpdateCache>().AddSingleton<UpgradeHistory>();
         builder
             .Services.AddSingleton<SafetySnapshotService>()

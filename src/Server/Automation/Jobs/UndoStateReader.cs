@@ -67,6 +67,19 @@ internal sealed class UndoStateReader(LiveClusters clusters, TargetResolver reso
             var arguments = JsonNode.Parse(call.Arguments)!.AsObject();
             var key = $"{arguments["cluster"]}";
             var cluster = clusters.Find(key) ?? throw new WrongStateException($"There is no cluster {key}.");
+            if (call.Tool is "return_guests")
+            {
+                // The call leaves out a guest that is back already, so only a reused VMID makes it wrong.
+                List<UndoFact> identities = [];
+                foreach (var returning in arguments["guests"] as JsonArray ?? [])
+                {
+                    identities.Add(await ReadIdentityAsync(cluster, (int)returning!, cancellationToken));
+                }
+
+                facts.Add(identities);
+                continue;
+            }
+
             if ((int?)arguments["guest"] is not { } vmid)
             {
                 // The other calls only set a flag of a backup or a repository, and their plans refuse one that is set.

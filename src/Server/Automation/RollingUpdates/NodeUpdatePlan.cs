@@ -1,5 +1,5 @@
 using Jarvis.Safety;
-using Jarvis.Server.Operations.Migration;
+using Jarvis.Server.Operations.Nodes;
 using Jarvis.Server.Operations.Packages;
 
 namespace Jarvis.Server.Automation.RollingUpdates;
@@ -9,8 +9,7 @@ internal sealed record NodeUpdatePlan(RollingUpdateNode Node)
 {
     /// <summary>The packages to upgrade, or null if the upgrade is not requested or not possible.</summary>
     public PendingUpgrade? Packages { get; init; }
-    public IReadOnlyList<PreparedMigration> Migrations { get; init; } = [];
-    public IReadOnlyList<UnmovableGuest> Unmovable { get; init; } = [];
+    public Drain Drain { get; init; } = new(Node.Name, [], []);
     public IReadOnlyList<PlanWarning> Warnings { get; init; } = [];
 
     /// <summary>Why this plan skips the node. It is not stored with the update.</summary>

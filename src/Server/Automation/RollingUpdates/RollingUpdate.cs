@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Events;
 using Jarvis.Server.Operations.Packages;
@@ -76,6 +77,9 @@ public sealed record RollingUpdateNode
 
     /// <summary>Whether the node may lack updates of Proxmox VE because of its repositories. The notes say why.</summary>
     public bool Incomplete { get; init; }
+
+    /// <summary>Whether the node, or its upgrade, had to be left out. False for a protected node.</summary>
+    public bool Omitted { get; init; }
     public bool NeedsReboot { get; init; }
     public DateTimeOffset? RebootRequestedAt { get; init; }
 
@@ -84,6 +88,21 @@ public sealed record RollingUpdateNode
 
     /// <summary>How to update a skipped node by hand.</summary>
     public IReadOnlyList<string> ManualSteps { get; init; } = [];
+
+    /// <summary>Returns the result of a node that is done or skipped.</summary>
+    internal TargetResult ToResult()
+    {
+        var detail = string.Join(' ', Notes);
+        var isComplete = !Omitted && !Incomplete;
+        return State switch
+        {
+            RollingUpdateNodeState.Done when isComplete => TargetResult.Done(Name, detail),
+            RollingUpdateNodeState.Done => TargetResult.PartlyDone(Name, detail),
+            _ when !isComplete => TargetResult.Skipped(Name, detail),
+            _ when ManualSteps.Count > 0 => TargetResult.Excluded(Name, detail),
+            _ => TargetResult.NothingToDo(Name, detail),
+        };
+    }
 }
 
 [JsonConverter(typeof(CamelCaseEnumConverter<RollingUpdateState>))]

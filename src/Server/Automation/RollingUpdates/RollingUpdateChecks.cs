@@ -10,11 +10,7 @@ using Jarvis.Server.Operations.Nodes;
 namespace Jarvis.Server.Automation.RollingUpdates;
 
 /// <summary>The checks that a rolling update makes in its plan, and again when it reaches each node.</summary>
-internal sealed class RollingUpdateChecks(
-    LiveStateReader stateReader,
-    CephRebootGuard ceph,
-    EvacuationTools evacuations
-)
+internal sealed class RollingUpdateChecks(LiveStateReader stateReader, CephRebootGuard ceph, TargetAssigner assigner)
 {
     private const int MaxParallelReads = 4;
 
@@ -54,36 +50,18 @@ internal sealed class RollingUpdateChecks(
         return await ceph.PlanAsync(cluster, node, cancellationToken);
     }
 
-    /// <summary>
-    /// Assigns the guests to online nodes by memory, storage and HA rules. The node that is updated next receives none.
-    /// </summary>
-    public async Task<(
-        IReadOnlyList<PreparedMigration> Migrations,
-        IReadOnlyList<UnmovableGuest> Unmovable
-    )> AssignAsync(
+    /// <summary>The node that is updated next receives only the guests that no other node can take.</summary>
+    public static AssignmentRequest CreateDrainRequest(
         LiveCluster cluster,
+        string node,
         List<GuestView> guests,
-        IEnumerable<string> candidates,
+        IReadOnlyCollection<string> candidates,
         string? nextNode,
-        SnapshotDeletionPolicy policy,
-        CancellationToken cancellationToken
+        SnapshotDeletionPolicy policy
     )
     {
-        var receivers = candidates
-            .Where(name => name != nextNode && !guests.Exists(g => g.Node == name))
-            .Select(cluster.Current.Node)
-            .OfType<NodeView>()
-            .Where(n => n is { Missing: false, Status: NodeStatus.Online })
-            .ToList();
-        if (receivers.Count > 0 && guests.Count > 0)
-        {
-            return await evacuations.AssignTargetsAsync(cluster, guests, receivers, policy, cancellationToken);
-        }
-
-        var reason = nextNode is null
-            ? "No other node is online."
-            : $"The only other online node, {nextNode}, is updated next.";
-        return ([], [.. guests.Select(g => new UnmovableGuest(g, reason))]);
+        var targets = TargetAssigner.GetTargetNodes(cluster, node, null).FindAll(n => candidates.Contains(n.Name));
+        return new(cluster, guests, targets, policy) { LastChoice = nextNode };
     }
 
     /// <summary>
@@ -110,33 +88,17 @@ internal sealed class RollingUpdateChecks(
             .OfType<GuestView>()
             .Where(g => g.Node != node.Name && !g.Missing)
             .ToList();
-        var facts = evacuations.CreateFactsReader(cluster);
-        var results = new Result<PreparedMigration, UnmovableGuest>[guests.Count];
-        await Parallel.ForAsync(
-            0,
-            guests.Count,
-            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelReads, CancellationToken = cancellationToken },
-            async (i, token) => results[i] = await TryPrepareAsync(guests[i], token)
-        );
-        var warnings = results
-            .Select(r => r.Error)
-            .OfType<UnmovableGuest>()
-            .Select(r => new PlanWarning($"{r.Guest.DisplayName} cannot return to {node.Name} right now. {r.Reason}")
-            {
-                Cause = r.Cause,
-            });
-        return ([.. results.Select(r => r.Value).OfType<PreparedMigration>()], [.. warnings]);
-
-        async Task<Result<PreparedMigration, UnmovableGuest>> TryPrepareAsync(GuestView guest, CancellationToken token)
+        try
         {
-            try
-            {
-                return await evacuations.TryPrepareAsync(cluster, guest, node.Name, policy, facts, token);
-            }
-            catch (Proxmox.ProxmoxException e)
-            {
-                return new UnmovableGuest(guest, e.Message);
-            }
+            var (migrations, unmovable) = await assigner.AssignAsync(
+                new(cluster, guests, [cluster.Current.Node(node.Name)!], policy),
+                cancellationToken
+            );
+            return (migrations, [.. unmovable.Select(u => u.Describe($"cannot return to {node.Name} right now"))]);
+        }
+        catch (Proxmox.ProxmoxException e)
+        {
+            return ([], [$"Could not check whether the guests can return to {node.Name}: {e.Message}"]);
         }
     }
 
@@ -196,12 +158,7 @@ internal sealed class RollingUpdateChecks(
 
     /// <summary>Returns the guests that a reboot of the node would interrupt, largest first.</summary>
     public static List<GuestView> GetRunningGuests(LiveCluster cluster, string node) =>
-        [
-            .. cluster
-                .Current.View.Guests.Where(g => g.Node == node && !g.Template && g.MayBeRunning())
-                .OrderByDescending(g => g.MaxMemory)
-                .ThenBy(g => g.Vmid),
-        ];
+        TargetAssigner.GetGuests(cluster, node).FindAll(guest => guest.MayBeRunning());
 
     public static List<string> GetOnlineNodes(LiveCluster cluster) =>
         [
@@ -209,7 +166,4 @@ internal sealed class RollingUpdateChecks(
                 .Current.View.Nodes.Where(n => n is { Missing: false, Status: NodeStatus.Online })
                 .Select(n => n.Name),
         ];
-
-    public static string DescribeUnmovable(IEnumerable<UnmovableGuest> unmovable) =>
-        string.Join(' ', unmovable.Select(u => $"{u.Guest.DisplayName} cannot migrate. {u.Reason}"));
 }

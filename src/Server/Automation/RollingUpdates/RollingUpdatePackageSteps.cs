@@ -55,6 +55,8 @@ internal sealed class RollingUpdatePackageSteps(NodeShellService shellService, P
 
         if (shellService.GetUpgradeBlocker(session.Cluster, node.Name) is { } blocker)
         {
+            // A blocker without a cause is a simulated node, which has no packages to miss.
+            await session.SaveAsync(node with { Omitted = blocker.Cause is not null });
             await session.AddNoteAsync($"Did not upgrade the packages. {blocker.Reason}");
             return;
         }

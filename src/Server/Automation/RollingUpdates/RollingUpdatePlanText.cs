@@ -1,6 +1,8 @@
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations;
+using Jarvis.Server.Operations.Migration;
+using Jarvis.Server.Operations.Nodes;
 using Jarvis.Server.Operations.Packages;
 using Jarvis.Server.Platform.Formatting;
 
@@ -31,6 +33,7 @@ internal static class RollingUpdatePlanText
         List<PlanWarning> warnings =
         [
             .. nodes.SelectMany(GetWarnings),
+            .. MigrationPlanText.GetRoundTripWarnings([.. due.Select(n => n.Drain.Migrations)]),
             .. due.SelectMany(n => PackageUpgrader.WarnOfRepository(n.Packages)),
             .. PackageUpgrader.GetWarnings(upgrade, update.Choices.GetUpgradeOptions()),
         ];
@@ -40,6 +43,7 @@ internal static class RollingUpdatePlanText
             $"shut down: {string.Join(", ", due.SelectMany(n => n.Node.ShutDownGuests))}",
             $"after: {string.Join(", ", update.AuditIds)}",
             .. packages.Binds,
+            .. due.SelectMany(n => n.Drain.Binds),
         ];
         if (clearsNoout)
         {
@@ -69,10 +73,18 @@ internal static class RollingUpdatePlanText
                 .. PackageUpgrader.GetChanges(packages),
             ],
             Touches = [.. GetTargets(cluster, nodes, update)],
-            WarningDetails = [.. warnings.Distinct()],
-            Duration = update.Choices.Reboot
-                ? "minutes to hours for each node, depending on the time to migrate its guests twice"
-                : "a few minutes for each node",
+            WarningDetails = warnings,
+            Duration = TransferTime.Describe(
+                due.Select(n =>
+                        MaintenanceTools.EstimateDuration(
+                            n.Drain.Migrations,
+                            n.Packages is not null,
+                            update.Choices.Reboot
+                        )
+                    )
+                    .DefaultIfEmpty(RebootTools.TypicalDuration)
+                    .Aggregate((sum, duration) => sum + duration)
+            ),
             Binds = binds,
         };
     }
@@ -101,9 +113,21 @@ internal static class RollingUpdatePlanText
             yield return new(new(Kind.Node, name, cluster.Key), isDue ? effect : Effect.Adds);
         }
 
+        // A VM that migrates live is not interrupted with its node.
+        foreach (var migration in nodes.SelectMany(n => n.Drain.Migrations).Where(m => !m.Interrupts))
+        {
+            yield return MigrationPlanText.ToTarget(migration);
+        }
+
+        var onDueNodes = nodes
+            .SelectMany(n =>
+                n.Drain.Migrations.Select(m => m.Handle.Guest).Concat(n.Drain.Unmovable.Select(u => u.Guest))
+            )
+            .Select(guest => guest.Vmid);
         var displaced = nodes
             .Where(n => n.Node.State is RollingUpdateNodeState.InProgress)
             .SelectMany(n => n.Node.MigratedGuests.Concat(n.Node.ShutDownGuests))
+            .Except(onDueNodes)
             .Where(vmid => cluster.Current.Guest(vmid) is { Missing: false })
             .Where(vmid => !cluster.Ledger.IsEarlierRecord(vmid, update.StartedAt));
         foreach (var vmid in displaced)
@@ -138,14 +162,14 @@ internal static class RollingUpdatePlanText
             var count => $"update {Plural.Format(count.Value, "package")}, ",
         };
         yield return new(name, null, upgrade + reboot);
-        foreach (var migration in plan.Migrations)
+        foreach (var migration in plan.Drain.Migrations)
         {
-            yield return new(Format(migration.Handle.Guest), name, $"{migration.Target} during the update");
+            yield return MigrationPlanText.ToChange(migration, " during the update");
         }
 
-        foreach (var (guest, _, _) in plan.Unmovable)
+        foreach (var (guest, _, _) in plan.Drain.Unmovable)
         {
-            yield return new(Format(guest), "running", $"stopped during the reboot of {name}");
+            yield return new(guest.DisplayName, "running", $"stopped during the reboot of {name}");
         }
     }
 
@@ -163,16 +187,10 @@ internal static class RollingUpdatePlanText
             yield return PlanWarning.Note($"To update {node.Name} by hand: {string.Join(' ', steps)}");
         }
 
-        foreach (var (guest, reason, cause) in plan.Unmovable)
-        {
-            yield return new($"{Format(guest)} will shut down with {node.Name}. {reason}") { Cause = cause };
-        }
-
-        foreach (var warning in plan.Warnings.Concat(plan.Migrations.SelectMany(m => m.Warnings)))
+        var shutdowns = plan.Drain.Unmovable.Select(guest => guest.DescribeShutdown(RebootTools.TypicalDuration));
+        foreach (var warning in shutdowns.Concat(plan.Warnings).Concat(plan.Drain.Warnings))
         {
             yield return warning;
         }
     }
-
-    private static string Format(GuestView guest) => guest.DisplayName;
 }

@@ -13,6 +13,7 @@ namespace Jarvis.Server.Automation.RollingUpdates;
 /// <summary>Decides which nodes a rolling update works on or skips, and where their guests go.</summary>
 internal sealed class RollingUpdatePlanner(
     RollingUpdateChecks checks,
+    DrainPlanner drains,
     ProtectionReader protections,
     RollingUpdateReporter reporter,
     ManagedSnapshotService snapshots,
@@ -58,7 +59,7 @@ internal sealed class RollingUpdatePlanner(
         var clearsNoout = await reporter.FindNooutAsync(cluster, update, cancellationToken) is not null;
         var plan = RollingUpdatePlanText.Create(cluster, update, nodes, clearsNoout);
         var returns = await checks.PlanReturnAsync(cluster, update.FindCurrentNode(), policy, cancellationToken);
-        plan = policy.AddToPlan(plan, returns.Migrations.Concat(nodes.SelectMany(n => n.Migrations)));
+        plan = policy.AddToPlan(plan, returns.Migrations.Concat(nodes.SelectMany(n => n.Drain.Migrations)));
         var startAtBoot = await checks.DescribeStartAtBootAsync(
             cluster,
             [.. nodes.Where(n => n.IsDue && update.Choices.Reboot).Select(n => n.Node.Name)],
@@ -125,7 +126,7 @@ internal sealed class RollingUpdatePlanner(
 
         if (await protections.FindOnNodeAsync(cluster.Key, name, cancellationToken) is { } protection)
         {
-            return Skip(plan, protection);
+            return Skip(plan, protection, isOmitted: false);
         }
 
         var blocker = update.Choices.Upgrade ? shellService.GetUpgradeBlocker(cluster, name) : null;
@@ -186,13 +187,13 @@ internal sealed class RollingUpdatePlanner(
         await ForEachDueAsync(nodes, PlanDrainAsync, cancellationToken);
         while (
             !choices.AllowShutdown
-            && Array.FindLastIndex(nodes, n => n is { IsDue: true, Unmovable.Count: > 0 }) is >= 0 and var blocked
+            && Array.FindLastIndex(nodes, n => n is { IsDue: true, Drain.Unmovable.Count: > 0 }) is >= 0 and var blocked
         )
         {
             nodes[blocked] = Skip(
                 nodes[blocked],
-                $"{RollingUpdateChecks.DescribeUnmovable(nodes[blocked].Unmovable)} Allow shutdowns to include the node.",
-                nodes[blocked].Unmovable.Select(u => u.Cause).SelectCause()
+                $"{UnmovableGuest.Describe(nodes[blocked].Drain.Unmovable)} Allow shutdowns to include the node.",
+                nodes[blocked].Drain.Unmovable.Select(u => u.Cause).SelectCause()
             );
             if (Array.FindLastIndex(nodes, blocked, n => n.IsDue) is >= 0 and var previous)
             {
@@ -208,19 +209,19 @@ internal sealed class RollingUpdatePlanner(
                 .Where((n, i) => i != index && n.Node.State is RollingUpdateNodeState.InProgress)
                 .SelectMany(n => n.Node.MigratedGuests)
                 .ToHashSet();
-            var (migrations, unmovable) = await checks.AssignAsync(
+            var request = RollingUpdateChecks.CreateDrainRequest(
                 cluster,
+                plan.Node.Name,
                 RollingUpdateChecks.GetRunningGuests(cluster, plan.Node.Name).FindAll(g => !returning.Contains(g.Vmid)),
                 RollingUpdateChecks.GetOnlineNodes(cluster),
                 nodes.Skip(index + 1).FirstOrDefault(n => n.IsDue)?.Node.Name,
-                policy,
-                token
+                policy
             );
+            var drain = await drains.PlanAsync(plan.Node.Name, request, token);
             return plan with
             {
-                Migrations = migrations,
-                Unmovable = unmovable,
-                Node = plan.Node with { ShutDownGuests = [.. unmovable.Select(u => u.Guest.Vmid).Order()] },
+                Drain = drain,
+                Node = plan.Node with { ShutDownGuests = [.. drain.Unmovable.Select(u => u.Guest.Vmid).Order()] },
             };
         }
     }
@@ -236,7 +237,12 @@ internal sealed class RollingUpdatePlanner(
             async (i, token) => nodes[i] = await planNode(i, token)
         );
 
-    private static NodeUpdatePlan Skip(NodeUpdatePlan plan, string reason, CauseCode? cause = null) =>
+    private static NodeUpdatePlan Skip(
+        NodeUpdatePlan plan,
+        string reason,
+        CauseCode? cause = null,
+        bool isOmitted = true
+    ) =>
         plan.Node.State is RollingUpdateNodeState.InProgress
             ? throw new WrongStateException($"Cannot resume the rolling update on {plan.Node.Name}. {reason}")
             {
@@ -247,6 +253,7 @@ internal sealed class RollingUpdatePlanner(
                 {
                     Name = plan.Node.Name,
                     State = RollingUpdateNodeState.Skipped,
+                    Omitted = isOmitted,
                     Notes = [reason],
                     ManualSteps = RollingUpdatePlanText.GetManualSteps(plan.Node.Name),
                 }

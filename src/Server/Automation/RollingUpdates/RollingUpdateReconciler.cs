@@ -47,7 +47,11 @@ internal sealed class RollingUpdateReconciler(
 
         return update.State switch
         {
-            RollingUpdateState.Completed or RollingUpdateState.Paused => new(RunState.Completed, update.Message ?? ""),
+            RollingUpdateState.Completed when !update.Nodes.Any(n => n.Omitted || n.Incomplete) => new(
+                RunState.Completed,
+                update.Message ?? ""
+            ),
+            RollingUpdateState.Completed or RollingUpdateState.Paused => new(RunState.Failed, update.Message ?? ""),
             RollingUpdateState.Running => await MarkInterruptedAsync(cluster, run.AuditId, cancellationToken),
             RollingUpdateState.Interrupted => await RequestResumeAsync(update, cancellationToken),
             _ => new(RunState.Failed, "The rolling update did not finish."),

@@ -6,7 +6,7 @@ using Jarvis.Server.Platform.Formatting;
 namespace Jarvis.Server.Automation.RollingUpdates;
 
 /// <summary>Describes the state in which a rolling update has left its cluster, and logs it as an event.</summary>
-internal sealed class RollingUpdateReporter(EventLog events, CephNooutLog nooutLog)
+internal sealed class RollingUpdateReporter(EventLog events, MaintenanceFlagLog flags)
 {
     private const int MaxSummaryLength = 400;
     private const int MaxReasonLength = 2500;
@@ -14,15 +14,14 @@ internal sealed class RollingUpdateReporter(EventLog events, CephNooutLog nooutL
 
     /// <summary>Returns the record of a noout flag that one of the update's runs set and did not clear.</summary>
     /// <exception cref="EventLogUnavailableException">The event log cannot be read.</exception>
-    public async Task<NooutRecord?> FindNooutAsync(
+    public async Task<FlagUse?> FindNooutAsync(
         LiveCluster cluster,
         RollingUpdate update,
         CancellationToken cancellationToken
     ) =>
-        await nooutLog.FindAbandonedAsync(cluster, cancellationToken) is { } record
-        && update.AuditIds.Contains(record.RunId)
-            ? record
-            : null;
+        (await flags.FindAbandonedAsync(MaintenanceFlag.Noout, cluster, cancellationToken))
+            .Select(flag => flag.Use)
+            .FirstOrDefault(use => update.AuditIds.Contains(use.RunId));
 
     /// <summary>Ceph comes first, so that no length limit can cut it off.</summary>
     public async Task<string> DescribeAsync(LiveCluster cluster, RollingUpdate update, string reason)
@@ -75,7 +74,7 @@ internal sealed class RollingUpdateReporter(EventLog events, CephNooutLog nooutL
 
     private static bool NeedsAttention(RollingUpdate update) =>
         update.State is RollingUpdateState.Completed
-            ? update.Nodes.Any(node => node.Incomplete)
+            ? update.Nodes.Any(node => node.Incomplete || node.Omitted)
             : update.State is not RollingUpdateState.Paused;
 
     private async Task<string?> DescribeNooutAsync(LiveCluster cluster, RollingUpdate update)

@@ -3,7 +3,9 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Demo;
 using Jarvis.Server.Operations.Nodes;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Automation.RollingUpdates;
 
@@ -15,8 +17,10 @@ internal sealed class RollingUpdateRunner(
     LongRunTracker runs,
     RollingUpdateReporter reporter,
     CephRebootGuard ceph,
+    HaMaintenanceMode haMode,
     TargetResolver resolver,
     TargetRefresher refresher,
+    DemoSimulator demo,
     IHostApplicationLifetime lifetime,
     TimeProvider time
 )
@@ -41,6 +45,17 @@ internal sealed class RollingUpdateRunner(
                 Message = null,
             }
         );
+        var isUpgrade = planned.Choices.Upgrade && !demo.Simulates(cluster.Key);
+        run.Expect(isUpgrade ? "Updated" : "Rebooted", "node", planned.Nodes.Select(node => node.Name));
+        foreach (
+            var node in planned.Nodes.Where(n =>
+                n.State is RollingUpdateNodeState.Done or RollingUpdateNodeState.Skipped
+            )
+        )
+        {
+            run.Record(node.ToResult());
+        }
+
         return await RunToEndAsync(session, cancellationToken);
     }
 
@@ -55,6 +70,11 @@ internal sealed class RollingUpdateRunner(
                     ? EndAsync(session, RollingUpdateState.Completed, DescribeCompletion(session.Update))
                     : EndAsync(session, RollingUpdateState.Paused, "The update is paused.")
             );
+            if (isComplete && DescribeEnd(session.Update) is { } end)
+            {
+                session.Run.Conclude(Verification.Verified(end));
+            }
+
             return session.Update;
         }
         catch (Exception e) when (lifetime.ApplicationStopping.IsCancellationRequested)
@@ -116,9 +136,15 @@ internal sealed class RollingUpdateRunner(
 
                 if (session.LongRun.PauseReason is not null)
                 {
+                    const string Reason = "the update is paused";
+                    var hasBegun = session.Update.FindCurrentNode() is not null;
+                    session.Run.Record(
+                        hasBegun ? TargetResult.PartlyDone(node.Name, Reason) : TargetResult.Skipped(node.Name, Reason)
+                    );
                     return false;
                 }
 
+                session.Run.Begin(node.Name);
                 var current = session.Update.FindCurrentNode() ?? node;
                 await session.SaveAsync(current with { State = RollingUpdateNodeState.InProgress, Step = step });
                 session.LongRun.BeginPart(
@@ -139,6 +165,8 @@ internal sealed class RollingUpdateRunner(
             {
                 await session.SaveAsync(finished with { State = RollingUpdateNodeState.Done });
             }
+
+            session.Run.Record(session.Update.Nodes.Single(n => n.Name == node.Name).ToResult());
         }
 
         return true;
@@ -146,6 +174,14 @@ internal sealed class RollingUpdateRunner(
 
     private async Task EndAsync(RollingUpdateSession session, RollingUpdateState state, string reason)
     {
+        if (
+            session.Update.FindCurrentNode() is { } node
+            && await haMode.TryEndAsync(session.Cluster, node.Name, session.Run) is { } error
+        )
+        {
+            reason = $"{error} {reason}";
+        }
+
         var message = await reporter.DescribeAsync(session.Cluster, session.Update, session.Run.Redact(reason));
         try
         {
@@ -159,10 +195,32 @@ internal sealed class RollingUpdateRunner(
         reporter.Publish(session.Update);
     }
 
-    private static string DescribeCompletion(RollingUpdate update) =>
-        update.Nodes.Where(n => n.Incomplete).Select(n => n.Name).ToList() is { Count: > 0 } names
-            ? $"The update is incomplete. Enable a Proxmox VE repository on {string.Join(", ", names)}, and update again."
-            : "The update has finished.";
+    private static string DescribeCompletion(RollingUpdate update)
+    {
+        if (update.Nodes.Where(n => n.Incomplete).Select(n => n.Name).ToList() is { Count: > 0 } names)
+        {
+            return $"The update is incomplete. Enable a Proxmox VE repository on {string.Join(", ", names)}, and update again.";
+        }
+
+        return update.Nodes.Any(n => n.Omitted) ? "The update is partly done." : "The update has finished.";
+    }
+
+    /// <summary>Sums up the read-backs of the steps. Null if the update has neither upgraded nor rebooted a node.</summary>
+    private static string? DescribeEnd(RollingUpdate update)
+    {
+        var returned = update.Nodes.Sum(n => n.MigratedGuests.Count);
+        (int Count, string Noun, string State)[] parts =
+        [
+            (update.Nodes.Count(n => n.UpgradeStarted), "node", "updated"),
+            (update.Nodes.Count(n => n.RebootRequestedAt is not null), "node", "rebooted and online"),
+            (returned, "migrated guest", "back"),
+        ];
+        var clauses = parts
+            .Where(part => part.Count > 0)
+            .Select(part => $"{Plural.Format(part.Count, part.Noun)} {(part.Count == 1 ? "is" : "are")} {part.State}")
+            .ToList();
+        return clauses.Count == 0 ? null : string.Join("; ", clauses);
+    }
 
     private static string DescribeFailure(RollingUpdateSession session, Exception error, bool isStopped)
     {

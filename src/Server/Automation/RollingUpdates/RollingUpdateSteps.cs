@@ -12,7 +12,8 @@ namespace Jarvis.Server.Automation.RollingUpdates;
 /// <summary>Runs the steps of a rolling update on one node. Each step records what it is about to change first.</summary>
 internal sealed class RollingUpdateSteps(
     RollingUpdateChecks checks,
-    EvacuationTools evacuations,
+    DrainPlanner drains,
+    NodeDrainer drainer,
     ManagedSnapshotService snapshots,
     RollingUpdatePackageSteps packages,
     RebootTools reboots,
@@ -77,45 +78,32 @@ internal sealed class RollingUpdateSteps(
         }
 
         guests.RemoveAll(g => node.ShutDownGuests.Contains(g.Vmid));
-        var (migrations, unmovable) = await checks.AssignAsync(
+        var request = RollingUpdateChecks.CreateDrainRequest(
             session.Cluster,
+            node.Name,
             guests,
             session.ApprovedNodes,
             session.NextNode,
-            GetSnapshotPolicy(session),
-            cancellationToken
+            GetSnapshotPolicy(session)
         );
-        if (unmovable.Count > 0)
-        {
-            throw new WrongStateException(RollingUpdateChecks.DescribeUnmovable(unmovable))
-            {
-                Cause = unmovable.Select(u => u.Cause).SelectCause(),
-            };
-        }
-
-        if (migrations.Count == 0)
-        {
-            return;
-        }
-
+        var drain = await drains.ReplanAsync(node.Name, request, session.Run, cancellationToken);
         await session.SaveAsync(
             node with
             {
                 MigratedGuests = [.. node.MigratedGuests.Union(guests.Select(g => g.Vmid))],
             }
         );
-        var report = await evacuations.MigrateAllAsync(
-            session.Cluster,
-            Parse(node),
-            migrations,
-            GetSnapshotPolicy(session),
-            session.Run,
-            cancellationToken
-        );
-        var targets = migrations.Select(m => m.Target).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal);
-        await session.AddNoteAsync(
-            $"Migrated {Plural.Format(migrations.Count, "guest")} to {string.Join(", ", targets)}.{report.DescribeDeletions()}"
-        );
+        var report = await drainer.DrainAsync(session.Cluster, drain, request.Policy, session.Run, cancellationToken);
+        if (guests.Count > 0)
+        {
+            var targets = report
+                .Guests.Select(g => g.Target)
+                .Distinct(StringComparer.Ordinal)
+                .Order(StringComparer.Ordinal);
+            await session.AddNoteAsync(
+                $"Migrated {Plural.Format(guests.Count, "guest")} to {string.Join(", ", targets)}.{report.DescribeDeletions()}"
+            );
+        }
     }
 
     private async Task RebootAsync(RollingUpdateSession session, CancellationToken cancellationToken)
@@ -150,20 +138,17 @@ internal sealed class RollingUpdateSteps(
         var stopped = Find(node.ShutDownGuests)
             .Where(g => node.RebootRequestedAt is not null && g.Node == node.Name && g.Status is GuestStatus.Stopped);
         List<GuestView> guests = [.. away, .. stopped];
-        if (guests.Count == 0)
+        var batch = new MigrationBatch(session.Cluster, node.Name, GetSnapshotPolicy(session), session.Run)
         {
-            return;
+            Total = guests.Count,
+        };
+        var report = await drainer.ReturnAsync(batch, guests, cancellationToken);
+        if (guests.Count > 0)
+        {
+            await session.AddNoteAsync(
+                $"Brought back {Plural.Format(guests.Count, "guest")}.{report.DescribeDeletions()}"
+            );
         }
-
-        var report = await evacuations.ReturnAndStartGuestsAsync(
-            session.Cluster,
-            Parse(node),
-            guests,
-            GetSnapshotPolicy(session),
-            session.Run,
-            cancellationToken
-        );
-        await session.AddNoteAsync($"Brought back {Plural.Format(guests.Count, "guest")}.{report.DescribeDeletions()}");
 
         IEnumerable<GuestView> Find(IReadOnlyList<int> vmids) =>
             vmids

@@ -50,10 +50,15 @@ internal sealed class RollingUpdateTools(
         "bring all nodes up to date"
     )]
     [ReadBack("each guest's node, and each node's remaining updates and boot time", MayChangeNothing = true)]
+    [ReportsTargets]
     [Title("Run rolling update")]
     [Phrase("run a rolling update[ of {nodes}]")]
     [Traits(
-        ToolTraits.PublicPlan | ToolTraits.AffectsAllGuests | ToolTraits.RestartsNodes | ToolTraits.OneTargetAtATime
+        ToolTraits.PublicPlan
+            | ToolTraits.AffectsAllGuests
+            | ToolTraits.RestartsNodes
+            | ToolTraits.OneTargetAtATime
+            | ToolTraits.StaysInSimulator
     )]
     public Task<RollingUpdate> RollingUpdateAsync(
         ToolRun run,
@@ -88,9 +93,14 @@ internal sealed class RollingUpdateTools(
         "retry the failed rolling update"
     )]
     [ReadBack("each guest's node, and each node's remaining updates and boot time", MayChangeNothing = true)]
+    [ReportsTargets]
     [Phrase("resume the rolling update")]
     [Traits(
-        ToolTraits.PublicPlan | ToolTraits.AffectsAllGuests | ToolTraits.RestartsNodes | ToolTraits.OneTargetAtATime
+        ToolTraits.PublicPlan
+            | ToolTraits.AffectsAllGuests
+            | ToolTraits.RestartsNodes
+            | ToolTraits.OneTargetAtATime
+            | ToolTraits.StaysInSimulator
     )]
     public Task<RollingUpdate> ResumeRollingUpdateAsync(
         ToolRun run,

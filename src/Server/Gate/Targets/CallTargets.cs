@@ -15,10 +15,12 @@ internal sealed record CallTargets(
 {
     public ToolFacts Facts => ToolFacts.Get(Tool);
 
-    /// <summary>The running guests of the nodes that the call interrupts.</summary>
+    /// <summary>The running guests of the nodes that the call interrupts. A guest that it migrates is a target instead.</summary>
     public IEnumerable<GuestView> GuestsOfInterruptedNodes =>
         Cluster.Unfiltered.View.Guests.Where(guest =>
-            guest.MayBeRunning() && Nodes.Any(node => node.Node == guest.Node && node.Effect >= Effect.Interrupts)
+            guest.MayBeRunning()
+            && Nodes.Any(node => node.Node == guest.Node && node.Effect >= Effect.Interrupts)
+            && !Guests.Any(target => target.Guest.Vmid == guest.Vmid && target.Effect >= Effect.Changes)
         );
 
     public static CallTargets From(Intended call, LiveCluster cluster)

@@ -11,6 +11,8 @@ namespace Jarvis.Server.Hosts.Ssh;
 /// </summary>
 internal static partial class NodeSetupCommand
 {
+    private const string HaManagerPath = "/usr/sbin/ha-manager";
+
     /// <summary>
     /// The variables that keep apt from asking questions, which sudo must pass on. needrestart is suspended, because it
     /// could restart the service in which apt itself runs.
@@ -36,6 +38,7 @@ internal static partial class NodeSetupCommand
         "/usr/bin/systemctl restart *",
         "/usr/bin/systemctl enable *",
         "/usr/bin/systemctl disable *",
+        "/usr/bin/systemctl reset-failed *",
         "/usr/bin/apt-get update",
         "/usr/bin/apt-get -y *",
         "/usr/bin/dpkg --purge *",
@@ -51,6 +54,7 @@ internal static partial class NodeSetupCommand
         "/usr/sbin/qm config *",
         "/usr/sbin/qm list",
         "/usr/sbin/qm status *",
+        $"{HaManagerPath} crm-command node-maintenance *",
         "/usr/bin/pve7to8 --full",
         "/usr/bin/pve8to9 --full",
         "/usr/bin/pve9to10 --full",
@@ -70,6 +74,7 @@ internal static partial class NodeSetupCommand
     public static bool IsOutdated(string rules) =>
         !AptEnvironment.All(variable => rules.Contains(variable.Name, StringComparison.Ordinal))
         || !(rules.Contains(ExecEachProgram.Path, StringComparison.Ordinal) || AllCommands().IsMatch(rules))
+        || !(rules.Contains(HaManagerPath, StringComparison.Ordinal) || AllCommands().IsMatch(rules))
         || !AllowsDpkgPurge(rules);
 
     /// <summary>Whether the output of <see cref="ListRules"/> allows <c>dpkg --purge</c>.</summary>

@@ -10,7 +10,8 @@ namespace Jarvis.Server.Monitoring.Checks;
 
 /// <summary>Reports Ceph's noout flag if Jarvis set it for a node reboot and did not clear it.</summary>
 [AlertKind(Kind, "still has Ceph's noout flag set")]
-internal sealed class CephNooutCheck(CephNooutLog nooutLog, CephLocator ceph, BackgroundReader reader) : IAlertCheck
+internal sealed class CephNooutCheck(MaintenanceFlagLog flagLog, CephLocator ceph, BackgroundReader reader)
+    : IAlertCheck
 {
     public const string Kind = "ceph-noout";
 
@@ -25,15 +26,17 @@ internal sealed class CephNooutCheck(CephNooutLog nooutLog, CephLocator ceph, Ba
             : null;
 
     /// <summary>The noout flag that an interrupted node reboot left set, if any. Null if it could not be checked.</summary>
-    private async Task<IReadOnlyList<NooutRecord>?> FindAbandonedNooutAsync(
+    private async Task<IReadOnlyList<AbandonedFlag>?> FindAbandonedNooutAsync(
         LiveCluster cluster,
         CancellationToken cancellationToken
     )
     {
-        NooutRecord? record;
+        AbandonedFlag? record;
         try
         {
-            record = await nooutLog.FindAbandonedAsync(cluster, cancellationToken);
+            record = (
+                await flagLog.FindAbandonedAsync(MaintenanceFlag.Noout, cluster, cancellationToken)
+            ).FirstOrDefault();
         }
         catch (EventLogUnavailableException)
         {
@@ -45,7 +48,7 @@ internal sealed class CephNooutCheck(CephNooutLog nooutLog, CephLocator ceph, Ba
             return [];
         }
 
-        return await reader.CheckAsync<IReadOnlyList<NooutRecord>>(
+        return await reader.CheckAsync<IReadOnlyList<AbandonedFlag>>(
             cluster,
             ResourceRef.Cluster,
             "Ceph flags",
@@ -54,13 +57,16 @@ internal sealed class CephNooutCheck(CephNooutLog nooutLog, CephLocator ceph, Ba
             {
                 if (await ceph.FindAsync(cluster, client, CancellationToken.None) is { } located)
                 {
-                    var osds = await client.GetCephOsdsNowAsync(located.Node ?? record.Node, CancellationToken.None);
+                    var osds = await client.GetCephOsdsNowAsync(
+                        located.Node ?? record.Use.Node,
+                        CancellationToken.None
+                    );
                     if (osds.Flags?.Split(',').Contains("noout") is true)
                     {
                         return [record];
                     }
 
-                    await nooutLog.CloseAsync(cluster, record.Node, record.RunId);
+                    await flagLog.CloseAsync(record.Use);
                 }
 
                 return [];
@@ -70,15 +76,15 @@ internal sealed class CephNooutCheck(CephNooutLog nooutLog, CephLocator ceph, Ba
     }
 
     /// <summary>The reboot's approval ended with its run, and an administrator may rely on the flag by now, so a user clears it.</summary>
-    private static AlertCondition CreateCondition(LiveCluster cluster, NooutRecord flag) =>
+    private static AlertCondition CreateCondition(LiveCluster cluster, AbandonedFlag flag) =>
         new(
             Kind,
             ResourceRef.Cluster,
             null,
             cluster.Entry.Name,
             AlertSeverity.Warning,
-            $"Jarvis set Ceph's noout flag to reboot {flag.Node} and could not clear it. "
-                + $"Once the OSDs of {flag.Node} are up, run this on a node: ceph osd unset noout",
+            $"Jarvis set Ceph's noout flag to reboot {flag.Use.Node} and could not clear it. "
+                + $"Once the OSDs of {flag.Use.Node} are up, run this on a node: ceph osd unset noout",
             [Evidence.ForMismatch("noout", "set", "not set", flag.SetAt)]
         );
 }

@@ -141,6 +141,7 @@ internal sealed class MoveDiskTools(
             Summary = $"Move {disk} of {edited.Name} from {volume.Storage} to {target.Name}.",
             Changes = [new($"Storage of {disk}", volume.Storage, target.Name)],
             WarningDetails = warnings,
+            Duration = TransferTime.Describe(TransferTime.Estimate(StorageSpace.GetSize([volume]))),
             Undo = $"move it back to {volume.Storage}",
             Binds = [$"{disk}: {volume.Source}"],
         };

@@ -12,44 +12,32 @@ using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
 namespace Jarvis.Server.Operations.Migration;
 
-/// <summary>A migration that has passed its checks, with the warnings for its plan.</summary>
-internal sealed record PreparedMigration(
-    GuestHandle Handle,
-    string Target,
-    bool IsRunning,
-    IReadOnlyList<PlanWarning> Warnings
+/// <summary>Checks and runs guest migrations.</summary>
+internal sealed class GuestMigrator(
+    ProxmoxTaskRunner taskRunner,
+    ManagedSnapshotService snapshots,
+    HaMoveWatcher haMoves
 )
 {
-    /// <summary>
-    /// A running container is stopped on the source node and started on the target. A VM keeps running.
-    /// </summary>
-    public bool Interrupts => IsRunning && Handle.Type is GuestType.Lxc;
-
-    /// <summary>The guests that HA migrates along with this one.</summary>
-    public IReadOnlyList<HaDependent> Dependents { get; init; } = [];
-
-    /// <summary>The snapshots that block the migration, and are deleted first.</summary>
-    public IReadOnlyList<SnapshotDeletion> Deletions { get; init; } = [];
-
-    /// <summary>The storage for the local disks. Null keeps each on the storage of the same name.</summary>
-    public string? TargetStorage { get; init; }
-
-    /// <summary>The disks that are copied, with their storage on the source node.</summary>
-    public IReadOnlyList<LocalVolume> LocalDisks { get; init; } = [];
-
-    /// <summary>Whether the guest can move to the target, but not start there.</summary>
-    public bool CannotStart { get; init; }
-}
-
-/// <summary>Checks and runs guest migrations.</summary>
-internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, ManagedSnapshotService snapshots, TimeProvider time)
-{
-    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan HaStartTimeout = TimeSpan.FromMinutes(5);
-
     /// <summary>Checks memory, storages, HA rules and the guest's requirements.</summary>
     /// <exception cref="WrongStateException">The guest cannot be migrated to the target.</exception>
     public static async Task<PreparedMigration> PrepareAsync(
+        GuestHandle handle,
+        string target,
+        StorageId? storage,
+        SnapshotDeletionPolicy policy,
+        NodeFactsReader nodes,
+        CancellationToken cancellationToken
+    )
+    {
+        var migration = await PrepareWithoutHaRulesAsync(handle, target, storage, policy, nodes, cancellationToken);
+        var haWarning = await HaMigrationRules.CheckAsync(handle, target, cancellationToken);
+        return haWarning is null ? migration : migration with { Warnings = [.. migration.Warnings, haWarning] };
+    }
+
+    /// <summary>Checks a migration to a node that HA itself chooses.</summary>
+    /// <exception cref="WrongStateException">The guest cannot be migrated to the target.</exception>
+    public static async Task<PreparedMigration> PrepareWithoutHaRulesAsync(
         GuestHandle handle,
         string target,
         StorageId? storage,
@@ -92,18 +80,13 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, ManagedSnapsho
             nodes,
             cancellationToken
         );
-        List<PlanWarning> warnings = [.. targetCheck.Warnings];
-        if (await HaMigrationRules.CheckAsync(handle, target, cancellationToken) is { } haWarning)
-        {
-            warnings.Add(haWarning);
-        }
-
         List<SnapshotDeletion> deletions = [.. ownDeletions];
         foreach (var dependent in dependents)
         {
             deletions.AddRange(await CheckDependentAsync(handle, dependent, target, policy, nodes, cancellationToken));
         }
 
+        MemoryHeadroom? headroom = null;
         if (isRunning)
         {
             if (handle.Type is GuestType.Qemu)
@@ -111,7 +94,7 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, ManagedSnapsho
                 await MigrationRules.CheckLiveReplicationAsync(handle, target, cancellationToken);
             }
 
-            var headroom = await MemoryHeadroom.GetAsync(
+            headroom = await MemoryHeadroom.GetAsync(
                 handle.Cluster,
                 handle.Client,
                 node,
@@ -127,60 +110,15 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, ManagedSnapsho
                     "target_node"
                 );
             }
-
-            if (headroom.IsEstimate)
-            {
-                warnings.Add(
-                    $"{target} reports {Sizes.FormatGib(node.MaxMemory - node.Memory)} of free memory, and "
-                        + $"{handle.Guest.DisplayName} may use {Sizes.FormatGib(handle.Guest.MaxMemory)}. "
-                        + $"It fits only if the ZFS cache (ARC), whose size is unknown, frees enough."
-                );
-            }
-            else if (headroom.IsTooSmallFor(handle.Guest.MaxMemory))
-            {
-                warnings.Add(
-                    $"{target} has {headroom.Describe()}, and {handle.Guest.DisplayName} may use "
-                        + $"{Sizes.FormatGib(handle.Guest.MaxMemory)}."
-                );
-            }
         }
 
-        warnings.AddRange(
-            NodeStorages
-                .DescribeSpace(handle.Cluster, target, local.Select(disk => disk.Volume), chosenStorage?.Name)
-                .Select(warning => warning with { StorageGuests = [handle.Guest.Vmid] })
-        );
-        if (isRunning && handle.Type is GuestType.Lxc)
+        var space = NodeStorages
+            .DescribeSpace(handle.Cluster, target, local.Select(disk => disk.Volume), chosenStorage?.Name)
+            .ConvertAll(warning => warning with { StorageGuests = [handle.Guest.Vmid] });
+        return new(handle, target, isRunning, [.. targetCheck.Warnings, .. dependents.Select(d => d.Warning)])
         {
-            warnings.Add(
-                $"{handle.Guest.DisplayName} will be stopped and then started on the target node, because containers "
-                    + $"cannot be migrated live."
-            );
-        }
-
-        if (local.Count > 0)
-        {
-            warnings.Add(
-                PlanWarning.Note(
-                    $"The local {(local.Count == 1 ? "disk" : "disks")} "
-                        + $"{string.Join(", ", local.Select(d => d.Volume.Slot))} of {handle.Guest.DisplayName} will be copied over "
-                        + $"the network, which can take a while."
-                )
-            );
-        }
-
-        if (handle.Guest.HaState is { } ha)
-        {
-            warnings.Add(
-                PlanWarning.Note(
-                    $"{handle.Guest.DisplayName} is managed by HA ({ha}), so HA will perform the migration."
-                )
-            );
-        }
-
-        warnings.AddRange(dependents.Select(d => d.Warning));
-        return new(handle, target, isRunning, warnings)
-        {
+            Space = space,
+            Headroom = headroom,
             Dependents = dependents,
             Deletions = deletions,
             TargetStorage = chosenStorage?.Name,
@@ -279,7 +217,7 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, ManagedSnapsho
         );
         if (report.Upid is { } upid && Upid.Parse(upid).Type == "hamigrate")
         {
-            await WaitForHaMigrationAsync(migration, run, cancellationToken);
+            await haMoves.WaitForRequestAsync(handle, migration.Target, run, cancellationToken);
         }
 
         await run.RequireOnNodeAsync(handle, migration.Target);
@@ -318,45 +256,5 @@ internal sealed class GuestMigrator(ProxmoxTaskRunner taskRunner, ManagedSnapsho
             : Verification.Contradicted(
                 $"{name} does not have {PlanText.FormatList(elsewhere)} on {migration.TargetStorage}"
             );
-    }
-
-    // For an HA resource, the task only queues the request with the HA manager.
-    private async Task WaitForHaMigrationAsync(
-        PreparedMigration migration,
-        ToolRun run,
-        CancellationToken cancellationToken
-    )
-    {
-        var handle = migration.Handle;
-        var hasStarted = false;
-        var requestedAt = time.GetTimestamp();
-        run.ReportStep($"Waiting for HA to migrate {handle.Guest.DisplayName}.");
-        while (true)
-        {
-            var row = await taskRunner.GetHaStatusAsync(handle, $"Migrating {handle.DisplayName}", cancellationToken);
-            switch (row)
-            {
-                case null or { State: "error" }:
-                    throw new TaskFailedException(
-                        $"HA did not migrate {handle.DisplayName}. HA state: {row?.State ?? "no longer managed"}."
-                    );
-                case { State: "migrate" or "relocate" }:
-                    hasStarted = true;
-                    break;
-                case { State: "started" or "stopped" or "disabled" } when row.Node == migration.Target:
-                    await taskRunner.RefreshAsync(handle);
-                    return;
-                case not null when !hasStarted && time.GetElapsedTime(requestedAt) > HaStartTimeout:
-                    throw new TaskFailedException(
-                        $"HA did not start migrating {handle.DisplayName} within {Durations.FormatMinutes(HaStartTimeout)}."
-                    );
-                case { State: "started" or "stopped" or "disabled" } when hasStarted:
-                    throw new TaskFailedException(
-                        $"HA failed to migrate {handle.DisplayName}: it is still on {row.Node}."
-                    );
-            }
-
-            await Task.Delay(PollInterval, time, cancellationToken);
-        }
     }
 }

@@ -2,6 +2,7 @@ using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
 namespace Jarvis.Server.Operations.Migration;
@@ -29,23 +30,16 @@ internal static class HaMigrationRules
                 return null;
             }
 
-            var inMaintenance = (await handle.Client.GetHaStatusAsync(cancellationToken))
-                .Where(r => r.Type == "lrm" && r.Status?.Contains("maintenance mode", StringComparison.Ordinal) is true)
-                .Select(r => r.Node)
-                .ToList();
-            if (inMaintenance.Contains(target))
+            var status = await handle.Client.GetHaStatusAsync(cancellationToken);
+            if (HaManagerState.IsInMaintenance(status, target))
             {
                 throw new WrongStateException(
                     $"Cannot migrate {handle.Guest.DisplayName} to {target}: that node is in HA maintenance mode."
                 );
             }
 
-            var available = handle
-                .Cluster.Current.View.Nodes.Where(n => n.Status is NodeStatus.Online && !inMaintenance.Contains(n.Name))
-                .Select(n => n.Name)
-                .ToList();
             var placement = await ReadPlacementAsync(handle.Client, resource, resources, cancellationToken);
-            if (placement?.DescribeConflict(target, available) is not { } conflict)
+            if (placement?.DescribeConflict(target, GetAvailableNodes(handle.Cluster, status)) is not { } conflict)
             {
                 return null;
             }
@@ -63,6 +57,62 @@ internal static class HaMigrationRules
             return $"Could not check whether HA would keep {handle.Guest.DisplayName} on {target}: {e.Reason ?? e.Kind.ToString()}";
         }
     }
+
+    /// <summary>Returns the nodes among which HA chooses for a started guest when its node enters maintenance mode.</summary>
+    /// <exception cref="ProxmoxException">The HA configuration cannot be read.</exception>
+    public static async Task<IReadOnlyList<string>> GetMaintenanceTargetsAsync(
+        GuestHandle handle,
+        CancellationToken cancellationToken
+    )
+    {
+        var resources = await handle.Client.GetHaResourcesAsync(MaxAge, cancellationToken);
+        if (
+            resources.FirstOrDefault(r => r.Sid == handle.Sid) is not { State: null or "started" or "enabled" } resource
+        )
+        {
+            return [];
+        }
+
+        var available = GetAvailableNodes(handle.Cluster, await handle.Client.GetHaStatusAsync(cancellationToken));
+        available.Remove(handle.Guest.Node);
+        var placement = await ReadPlacementAsync(handle.Client, resource, resources, cancellationToken);
+        return placement?.GetPreferredNodes(available) ?? available;
+    }
+
+    /// <summary>Warns if HA's load balancer is on, for which a drained node is the best target.</summary>
+    public static async Task<IReadOnlyList<PlanWarning>> WarnOfBalancerAsync(
+        LiveCluster cluster,
+        ProxmoxClient client,
+        string node,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!cluster.Unfiltered.View.Guests.Any(IsRunningUnderHa))
+        {
+            return [];
+        }
+
+        var (isOn, _) = await OptionalPlanRead.TryAsync(
+            async token => await HaManagerState.ReadSchedulerOptionAsync(client, "ha-auto-rebalance", token) is "1",
+            OptionalPlanRead.Timeout,
+            client.TimeoutClock,
+            cancellationToken
+        );
+        return isOn ? [$"HA's automatic rebalancing is on, and can move guests onto {node} again."] : [];
+    }
+
+    public static bool IsRunningUnderHa(GuestView guest) =>
+        guest.HaState is not (null or "ignored") && guest.MayBeRunning();
+
+    /// <summary>HA also uses a node whose statistics are stale.</summary>
+    private static List<string> GetAvailableNodes(LiveCluster cluster, IReadOnlyList<HaStatusRow> status) =>
+        [
+            .. cluster
+                .Current.View.Nodes.Where(n => n is { Missing: false, Status: not NodeStatus.Offline })
+                .Select(n => n.Name)
+                .Where(name => !HaManagerState.IsInMaintenance(status, name))
+                .Order(StringComparer.Ordinal),
+        ];
 
     private static async Task<HaPlacement?> ReadPlacementAsync(
         ProxmoxClient client,

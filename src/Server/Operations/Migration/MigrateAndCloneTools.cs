@@ -203,9 +203,10 @@ internal sealed class MigrateAndCloneTools(
         var plan = new Plan
         {
             Summary = $"Migrate {handle.Guest.DisplayName} from {handle.Guest.Node} to {destination}{downtime}.",
-            Changes = [new("node", handle.Guest.Node, targetNode.Value), .. storageChanges],
+            Changes = [new("Node", handle.Guest.Node, targetNode.Value), .. storageChanges],
             Touches = touches,
-            WarningDetails = migration.Warnings,
+            WarningDetails = MigrationPlanText.GetWarnings([migration]),
+            Duration = TransferTime.Describe(migration.Duration),
             Undo = $"migrate it back to {handle.Guest.Node}",
         };
         return policy.AddToPlan(plan, [migration]);

@@ -116,11 +116,7 @@ internal sealed class SnapshotDeletionPolicy
     private static Change ToChange(SnapshotDeletion deletion)
     {
         var kind = deletion.Snapshot.ScheduleId is null ? "safety snapshot" : "scheduled snapshot";
-        return new(
-            deletion.DisplayName,
-            $"{kind} from {Timestamps.FormatLong(deletion.Snapshot.CreatedAt)}",
-            "deleted"
-        );
+        return new(deletion.DisplayName, $"{kind} from {Timestamps.Format(deletion.Snapshot.CreatedAt)}", "deleted");
     }
 
     private static string DescribeOwners(SnapshotObstacle obstacle, List<ManagedSnapshotEntity> own) =>

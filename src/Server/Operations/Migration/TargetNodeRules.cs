@@ -57,7 +57,11 @@ internal sealed class TargetNodeRules(GuestHandle handle, string target, NodeFac
             warnings.AddRange(await WarnOfOtherCpuAsync(guest.CpuType, cancellationToken));
         }
 
-        return new(warnings, unmet.Any(item => item.IsCertain));
+        // Each of them can keep a running guest from running on the target.
+        return new(
+            warnings.ConvertAll(warning => warning with { IsDowntime = isRunning }),
+            unmet.Any(item => item.IsCertain)
+        );
     }
 
     /// <summary>A live migration neither applies pending changes nor reads the cloud-init files.</summary>

@@ -6,9 +6,24 @@ namespace Jarvis.Server.Operations.Migration;
 /// <summary>A guest that cannot migrate, and why.</summary>
 internal sealed record UnmovableGuest(GuestView Guest, string Reason, CauseCode? Cause = null)
 {
-    /// <summary>Whether the guest could move if a node had more free memory.</summary>
-    public bool LacksMemory { get; private init; }
+    public static string Describe(IEnumerable<UnmovableGuest> guests) =>
+        string.Join(' ', guests.Select(u => $"{u.Guest.DisplayName} cannot migrate. {u.Reason}"));
 
-    public static UnmovableGuest ForLackOfMemory(GuestView guest) =>
-        new(guest, $"No node has enough free memory for {guest.DisplayName}.") { LacksMemory = true };
+    /// <summary>Warns that the guest is down while its node reboots.</summary>
+    public PlanWarning DescribeShutdown(TimeSpan downtime) =>
+        Describe($"will shut down with {Guest.Node} for about {TransferTime.Format(downtime)}") with
+        {
+            IsDowntime = true,
+        };
+
+    /// <summary>Returns a warning whose consequence follows one or several names, such as "will stay on pve1".</summary>
+    public PlanWarning Describe(string consequence) =>
+        new($"{Guest.DisplayName} {consequence}. {Reason}")
+        {
+            Cause = Cause,
+            About = Guest.DisplayName,
+            Plural = Reason.Contains(Guest.DisplayName, StringComparison.Ordinal)
+                ? null
+                : $"{{0}} {consequence}. {Reason}",
+        };
 }

@@ -9,7 +9,7 @@ using Jarvis.Server.Platform.Formatting;
 namespace Jarvis.Server.Operations.Nodes;
 
 /// <summary>Protects Ceph during a node reboot: checks first, sets noout, waits for recovery and clears noout.</summary>
-internal sealed class CephRebootGuard(TargetResolver resolver, CephNooutLog nooutLog, TimeProvider time)
+internal sealed class CephRebootGuard(TargetResolver resolver, MaintenanceFlagLog flags, TimeProvider time)
 {
     private const int MaxParallelChecks = 4;
     private const int MaxClearAttempts = 6;
@@ -99,14 +99,14 @@ internal sealed class CephRebootGuard(TargetResolver resolver, CephNooutLog noou
 
     /// <summary>Clears a flag that an earlier run left set. The caller's approved plan must include this.</summary>
     /// <exception cref="TaskFailedException">The flag could not be cleared.</exception>
-    public async Task ClearAbandonedNooutAsync(LiveCluster cluster, NooutRecord record)
+    public async Task ClearAbandonedNooutAsync(LiveCluster cluster, FlagUse use)
     {
         if (await TryClearNooutAsync(cluster) is { } error)
         {
             throw new TaskFailedException($"Could not clear Ceph's noout flag ({error}). {ClearCommand}");
         }
 
-        await nooutLog.CloseAsync(cluster, record.Node, record.RunId);
+        await flags.CloseAsync(use);
     }
 
     private async Task<T> RunWithNooutAsync<T>(
@@ -124,6 +124,7 @@ internal sealed class CephRebootGuard(TargetResolver resolver, CephNooutLog noou
             return await RebootAndRecoverAsync();
         }
 
+        var use = new FlagUse(MaintenanceFlag.Noout, cluster.Key, node, run.AuditId);
         var mayBeSet = false;
         T result;
         try
@@ -156,7 +157,7 @@ internal sealed class CephRebootGuard(TargetResolver resolver, CephNooutLog noou
             try
             {
                 // Recorded first, so that a crash cannot leave a flag of which Jarvis knows nothing.
-                await nooutLog.BeginAsync(cluster, node, run.AuditId);
+                await flags.BeginAsync(use);
                 mayBeSet = true;
                 await resolver.GetClient(cluster).SetCephFlagAsync("noout", true, cancellationToken);
             }
@@ -180,7 +181,7 @@ internal sealed class CephRebootGuard(TargetResolver resolver, CephNooutLog noou
         async Task<string?> ReleaseAsync()
         {
             var clearError = mayBeSet ? await TryClearNooutAsync(cluster) : null;
-            await nooutLog.EndAsync(cluster, node, run.AuditId, mayBeSet: clearError is not null);
+            await flags.EndAsync(use, mayBeSet: clearError is not null);
             return clearError;
         }
     }

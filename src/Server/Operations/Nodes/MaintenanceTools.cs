@@ -1,6 +1,5 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using System.Globalization;
 using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
@@ -19,13 +18,16 @@ internal sealed class MaintenanceTools(
     TargetResolver resolver,
     NodeShellService shellService,
     PackageUpgrader upgrader,
-    EvacuationTools evacuations,
+    DrainPlanner drains,
     ManagedSnapshotService snapshots,
     RebootTools reboots,
-    ProxmoxTaskRunner taskRunner
+    MaintenanceRunner runner
 )
 {
     private const int Day = 86_400;
+
+    /// <summary>The assumed time for a package upgrade.</summary>
+    private static readonly TimeSpan UpgradeDuration = TimeSpan.FromMinutes(5);
 
     [Tool(
         Tier.Orange,
@@ -47,9 +49,12 @@ internal sealed class MaintenanceTools(
         "full maintenance cycle for {node}"
     )]
     [ReadBack("each guest's node, the remaining updates and the node's boot time", MayChangeNothing = true)]
+    [ReportsTargets]
     [Title("Run node maintenance")]
     [Phrase("run maintenance on {node}")]
-    [Traits(ToolTraits.PublicPlan | ToolTraits.AffectsAllGuests | ToolTraits.RestartsNodes)]
+    [Traits(
+        ToolTraits.PublicPlan | ToolTraits.AffectsAllGuests | ToolTraits.RestartsNodes | ToolTraits.StaysInSimulator
+    )]
     public async Task<MaintenanceReport> MaintainNodeAsync(
         [Target(Kind.Node, Effect = Effect.Interrupts)] NodeName node,
         ToolRun run,
@@ -65,127 +70,35 @@ internal sealed class MaintenanceTools(
     )
     {
         var (liveCluster, _) = resolver.GetNode(node, cluster);
-        var migratingGuests = run
-            .Targets.Where(t => t.State.Target.Kind is Kind.Guest)
-            .Select(t => int.Parse(t.State.Target.Id, CultureInfo.InvariantCulture))
-            .ToList();
-        var otherNodes = RebootTools.GetOtherOnlineNodes(liveCluster, node);
+        var policy = SnapshotDeletionPolicy.ForRun(snapshots, run, deleteSnapshots);
         var options = new UpgradeOptions(securityOnly, skipFailedRepositories) { Refresh = true };
-        if (upgrade && shellService.GetUpgradeBlocker(liveCluster, node.Value) is null)
-        {
-            // A failed refresh or a half-configured package must not leave the node drained.
-            var host = upgrader.GetHost(shellService.GetShell(liveCluster, node.Value));
-            await upgrader.PrepareAsync(host, options, run, cancellationToken);
-        }
-
-        List<GuestView> interrupted = [];
-        (string Event, Func<Task<StepResult>> Do)[] steps =
-        [
-            ("Migrate guests away", async () =>
-                new(migratingGuests.Count == 0 ? "No guest could be migrated." : await DrainAsync())
-            ),
-            ("Update packages", async () =>
-                upgrade
-                    ? await UpgradeAsync(liveCluster, node.Value, options, restart, run, cancellationToken)
-                    : new("Not requested.")
-            ),
-            ("Reboot", async () => new(restart ? await RebootAsync() : "Not requested.")),
-            ("Bring guests back", async () => new(await ReturnGuestsAsync())),
-        ];
-        List<MaintenanceStep> completed = [];
-        foreach (var (i, (stepName, step)) in steps.Index())
-        {
-            run.Step = $"{stepName}, step {i + 1} of {steps.Length}.";
-            run.Progress("");
-            try
-            {
-                var result = await step();
-                completed.Add(new(stepName, result.Detail) { Skipped = result.Skipped });
-            }
-            catch (Exception e)
-            {
-                var cancelled = e is OperationCanceledException;
-                await taskRunner.RefreshClusterAsync(liveCluster, resolver.GetClient(liveCluster));
-                var message = DescribeFailure(
-                    liveCluster,
-                    node.Value,
-                    completed,
-                    stepName,
-                    cancelled ? "cancelled. Work in progress may continue." : e.Message,
-                    migratingGuests
-                );
-                throw cancelled || e is OutcomeUnknownException
-                    ? new OutcomeUnknownException(message, e)
-                    : new TaskFailedException(message);
-            }
-        }
-
-        return new(liveCluster.Key, node.Value, completed);
-
-        async Task<string> DrainAsync()
-        {
-            var report = await evacuations.EvacuateNodeAsync(
-                node,
-                run,
-                targetNodes,
-                deleteSnapshots,
-                cluster,
-                cancellationToken
-            );
-            return DescribeMigrated(report.Guests.Count(g => g.Outcome == BulkStep.Done)) + report.DescribeDeletions();
-        }
-
-        async Task<string> RebootAsync()
-        {
-            interrupted = [.. liveCluster.Current.View.Guests.Where(g => g.Node == node.Value && g.MayBeRunning())];
-            var report = await reboots.CheckAndRebootAsync(
-                node,
-                run,
-                otherNodes,
-                migratingGuests,
-                0,
-                cluster,
-                cancellationToken
-            );
-            return $"The node was back online after {report.Seconds.ToString(CultureInfo.InvariantCulture)} s.";
-        }
-
-        async Task<string> ReturnGuestsAsync()
-        {
-            var migratedAway = GetGuestsElsewhere(liveCluster, node.Value, migratingGuests);
-            var stoppedGuests = interrupted
-                .Where(g =>
-                    liveCluster.Current.Guest(g.Vmid) is { Status: GuestStatus.Stopped } now && now.Node == node.Value
-                )
-                .ToList();
-            if (migratedAway.Count + stoppedGuests.Count == 0)
-            {
-                return "No guests to bring back.";
-            }
-
-            await evacuations.ReturnAndStartGuestsAsync(
-                liveCluster,
-                node,
-                [.. migratedAway, .. stoppedGuests],
-                SnapshotDeletionPolicy.ForRun(snapshots, run, deleteSnapshots),
-                run,
-                cancellationToken
-            );
-            return string.Join(
-                ' ',
-                (string[])
-                    [
-                        .. migratedAway.Count > 0 ? [DescribeMigrated(migratedAway.Count)] : Array.Empty<string>(),
-                        .. stoppedGuests.Count > 0
-                            ?
-                            [
-                                $"Started the guests that do not start at boot: {string.Join(", ", stoppedGuests.Select(FormatGuest))}.",
-                            ]
-                            : Array.Empty<string>(),
-                    ]
-            );
-        }
+        var request = CreateRequest(liveCluster, node, targetNodes, policy).LimitToApproved(run);
+        var steps = await runner.RunAsync(
+            new(node, cluster, request, upgrade ? options : null, restart, run),
+            cancellationToken
+        );
+        return new(liveCluster.Key, node.Value, steps);
     }
+
+    /// <summary>Returns the time for the upgrade, the reboot, and the migrations in both directions.</summary>
+    internal static TimeSpan EstimateDuration(IEnumerable<PreparedMigration> migrations, bool upgrade, bool restart) =>
+        (2 * MigrationPlanText.GetDuration(migrations))
+        + (upgrade ? UpgradeDuration : TimeSpan.Zero)
+        + (restart ? RebootTools.TypicalDuration : TimeSpan.Zero);
+
+    /// <exception cref="WrongStateException">A target node is misspelled or offline, which must not turn migrations into an outage.</exception>
+    private static AssignmentRequest CreateRequest(
+        LiveCluster cluster,
+        NodeName node,
+        IReadOnlyList<NodeName>? targetNodes,
+        SnapshotDeletionPolicy policy
+    ) =>
+        new(
+            cluster,
+            TargetAssigner.GetGuests(cluster, node.Value).FindAll(guest => guest.MayBeRunning()),
+            TargetAssigner.GetTargetNodes(cluster, node.Value, targetNodes),
+            policy
+        );
 
     private async Task<Plan> PlanMaintainNodeAsync(
         NodeName node,
@@ -199,42 +112,20 @@ internal sealed class MaintenanceTools(
         CancellationToken cancellationToken
     )
     {
-        var (liveCluster, _) = resolver.GetNode(node, cluster);
-        // A misspelled or offline target node must not turn migrations into an outage.
-        if (targetNodes is not null)
-        {
-            EvacuationTools.GetTargetNodes(liveCluster, node, targetNodes);
-        }
-
-        var reboot = restart
-            ? await reboots.PlanRebootNodeAsync(node, 0, cluster, cancellationToken)
-            : await reboots.PlanGuestsAsync(node, 0, cluster, cancellationToken);
+        var (liveCluster, _) = reboots.GetOnlineNode(node, cluster);
         var policy = SnapshotDeletionPolicy.ForPlan(snapshots, deleteSnapshots);
-        Plan? evacuation = null;
-        IReadOnlyList<PreparedMigration> prepared = [];
-        List<PlanWarning> warnings = [];
-        try
-        {
-            (evacuation, prepared) = await evacuations.PlanAsync(
-                node,
-                targetNodes,
-                cluster,
-                g => g.MayBeRunning(),
-                policy,
-                cancellationToken
-            );
-        }
-        catch (WrongStateException e) when (reboot.Changes.Count > 0)
-        {
-            warnings.Add(new($"No guest will be migrated. {e.Message}") { Cause = e.Cause });
-        }
-        catch (WrongStateException)
-        {
-            // No guest is running on the node.
-        }
+        var drain = await drains.PlanAsync(
+            node.Value,
+            CreateRequest(liveCluster, node, targetNodes, policy),
+            cancellationToken
+        );
+        var migrations = drain.Migrations;
+        var staying = drain.Unmovable.Select(u => u.Guest).OrderBy(guest => guest.Vmid).ToList();
+        var reboot = restart ? await reboots.PlanAsync(liveCluster, node, staying, 0, cancellationToken) : null;
 
         var options = new UpgradeOptions(securityOnly, skipFailedRepositories) { Refresh = true };
         var packages = (PendingUpgrade?)null;
+        List<PlanWarning> warnings = [];
         if (upgrade && shellService.GetUpgradeBlocker(liveCluster, node.Value) is { } blocker)
         {
             warnings.Add(PlanWarning.Omission($"Packages will not be upgraded. {blocker.Reason}", blocker.Cause));
@@ -248,37 +139,32 @@ internal sealed class MaintenanceTools(
             );
         }
 
-        var migrations = evacuation?.Changes ?? [];
-        // Guests that cannot be migrated shut down with the node. Those that do not start at boot are started
-        // afterwards.
-        var interrupted = restart
-            ? reboot
-                .Changes.Where(c => migrations.All(m => m.Vmid != c.Vmid))
-                .Select(c => c with { After = "stopped during the reboot" })
-                .ToList()
-            : [];
         var plan = new Plan
         {
             Summary = $"Run maintenance on {node}: {string.Join(", then ", DescribeSteps())}.",
             Changes =
             [
-                .. migrations.Select(c => c with { After = $"{c.After} during maintenance" }),
-                .. interrupted,
+                .. migrations.Select(migration => MigrationPlanText.ToChange(migration, " during maintenance")),
+                .. reboot?.Changes.Select(change => change with { After = "stopped during the reboot" }) ?? [],
                 .. PackageUpgrader.GetChanges(packages),
             ],
-            Touches = evacuation?.Touches ?? [],
+            Touches = [.. migrations.Select(MigrationPlanText.ToTarget), .. MigrationPlanText.GetReceivers(migrations)],
             WarningDetails =
             [
                 .. warnings,
-                .. evacuation?.WarningDetails ?? [],
+                .. drain.Unmovable.Select(u =>
+                    restart ? u.DescribeShutdown(RebootTools.TypicalDuration) : u.Describe($"will stay on {node}")
+                ),
+                .. drain.Warnings,
+                .. MigrationPlanText.GetRoundTripWarnings([migrations]),
                 .. PackageUpgrader.GetWarnings(packages, options),
-                .. restart ? reboot.WarningDetails : [],
+                .. reboot?.WarningDetails ?? [],
             ],
-            Duration = "minutes to hours, depending on the time to migrate the guests twice",
-            Binds = [.. packages?.Binds ?? [], .. reboot.Binds],
+            Duration = TransferTime.Describe(EstimateDuration(migrations, packages is not null, restart)),
+            Binds = [.. packages?.Binds ?? [], .. reboot?.Binds ?? [], .. drain.Binds],
             Undo = migrations.Count > 0 ? $"migrate the guests back to {node}" : null,
         };
-        return policy.AddToPlan(plan, prepared);
+        return policy.AddToPlan(plan, migrations);
 
         IEnumerable<string> DescribeSteps()
         {
@@ -296,9 +182,9 @@ internal sealed class MaintenanceTools(
 
             if (restart)
             {
-                yield return interrupted.Count == 0
+                yield return staying.Count == 0
                     ? "reboot"
-                    : $"reboot, which interrupts {Plural.Format(interrupted.Count, "guest")}";
+                    : $"reboot, which interrupts {Plural.Format(staying.Count, "guest")}";
             }
 
             if (migrations.Count > 0)
@@ -307,61 +193,6 @@ internal sealed class MaintenanceTools(
             }
         }
     }
-
-    private async Task<StepResult> UpgradeAsync(
-        LiveCluster liveCluster,
-        string node,
-        UpgradeOptions options,
-        bool willReboot,
-        ToolRun run,
-        CancellationToken cancellationToken
-    )
-    {
-        if (shellService.GetUpgradeBlocker(liveCluster, node) is { } blocker)
-        {
-            return new($"Skipped. {blocker.Reason}", Skipped: true);
-        }
-
-        var host = upgrader.GetHost(shellService.GetShell(liveCluster, node));
-        var report = await upgrader.RunAsync(host, options, run, cancellationToken);
-        var pendingReboot = !willReboot && report.NeedsRestart is true ? " A reboot is pending." : "";
-        return new(report.Describe(willReboot) + pendingReboot);
-    }
-
-    private static string DescribeFailure(
-        LiveCluster liveCluster,
-        string node,
-        List<MaintenanceStep> completed,
-        string failedStep,
-        string reason,
-        List<int> migratingGuests
-    )
-    {
-        var migratedAway = GetGuestsElsewhere(liveCluster, node, migratingGuests);
-        return string.Join(
-            ' ',
-            (string[])
-                [
-                    $"{failedStep}: {reason}",
-                    .. completed.Select(s => $"Earlier step: {s.Description}: {s.Detail}"),
-                    $"{node} is {liveCluster.Current.Node(node)?.Status.ToString().ToLowerInvariant() ?? "unknown"}.",
-                    migratedAway.Count == 0
-                        ? "None of its guests is on another node."
-                        : $"On other nodes: {string.Join(", ", migratedAway.Select(g => $"{FormatGuest(g)} on {g.Node}"))}. "
-                            + "They stay there until you migrate them back.",
-                ]
-        );
-    }
-
-    private static List<GuestView> GetGuestsElsewhere(LiveCluster liveCluster, string node, List<int> guests) =>
-        [.. guests.Select(liveCluster.Current.Guest).OfType<GuestView>().Where(g => !g.Missing && g.Node != node)];
-
-    private static string DescribeMigrated(int guests) =>
-        guests == 1 ? "Migrated 1 guest." : $"Migrated {guests} guests.";
-
-    private static string FormatGuest(GuestView guest) => guest.DisplayName;
-
-    private sealed record StepResult(string Detail, bool Skipped = false);
 }
 
 /// <summary>The steps of a node's maintenance, in order.</summary>

@@ -25,6 +25,9 @@ internal sealed class RebootTools(
 {
     private const int TwoHours = 7200;
 
+    /// <summary>The assumed time from the request until the node's guests run again.</summary>
+    internal static readonly TimeSpan TypicalDuration = TimeSpan.FromMinutes(5);
+
     private const int MaxParallelReads = 4;
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan NodeOnlineTimeout = TimeSpan.FromMinutes(30);
@@ -306,8 +309,20 @@ internal sealed class RebootTools(
         CancellationToken cancellationToken
     )
     {
-        var plan = await PlanGuestsAsync(node, delayS, cluster, cancellationToken);
         var (liveCluster, _) = GetOnlineNode(node, cluster);
+        return await PlanAsync(liveCluster, node, GetRunningGuests(liveCluster, node), delayS, cancellationToken);
+    }
+
+    /// <summary>Plans a reboot that shuts these guests down.</summary>
+    internal async Task<Plan> PlanAsync(
+        LiveCluster liveCluster,
+        NodeName node,
+        List<GuestView> guests,
+        int delayS,
+        CancellationToken cancellationToken
+    )
+    {
+        var plan = await PlanGuestsAsync(liveCluster, node, guests, delayS, cancellationToken);
         plan = plan with
         {
             WarningDetails =
@@ -319,20 +334,18 @@ internal sealed class RebootTools(
         return await qdevice.AddToPlanAsync(plan, liveCluster, cancellationToken);
     }
 
-    /// <summary>Plans what a reboot does to the node's guests, without the Ceph and QDevice checks.</summary>
-    internal async Task<Plan> PlanGuestsAsync(
+    private async Task<Plan> PlanGuestsAsync(
+        LiveCluster liveCluster,
         NodeName node,
+        List<GuestView> guests,
         int delayS,
-        ClusterKey? cluster,
         CancellationToken cancellationToken
     )
     {
-        var (liveCluster, _) = GetOnlineNode(node, cluster);
-        var client = resolver.GetClient(liveCluster);
         var running = await ReadBootBehaviorsAsync(
             liveCluster,
-            client,
-            GetRunningGuests(liveCluster, node),
+            resolver.GetClient(liveCluster),
+            guests,
             cancellationToken
         );
         var impact =
@@ -371,7 +384,7 @@ internal sealed class RebootTools(
             _ => "unknown (could not read \"Start at boot\")",
         };
 
-    private (LiveCluster Cluster, NodeView Node) GetOnlineNode(NodeName node, ClusterKey? cluster)
+    internal (LiveCluster Cluster, NodeView Node) GetOnlineNode(NodeName node, ClusterKey? cluster)
     {
         var result = resolver.GetNode(node, cluster);
         return result.Node is { Status: NodeStatus.Online, Missing: false }

@@ -146,7 +146,13 @@ internal static class MigrationTargetReader
                 migration.Deletions.Count == 0
                     ? target.Reason
                     : $"Snapshots that Jarvis created block the migration: {blocking}.",
-            Warnings = [.. migration.Warnings.Where(w => w.Severity is not WarningSeverity.Note).Select(w => w.Text)],
+            Warnings =
+            [
+                .. MigrationPlanText
+                    .GetWarnings([migration])
+                    .Where(w => w.Severity is not WarningSeverity.Note)
+                    .Select(w => w.Text),
+            ],
             CannotStart = migration.CannotStart,
             BlockingSnapshots = [.. migration.Deletions.Select(d => d.Snapshot.Name)],
             Storages = migration.LocalDisks.Count > 0 ? GetStorages(migration.Handle, target.Node) : [],

@@ -2,6 +2,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
@@ -32,6 +33,10 @@ internal static class PickersApi
         api.MapGet("/nodes/{node}/denied-actions", GetNodeDeniedActionsAsync)
             .AllowScoped()
             .WithSummary("The tools that the API token cannot run on a node.");
+        api.MapGet("/nodes/{node}/evacuated-guests", GetEvacuatedGuestsAsync)
+            .AllowScoped(ScopeAccess.WholeClusters)
+            .ProducesProblem(503)
+            .WithSummary("The guests that Jarvis migrated off a node, and that have not returned.");
         api.MapGet("/nodes/{node}/provisioning-options", GetProvisioningOptionsAsync)
             .AllowScoped(ScopeAccess.WholeClusters)
             .WithSummary("A node's storages, bridges, templates and images, and the next free VMID.");
@@ -103,6 +108,23 @@ internal static class PickersApi
 
         var actions = ActionPrivileges.ForNode(node, GetMajorVersion(cluster.Current.Node(node)));
         return await FindDeniedAsync(cluster, actions, lookupService, cancellationToken);
+    }
+
+    private static async Task<Results<Ok<EvacuatedGuests>, ProblemHttpResult>> GetEvacuatedGuestsAsync(
+        string key,
+        string node,
+        LiveClusters clusters,
+        EvacuationLog log,
+        CancellationToken cancellationToken
+    )
+    {
+        if (FindNode(clusters, key, node, requireOnline: false, out var problem) is not { } cluster)
+        {
+            return problem!;
+        }
+
+        var guests = await log.FindAwayAsync(cluster, node, cancellationToken);
+        return TypedResults.Ok(new EvacuatedGuests(guests.ConvertAll(guest => guest.Vmid)));
     }
 
     private static async Task<Results<Ok<ProvisioningChoices>, ProblemHttpResult>> GetProvisioningOptionsAsync(

@@ -24,10 +24,11 @@ public sealed class RollingUpdatePlacementTests
         );
         await rig.AdvanceAsync(TimeSpan.FromMinutes(1));
 
-        // The only other node that the rule allows would be updated next.
-        Assert.Matches(
-            @"node002 will be skipped\. .*the HA rule pin allows only node002, node003",
-            await rig.Tools.PlanTextAsync("rolling_update", new { })
+        // The only other node that the rule allows is updated next, and takes the guest until then.
+        Assert.DoesNotContain(
+            "will be skipped",
+            await rig.Tools.PlanTextAsync("rolling_update", new { }),
+            StringComparison.Ordinal
         );
 
         await rig.ApproveAsync(args: new { nodes = SecondNode });

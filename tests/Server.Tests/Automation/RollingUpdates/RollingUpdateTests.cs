@@ -127,7 +127,7 @@ public sealed class RollingUpdateTests
         update = await rig.WaitForEndAsync();
 
         Assert.True(update.State is RollingUpdateState.Completed, update.Message);
-        Assert.Equal("The update has finished. Only rebooted: node002, node003.", update.Message);
+        Assert.Equal("The update is partly done. Only rebooted: node002, node003.", update.Message);
         Assert.Equal(["node002", "node003"], await rig.GetRebootedNodesAsync());
         Assert.Equal(before, await rig.Tools.GetGuestStatesAsync());
     }

@@ -36,8 +36,9 @@ public sealed class MigrateAndCloneToolsTests
 
         Assert.Contains("without downtime", vm.GetProperty("summary").GetString(), StringComparison.Ordinal);
         Assert.Contains(vm.GetWarningTexts().EnumerateArray(), w =>
-            w.GetString()!.StartsWith("web (100) is managed by HA", StringComparison.Ordinal)
+            w.GetString() == "HA will perform the migration of web (100)."
         );
+        Assert.Equal("up to 2 minutes at 100 MB/s", vm.GetProperty("duration").GetString());
         Assert.Equal("changes", vm.GetProperty("targets")[0].GetProperty("effect").GetString());
         Assert.Contains("with a restart", container.GetProperty("summary").GetString(), StringComparison.Ordinal);
         Assert.Equal("interrupts", container.GetProperty("targets")[0].GetProperty("effect").GetString());
@@ -285,8 +286,15 @@ public sealed class MigrateAndCloneToolsTests
             w.GetString()!
                 .StartsWith("web (100) will stay on pve1. web (100) on pve1 is locked", StringComparison.Ordinal)
         );
-        await rig.RunAsync("evacuate_node", new { node = "pve1" }, confirmed: true);
+        var (_, answer) = await rig.CallAsync(
+            "evacuate_node",
+            new { node = "pve1" },
+            confirmed: true,
+            respondAsync: true
+        );
+        answer = await rig.WaitForRunAsync(answer, TimeSpan.FromSeconds(2));
 
+        Assert.Equal("failed", answer.GetProperty("outcome").GetString());
         var after = await rig.GetGuestStatesAsync();
         Assert.Equal(before[100], after[100]);
         Assert.DoesNotContain("pve1 ", after[101], StringComparison.Ordinal);

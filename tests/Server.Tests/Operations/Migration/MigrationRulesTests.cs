@@ -133,7 +133,7 @@ public sealed class MigrationRulesTests
             StringComparison.Ordinal
         );
         Assert.StartsWith(
-            "Migrate 3 of 3 guests",
+            "Migrate 3 guests",
             await rig.PlanTextAsync("evacuate_node", new { node = "pve3" }),
             StringComparison.Ordinal
         );
@@ -169,7 +169,7 @@ public sealed class MigrationRulesTests
         };
 
         Assert.Equal(
-            new MemoryHeadroom(expected * GiB, isEstimate),
+            new MemoryHeadroom(expected * GiB, isEstimate) { Free = 4 * GiB },
             MemoryHeadroom.Calculate(node, arc * GiB, usesZfs, guests * GiB)
         );
     }

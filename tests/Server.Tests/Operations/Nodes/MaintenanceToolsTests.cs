@@ -60,19 +60,10 @@ public sealed class MaintenanceToolsTests
             w.GetString()!
                 .StartsWith("Packages will not be upgraded. SSH is not set up for the node", StringComparison.Ordinal)
         );
-        Assert.True(answer.GetProperty("outcome").GetString() == "completed", answer.ToString());
-        Assert.Equal(
-            [false, true, false, false],
-            answer
-                .GetProperty("result")
-                .GetProperty("steps")
-                .EnumerateArray()
-                .Select(step => step.TryGetProperty("skipped", out _))
-        );
-        Assert.StartsWith(
-            "Skipped. SSH is not set up for the node",
-            GetStepResults(answer)[1],
-            StringComparison.Ordinal
+        Assert.Equal("failed", answer.GetProperty("outcome").GetString());
+        Assert.Matches(
+            @"^Completed 3 of 4 steps\. Skipped: Update packages.*SSH is not set up for the node",
+            answer.GetProperty("why").GetString()
         );
         Assert.Equal(before, await rig.Tools.GetGuestStatesAsync());
     }
@@ -98,7 +89,7 @@ public sealed class MaintenanceToolsTests
             StringComparison.Ordinal
         );
         Assert.Matches(
-            @"pve1 is online\. On other nodes: \w+ \(10[01]\) on pve[23], \w+ \(10[01]\) on pve[23]\. They stay there until you migrate them back\.",
+            @"pve1 is online\. On other nodes: \w+ \(10[01]\) on pve[23], \w+ \(10[01]\) on pve[23]\. They stay there until you migrate them back, or HA returns its own\.",
             reason
         );
         Assert.InRange(await GetBootTimeAsync(rig.Tools), bootTime - 1, bootTime + 1);
@@ -128,7 +119,7 @@ public sealed class MaintenanceToolsTests
         });
 
         Assert.Matches(
-            @"^The server stopped during maintenance\. .* pve1 is online\. Migrated: \w+ \(10[01]\) on pve[23], \w+ \(10[01]\) on pve[23]\. They stay there until you migrate them back\.$",
+            @"^The server stopped during maintenance\. .* pve1 is online\. Migrated: \w+ \(10[01]\) on pve[23], \w+ \(10[01]\) on pve[23]\. They stay there until you migrate them back, or HA returns its own\.$",
             reason
         );
         Assert.Equal(before, await rig.Tools.GetGuestStatesAsync());

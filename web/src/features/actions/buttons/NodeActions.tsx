@@ -7,6 +7,7 @@ import { useActionsBlocked } from '../permissions/useActionsBlocked.ts'
 import { getBulkActions, getNodeActions, getOfflineNodeActions } from '../resourceActions.ts'
 import { startAction } from '../runs/startAction.ts'
 import { ActionButtons } from './ActionButtons.tsx'
+import { useReturnGuestsAction } from './useReturnGuestsAction.ts'
 
 /** The node's own actions, followed by a menu of actions on all its guests. */
 export function NodeActions({ cluster, node }: { readonly cluster: string; readonly node: NodeView }) {
@@ -14,6 +15,11 @@ export function NodeActions({ cluster, node }: { readonly cluster: string; reado
   const hasWholeClusters = useHasWholeClusters()
   const blockedReason = useActionsBlocked()
   const canMigrate = useHasOtherNodes(cluster)
+  const returnActions = useReturnGuestsAction(
+    cluster,
+    node.name,
+    isOperator && hasWholeClusters && canMigrate,
+  )
   const label = `Actions for ${node.name}`
   if (!isOperator || !hasWholeClusters || node.missing || node.status === 'unknown') {
     return null
@@ -33,7 +39,7 @@ export function NodeActions({ cluster, node }: { readonly cluster: string; reado
     <>
       <ActionButtons
         label={label}
-        actions={getNodeActions(cluster, node.name).filter(
+        actions={[...returnActions, ...getNodeActions(cluster, node.name)].filter(
           ({ tool }) => canMigrate || tool !== 'evacuate_node',
         )}
       />

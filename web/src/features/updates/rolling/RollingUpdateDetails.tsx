@@ -26,11 +26,11 @@ const stepLabels: Readonly<Record<RollingUpdateStep, string>> = {
   return: 'Bring guests back',
 }
 
-function describeState({ state, step, incomplete }: RollingUpdateNode): string {
+function describeState({ state, step, incomplete, omitted }: RollingUpdateNode): string {
   if (state === 'inProgress') {
     return `At step: ${stepLabels[step ?? 'check']}`
   }
-  return incomplete ? 'Incomplete' : capitalize(state)
+  return incomplete || (omitted && state === 'done') ? 'Incomplete' : capitalize(state)
 }
 
 const columns: readonly Column<RollingUpdateNode>[] = [
@@ -56,7 +56,8 @@ const columns: readonly Column<RollingUpdateNode>[] = [
 ]
 
 export function RollingUpdateHeading({ update }: { readonly update: RollingUpdate }) {
-  const isIncomplete = update.state === 'completed' && update.nodes.some((node) => node.incomplete)
+  const isIncomplete =
+    update.state === 'completed' && update.nodes.some((node) => node.incomplete || node.omitted)
   return (
     <>
       <Badge tone={isIncomplete ? 'warn' : tones[update.state]}>

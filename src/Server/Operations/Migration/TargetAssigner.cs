@@ -1,0 +1,276 @@
+using System.Collections.Concurrent;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Placement;
+using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
+
+namespace Jarvis.Server.Operations.Migration;
+
+/// <summary>Guests that need a new node, in the order in which they choose.</summary>
+internal sealed record AssignmentRequest(
+    LiveCluster Cluster,
+    IReadOnlyList<GuestView> Guests,
+    IReadOnlyList<NodeView> Targets,
+    SnapshotDeletionPolicy Policy
+)
+{
+    /// <summary>The target that takes only the guests which no other can take.</summary>
+    public string? LastChoice { get; init; }
+
+    /// <summary>Migrations of other guests, whose memory and space are taken.</summary>
+    public IReadOnlyList<PreparedMigration> Planned { get; init; } = [];
+
+    /// <summary>For guests that HA moves by itself, the nodes among which it chooses.</summary>
+    public IReadOnlyDictionary<GuestView, IReadOnlyList<string>>? HaTargets { get; init; }
+
+    /// <summary>Leaves out the guests and nodes that the run's approval does not cover.</summary>
+    public AssignmentRequest LimitToApproved(ToolRun run)
+    {
+        var approved = run.Targets.Select(t => (t.State.Target.Kind, t.State.Target.Id)).ToHashSet();
+        return this with
+        {
+            Guests = [.. Guests.Where(guest => approved.Contains((Kind.Guest, PlanText.FormatNumber(guest.Vmid))))],
+            Targets = [.. Targets.Where(node => approved.Contains((Kind.Node, node.Name)))],
+        };
+    }
+}
+
+internal sealed record Assignment(IReadOnlyList<PreparedMigration> Migrations, IReadOnlyList<UnmovableGuest> Unmovable);
+
+/// <summary>Finds a node for each of several guests, so that they fit together.</summary>
+internal sealed class TargetAssigner(TargetResolver resolver)
+{
+    private const int MaxParallelChecks = 4;
+
+    /// <summary>Returns the guests on a node, largest first. Templates stay: their linked clones may need them there.</summary>
+    public static List<GuestView> GetGuests(LiveCluster cluster, string node) =>
+        [
+            .. cluster
+                .Current.View.Guests.Where(g => g is { Missing: false, Template: false } && g.Node == node)
+                .OrderByDescending(g => g.MaxMemory)
+                .ThenBy(g => g.Vmid),
+        ];
+
+    /// <summary>Returns the nodes that may receive guests.</summary>
+    /// <exception cref="WrongStateException">A requested node is unknown, offline or the source node.</exception>
+    public static List<NodeView> GetTargetNodes(LiveCluster cluster, string from, IReadOnlyList<NodeName>? requested)
+    {
+        var others = cluster
+            .Current.View.Nodes.Where(n => !n.Missing && n.Status is NodeStatus.Online && n.Name != from)
+            .ToList();
+        if (requested is null)
+        {
+            return others;
+        }
+
+        var unknown = requested.FirstOrDefault(w => !others.Exists(n => n.Name == w.Value));
+        return unknown.Value is null
+            ? [.. others.Where(n => requested.Any(w => w.Value == n.Name))]
+            : throw new WrongStateException(
+                $"{unknown} is not another online node. Available: {string.Join(", ", others.Select(n => n.Name))}."
+            );
+    }
+
+    /// <summary>Checks a migration of one guest at a time, which is impossible for guests that HA keeps together.</summary>
+    /// <exception cref="WrongStateException">The guest cannot be migrated to the target.</exception>
+    public static async Task<PreparedMigration> PrepareIndependentAsync(
+        GuestHandle handle,
+        string target,
+        SnapshotDeletionPolicy policy,
+        NodeFactsReader facts,
+        CancellationToken cancellationToken
+    )
+    {
+        var migration = await GuestMigrator.PrepareAsync(handle, target, null, policy, facts, cancellationToken);
+        if (migration.Dependents.Count > 0)
+        {
+            throw new WrongStateException(
+                $"Cannot migrate {handle.DisplayName} by itself: an HA affinity rule keeps it with "
+                    + $"{string.Join(", ", migration.Dependents.Select(d => d.Label))}. "
+                    + $"Migrate one of them separately, which moves them together."
+            );
+        }
+
+        return migration;
+    }
+
+    /// <summary>
+    /// Assigns each guest to the suitable node with the most free memory. Each pass assigns from known data, checks all
+    /// assignments with Proxmox in parallel, and leaves the refused guests for the next pass.
+    /// </summary>
+    public async Task<Assignment> AssignAsync(AssignmentRequest request, CancellationToken cancellationToken)
+    {
+        var (cluster, guests, _, _) = request;
+        if (guests.Count == 0 || request.Targets.Count == 0)
+        {
+            return new([], [.. guests.Select(guest => new UnmovableGuest(guest, "No other node is online."))]);
+        }
+
+        var capacity = await ReadCapacityAsync(request, cancellationToken);
+        var facts = new NodeFactsReader(cluster, resolver.GetClient(cluster));
+        var untried = guests.ToDictionary(
+            guest => guest,
+            guest => (request.HaTargets?[guest] ?? request.Targets.Select(node => node.Name)).ToList()
+        );
+        Dictionary<GuestView, UnmovableGuest> refusals = [];
+        Dictionary<GuestView, PreparedMigration> migrations = [];
+        List<PreparedMigration> lastResorts = [];
+        while (ReserveTargets() is { Count: > 0 } choices)
+        {
+            var results = new ConcurrentDictionary<GuestView, Result<PreparedMigration, UnmovableGuest>>();
+            await Parallel.ForEachAsync(
+                choices,
+                new ParallelOptions
+                {
+                    MaxDegreeOfParallelism = MaxParallelChecks,
+                    CancellationToken = cancellationToken,
+                },
+                async (choice, token) =>
+                    results[choice.Guest] = await TryPrepareAsync(request, choice.Guest, choice.Target, facts, token)
+            );
+            foreach (var (guest, target) in choices)
+            {
+                var (migration, refusal) = results[guest];
+                if (migration is null)
+                {
+                    refusals[guest] = refusal!;
+                }
+                else if (migration.CannotStart)
+                {
+                    lastResorts.Add(migration);
+                }
+                else if (TryAccept(guest, migration))
+                {
+                    continue;
+                }
+
+                untried[guest].Remove(target);
+                capacity.ReleaseMemory(guest, target);
+            }
+        }
+
+        // A guest moves to a node that cannot start it only if no node can. Its plan warns of that.
+        foreach (var migration in lastResorts.Where(m => !migrations.ContainsKey(m.Handle.Guest)))
+        {
+            TryAccept(migration.Handle.Guest, migration);
+        }
+
+        return new(
+            [.. guests.Where(migrations.ContainsKey).Select(guest => migrations[guest])],
+            [.. guests.Where(guest => !migrations.ContainsKey(guest)).Select(Explain)]
+        );
+
+        List<(GuestView Guest, string Target)> ReserveTargets()
+        {
+            List<(GuestView, string)> reserved = [];
+            foreach (var guest in guests.Where(guest => !migrations.ContainsKey(guest)))
+            {
+                if (capacity.SelectNode(guest, untried[guest], request.LastChoice) is { } target)
+                {
+                    capacity.ReserveMemory(guest, target);
+                    reserved.Add((guest, target));
+                }
+            }
+
+            return reserved;
+        }
+
+        bool TryAccept(GuestView guest, PreparedMigration migration)
+        {
+            if (capacity.TryReserveSpace(migration) is { } fullStorage)
+            {
+                refusals[guest] = new(guest, $"{fullStorage} does not have enough free space.", CauseCode.FreeSpace);
+                return false;
+            }
+
+            migrations[guest] = migration with { Headroom = capacity.GetHeadroom(migration.Target) };
+            return true;
+        }
+
+        // The nodes that were never tried are those without enough memory.
+        UnmovableGuest Explain(GuestView guest)
+        {
+            var refusal = refusals.GetValueOrDefault(guest);
+            if (untried[guest].Count == 0 && refusal is not null)
+            {
+                return refusal;
+            }
+
+            var shortage = capacity.DescribeShortage(guest, untried[guest]);
+            return refusal is null ? new(guest, shortage) : refusal with { Reason = $"{refusal.Reason} {shortage}" };
+        }
+    }
+
+    private async Task<TargetCapacity> ReadCapacityAsync(AssignmentRequest request, CancellationToken cancellationToken)
+    {
+        var client = resolver.GetClient(request.Cluster);
+        var needed = request
+            .Guests.Concat(request.Planned.Select(m => m.Handle.Guest))
+            .Sum(TargetCapacity.GetMaxMemory);
+        var headroom = new ConcurrentDictionary<string, MemoryHeadroom>(StringComparer.Ordinal);
+        await Parallel.ForEachAsync(
+            request.Targets,
+            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelChecks, CancellationToken = cancellationToken },
+            async (node, token) =>
+                headroom[node.Name] = await MemoryHeadroom.GetAsync(request.Cluster, client, node, needed, token)
+        );
+        var capacity = new TargetCapacity(headroom);
+        foreach (var migration in request.Planned)
+        {
+            capacity.ReserveMemory(migration.Handle.Guest, migration.Target);
+            capacity.TryReserveSpace(migration);
+        }
+
+        return capacity;
+    }
+
+    private async Task<Result<PreparedMigration, UnmovableGuest>> TryPrepareAsync(
+        AssignmentRequest request,
+        GuestView guest,
+        string target,
+        NodeFactsReader facts,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            var handle = resolver.CreateHandle(request.Cluster, guest);
+            if (request.HaTargets?[guest] is not { } haTargets)
+            {
+                return await PrepareIndependentAsync(handle, target, request.Policy, facts, cancellationToken);
+            }
+
+            // HA checks no requirement, so each node that it may choose has to meet them.
+            List<PreparedMigration> options = [];
+            foreach (var node in haTargets)
+            {
+                options.Add(
+                    await GuestMigrator.PrepareWithoutHaRulesAsync(
+                        handle,
+                        node,
+                        null,
+                        request.Policy,
+                        facts,
+                        cancellationToken
+                    )
+                );
+            }
+
+            return options.Single(option => option.Target == target) with
+            {
+                HaTargets = haTargets,
+                Warnings = [.. options.SelectMany(option => option.Warnings).Distinct()],
+                Deletions = [.. options.SelectMany(option => option.Deletions).DistinctBy(d => d.Binding)],
+            };
+        }
+        catch (WrongStateException e)
+        {
+            var choice = request.HaTargets?[guest] is { Count: > 1 } nodes
+                ? $"HA could move it to any of {string.Join(", ", nodes)}. "
+                : "";
+            return new UnmovableGuest(guest, choice + e.Message, e.Cause);
+        }
+    }
+}
