@@ -317,6 +317,8 @@ export interface RunEvent {
   readonly happened: TurnEvent;
 }
 
+export type RunResult = 'done' | 'partlyDone' | 'nothingToDo' | 'failed' | 'undone' | 'unknown';
+
 export type Severity = 'info' | 'warning' | 'error' | 'critical';
 
 export type Source = 'monitor' | 'user' | 'assistant' | 'system' | 'mcp';
@@ -379,6 +381,7 @@ export interface ToolFinished {
   readonly auditId: string;
   readonly milliseconds: number;
   readonly verification: VerificationState | null;
+  readonly result: RunResult | null;
 }
 
 export interface ToolProgress {

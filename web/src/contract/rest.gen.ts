@@ -5183,6 +5183,7 @@ export interface paths {
                     readonly text: string;
                     readonly timeZone: string;
                     readonly kind?: string | null;
+                    readonly cluster?: string | null;
                 };
                 readonly header?: never;
                 readonly path?: never;
@@ -5450,6 +5451,45 @@ export interface paths {
                     };
                     content: {
                         readonly "application/json": components["schemas"]["DeniedActions"];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/clusters/{key}/nodes/{node}/evacuated-guests": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** The guests that Jarvis migrated off a node, and that have not returned. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path: {
+                    readonly key: string;
+                    readonly node: string;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["EvacuatedGuests"];
                     };
                 };
             };
@@ -9753,7 +9793,7 @@ export interface paths {
             readonly cookie?: never;
         };
         readonly get?: never;
-        /** Sets the notification routes and schedule. */
+        /** Sets the routing rules and the schedule of notifications. */
         readonly put: {
             readonly parameters: {
                 readonly query?: never;
@@ -10295,10 +10335,12 @@ export interface paths {
             readonly path?: never;
             readonly cookie?: never;
         };
-        /** Returns the report of the last seven days. */
+        /** Returns the report of the last seven days, with the days of a time zone. */
         readonly get: {
             readonly parameters: {
-                readonly query?: never;
+                readonly query?: {
+                    readonly timeZone?: string | null;
+                };
                 readonly header?: never;
                 readonly path?: never;
                 readonly cookie?: never;
@@ -11883,7 +11925,7 @@ export interface components {
             readonly events: readonly components["schemas"]["ActivityEvent"][];
         };
         /** @enum {string} */
-        readonly ActivityStatus: "running" | "done" | "failed" | "cancelled" | "unknown" | "awaitingApproval" | "denied" | "expired";
+        readonly ActivityStatus: "running" | "done" | "failed" | "cancelled" | "unknown" | "awaitingApproval" | "denied" | "expired" | "partlyDone" | "nothingToDo" | "undone";
         readonly AddClusterRequest: {
             readonly key: string;
             readonly name?: null | string;
@@ -11933,6 +11975,8 @@ export interface components {
             readonly raisedAt: string;
             /** Format: date-time */
             readonly clearedAt: null | string;
+            /** @description Why the alert ended without a recovery, such as "No longer monitored". */
+            readonly closedReason?: null | string;
             readonly acknowledgedBy: null | string;
             readonly acknowledgeReason?: null | string;
             /** Format: date-time */
@@ -12232,6 +12276,7 @@ export interface components {
             /** @description The ID of the Proxmox task. */
             readonly upid: null | string;
             readonly verification: null | components["schemas"]["Verification"];
+            readonly summary?: null | components["schemas"]["RunSummary"];
         };
         /** @description A page of actions, newest first. Pass `next` as `before` to get the next page. */
         readonly AuditActionPage: {
@@ -12240,7 +12285,7 @@ export interface components {
             readonly next: null | number;
         };
         /** @enum {string} */
-        readonly AuditActionResult: "succeeded" | "failed" | "running" | "unknown" | "refused" | "awaitingApproval" | "denied" | "expired";
+        readonly AuditActionResult: "succeeded" | "failed" | "running" | "unknown" | "refused" | "awaitingApproval" | "denied" | "expired" | "partlyDone" | "nothingToDo" | "undone";
         /** @description A page of audit rows, newest first. Pass `Next` as `before` to get the next page. */
         readonly AuditPage: {
             readonly items: readonly components["schemas"]["AuditRowView"][];
@@ -12636,7 +12681,7 @@ export interface components {
             readonly monthlyFixed: boolean;
         };
         /** @enum {string} */
-        readonly CauseCode: "targetUnreadable" | "storeUnavailable" | "targetsChanged" | "runInProgress" | "guestLocked" | "nodeOffline" | "noQuorum" | "storageUnavailable" | "sideEffect" | "unknownTool" | "forbiddenTool" | "sshNotSetUp" | "sshUnreachable" | "sshRejected" | "snapshotsBlock" | "cancelled" | "interrupted" | "dependents" | "freeSpace" | "missingPrivilege";
+        readonly CauseCode: "targetUnreadable" | "storeUnavailable" | "targetsChanged" | "runInProgress" | "guestLocked" | "nodeOffline" | "noQuorum" | "storageUnavailable" | "sideEffect" | "unknownTool" | "forbiddenTool" | "sshNotSetUp" | "sshUnreachable" | "sshRejected" | "snapshotsBlock" | "cancelled" | "interrupted" | "dependents" | "freeSpace" | "missingPrivilege" | "nothingToDo";
         /** @description Two words shown in the web UI. Saying them next approves one tool call. */
         readonly Challenge: {
             readonly approvalId: string;
@@ -12736,6 +12781,8 @@ export interface components {
             };
             /** @description The IDs of stored secrets to delete. */
             readonly forget?: readonly string[];
+            /** @description The user's time zone. With the first channel, it becomes that of all messages, unless one is set. */
+            readonly timeZone?: null | string;
         };
         /** @description The result of a successful test: the service's response and the duration. */
         readonly ChannelTestResult: {
@@ -12847,6 +12894,7 @@ export interface components {
             /** Format: double */
             readonly milliseconds: null | number;
             readonly verification: null | components["schemas"]["VerificationState"];
+            readonly result?: null | components["schemas"]["RunResult"];
         };
         /** @enum {string} */
         readonly ChatTruncationReason: "serverStopped" | "length" | "withheld";
@@ -13105,6 +13153,8 @@ export interface components {
             readonly restoredVmid: null | number;
             /** @description The disks that were deleted without being in the final backup, such as `scsi1`. */
             readonly lostDisks: readonly string[];
+            /** @description Whether the final backup was removed outside Jarvis. */
+            readonly isBackupMissing: boolean;
         };
         /** @description Deleted guests, newest first. */
         readonly DeletedGuestList: {
@@ -13327,6 +13377,10 @@ export interface components {
         };
         /** @enum {string} */
         readonly EscalationReason: "noFix" | "declined" | "stopped";
+        /** @description The VMIDs of the guests that Jarvis migrated off a node, and that have not returned. */
+        readonly EvacuatedGuests: {
+            readonly vmids: readonly number[];
+        };
         /**
          * @description A page of events, newest first. Pass `next` as `before` to get the next page. `newest` is the ID of
          *     the last event in the log when the page was read.
@@ -14024,6 +14078,10 @@ export interface components {
             readonly resolvedAt: null | string;
             /** @description The summary of the warning that remained when the incident ended. The problem is then still open. */
             readonly remainingWarning?: null | string;
+            /** @description The incident ended without a recovery. See string? Alert.ClosedReason. */
+            readonly isClosed?: boolean;
+            /** @description The incident was waiting for an operator when it ended, so an earlier fix did not end it. */
+            readonly hasOutlastedFix?: boolean;
             /** @description A fix was proposed or the incident was escalated, which ends a silence that the autonomy level set. */
             readonly hasNeededOperator: boolean;
             /** @description The facts that the diagnosis and the runbook added to the evidence of the primary alert. */
@@ -14144,6 +14202,7 @@ export interface components {
             /** Format: date-time */
             readonly startedAt: string;
             readonly steps: readonly components["schemas"]["JobStepReport"][];
+            readonly result?: null | components["schemas"]["RunResult"];
             readonly stopReason?: null | string;
             readonly undo?: null | components["schemas"]["UndoCall"];
             /** @description Why the job offers no undo although its steps had one, such as that it was already undone. */
@@ -15524,6 +15583,8 @@ export interface components {
             readonly status: string;
             /** @description Whether a shutdown condition is met, so that arming the plan starts the shutdown. */
             readonly isShutdownDue: boolean;
+            /** @description Whether a UPS is on battery, but enough others have mains power, so that no shutdown follows. */
+            readonly isCutBridged: boolean;
             /** @description For each UPS, its present readings and when they would lead to a shutdown. */
             readonly forecast: readonly string[];
             /** @description Why the safety gate would refuse the shutdown now, such as the kill switch. Otherwise null. */
@@ -15704,6 +15765,8 @@ export interface components {
             readonly since: null | string;
             /** Format: date-time */
             readonly resolvedAt: null | string;
+            /** @description Why the problem ended without a recovery, such as "No longer monitored". */
+            readonly closedReason?: null | string;
             /** @description Why the problem cannot be measured now. It stays open until a new measurement ends it. */
             readonly notChecked: null | string;
             readonly acknowledgedBy: null | string;
@@ -16065,6 +16128,8 @@ export interface components {
             readonly upgradeStarted: boolean;
             /** @description Whether the node may lack updates of Proxmox VE because of its repositories. The notes say why. */
             readonly incomplete: boolean;
+            /** @description Whether the node, or its upgrade, had to be left out. False for a protected node. */
+            readonly omitted: boolean;
             readonly needsReboot: boolean;
             /** Format: date-time */
             readonly rebootRequestedAt: null | string;
@@ -16089,12 +16154,27 @@ export interface components {
             readonly hasAmount?: boolean;
             readonly step?: null | components["schemas"]["RunStep"];
         };
+        readonly RunResult: Hubs.RunResult;
         /** @description The two parts of a run's progress or error, for a display that already names the operation. */
         readonly RunStep: {
             /** @description What the run is doing, such as "Starting web (100)". */
             readonly operation: string;
             /** @description The progress or error of the operation. Null if there is nothing to add. */
             readonly detail: null | string;
+        };
+        /** @description What a run did, derived from the results of its targets. Every report of the run is rendered from it. */
+        readonly RunSummary: {
+            /** @description How the run ended. */
+            readonly result: components["schemas"]["RunResult"];
+            /** @description Such as "Migrated 4 of 5 guests". Null if no target is known to have its change. */
+            readonly headline: null | string;
+            /** @description The result of each target. A long list keeps the worst. Empty for a job, which has a report. */
+            readonly targets: readonly components["schemas"]["TargetResult"][];
+            /**
+             * Format: int32
+             * @description The number of targets that `targets` leaves out.
+             */
+            readonly omittedTargets?: number;
         };
         /** @description A running call. `isOwnRun` is true if the current caller started it. */
         readonly RunView: {
@@ -16253,6 +16333,8 @@ export interface components {
             readonly stage: number;
             /** @description What is happening, or the result. May contain untrusted text. */
             readonly message: string;
+            /** @description The indexes of the stages that have not run, although the scene may be past them. */
+            readonly skipped: readonly number[];
             readonly link: null | components["schemas"]["SceneLink"];
             readonly call: null | components["schemas"]["SceneCall"];
             /** @description The incident whose fix awaits the user's approval. */
@@ -16288,7 +16370,7 @@ export interface components {
             readonly items: readonly components["schemas"]["ScheduleRunView"][];
         };
         /** @enum {string} */
-        readonly ScheduleRunStatus: "running" | "succeeded" | "failed" | "refused" | "missed" | "unknown";
+        readonly ScheduleRunStatus: "running" | "succeeded" | "failed" | "refused" | "missed" | "unknown" | "partlyDone" | "nothingToDo";
         readonly ScheduleRunView: {
             /** Format: int64 */
             readonly id: number;
@@ -16765,6 +16847,7 @@ export interface components {
             readonly subject: null | components["schemas"]["PlanSubject"];
             readonly changes: readonly components["schemas"]["Change"][];
             readonly targets: readonly components["schemas"]["ShownTarget"][];
+            /** @description The warnings and notes, the worst first. Equal ones about several guests or steps are one entry. */
             readonly warningDetails: readonly components["schemas"]["ShownWarning"][];
             readonly duration: null | string;
             readonly undo: null | string;
@@ -16774,6 +16857,8 @@ export interface components {
             readonly modelSays: null | string;
             /** @description The steps of a job, or null for other calls. IReadOnlyList&lt;ShownTarget&gt; ShownPlan.Targets and IReadOnlyList&lt;ShownWarning&gt; ShownPlan.WarningDetails include those of all steps. */
             readonly steps?: null | readonly components["schemas"]["ShownStep"][];
+            /** @description Why this plan has replaced the one that a user tried to approve. Null for a request's first plan. */
+            readonly whatChanged?: null | readonly string[];
         };
         /** @description A step of a job as it is shown to the approver. */
         readonly ShownStep: {
@@ -16783,6 +16868,7 @@ export interface components {
             readonly summary: string;
             readonly changes: readonly components["schemas"]["Change"][];
             readonly targets: readonly components["schemas"]["ShownTarget"][];
+            /** @description The warnings that only this step has. */
             readonly warnings: readonly components["schemas"]["ShownWarning"][];
             readonly duration: null | string;
             /** @description How to undo the step, or null. */
@@ -16805,16 +16891,16 @@ export interface components {
             readonly text: string;
             readonly severity: components["schemas"]["WarningSeverity"];
             readonly cause: null | components["schemas"]["CauseCode"];
-            /**
-             * Format: int32
-             * @description The guest that the call selects but the plan leaves out, if the warning is about one.
-             */
-            readonly skippedVmid: null | number;
+            readonly isDowntime?: boolean;
+            /** @description The guests that the call selects but the plan leaves out, if the warning is about those. */
+            readonly skippedVmids?: null | readonly number[];
             /**
              * Format: int32
              * @description The number of the step that has this warning, in the list of a whole job. The first step is 1.
              */
             readonly step?: null | number;
+            /** @description The numbers of the steps, if several have this warning. None of them then lists it. */
+            readonly steps?: null | readonly number[];
         };
         /** @description A cluster's settings for every shutdown. */
         readonly ShutdownSettings: {
@@ -17276,6 +17362,17 @@ export interface components {
             readonly kind: components["schemas"]["Kind"];
             readonly id: string;
         };
+        /** @enum {string} */
+        readonly TargetOutcome: "done" | "nothingToDo" | "excluded" | "skipped" | "failed" | "partlyDone" | "undone" | "unknown";
+        /** @description What a run did to one of its targets. */
+        readonly TargetResult: {
+            /** @description A label such as "web (100)". It identifies the target, and holds no untrusted text. */
+            readonly target: string;
+            /** @description The state of the change at the end of the run. */
+            readonly outcome: components["schemas"]["TargetOutcome"];
+            /** @description A clause with the new state, the error or the reason. It can contain untrusted text. */
+            readonly detail: null | string;
+        };
         /** @description Matches targets of one kind by ID, name, tag or pool. All given criteria must match. */
         readonly TargetRule: {
             readonly kind: components["schemas"]["Kind"];
@@ -17476,6 +17573,10 @@ export interface components {
             /** @description The name of the snapshot taken before the call. It is also set if the call then failed. */
             readonly snapshot: null | string;
             readonly verification: null | components["schemas"]["Verification"];
+            readonly summary?: null | components["schemas"]["RunSummary"];
+            readonly undo?: null | components["schemas"]["UndoCall"];
+            /** @description The audit ID of the action or job that has undone the call since. */
+            readonly undoneBy?: null | string;
             /** @description The reason why the call failed, needs approval or has an unknown outcome. */
             readonly why: null | string;
             readonly cause: null | components["schemas"]["CauseCode"];
@@ -17611,6 +17712,7 @@ export interface components {
             /** Format: double */
             readonly milliseconds: number;
             readonly verification: null | components["schemas"]["VerificationState"];
+            readonly result?: null | components["schemas"]["RunResult"];
         };
         /** @description The progress of a call. The share is from 0 to 1, or null if unknown. */
         readonly TurnEventToolProgress: {
@@ -18269,10 +18371,13 @@ export interface components {
             readonly newProblems: number;
             /** @description The problems and backup tasks by day, oldest first. */
             readonly days: readonly components["schemas"]["WeeklyDay"][];
-            /** Format: int32 */
-            readonly incidentsOpened: number;
-            /** Format: int32 */
-            readonly incidentsResolved: number;
+            /** @description The worst of the new problems. `NewProblems` can exceed their number. */
+            readonly problems: readonly components["schemas"]["WeeklyProblem"][];
+            /**
+             * Format: int64
+             * @description How long Jarvis could not reach the cluster. The availability of the nodes leaves this time out.
+             */
+            readonly unreachableSeconds: number;
             /** Format: int32 */
             readonly recommendationsFixed: number;
             readonly storages: readonly components["schemas"]["WeeklyStorageUsage"][];
@@ -18284,14 +18389,14 @@ export interface components {
             /** @description The guests' service checks, least available first. */
             readonly services: readonly components["schemas"]["WeeklyAvailability"][];
             readonly backups: null | components["schemas"]["WeeklyBackups"];
-            /** @description The incidents that were resolved after a fix by Jarvis, newest first. `FixCount` can exceed their number. */
+            /** @description The problems that a fix by Jarvis resolved, newest first. `FixCount` can exceed their number. */
             readonly fixes: readonly components["schemas"]["WeeklyFix"][];
             /** Format: int32 */
             readonly fixCount: number;
             /** @description The three most important kinds of recommendations. */
             readonly topRecommendations: readonly components["schemas"]["WeeklyTopRecommendation"][];
         };
-        /** @description The problems and backup tasks that began on one day. `Date` is in UTC, such as 2026-01-31. */
+        /** @description The problems and backup tasks that began on one day. `Date` is a date such as 2026-01-31. */
         readonly WeeklyDay: {
             readonly date: string;
             /** Format: int32 */
@@ -18314,6 +18419,15 @@ export interface components {
             readonly summary: string;
             readonly by: string;
             readonly reason: string;
+        };
+        /** @description A problem that began in the period. `EndedAt` is null while it is open. */
+        readonly WeeklyProblem: {
+            readonly id: string;
+            readonly title: string;
+            /** Format: date-time */
+            readonly since: string;
+            /** Format: date-time */
+            readonly endedAt: null | string;
         };
         /** @description A recommendation. `IsNew` means that it was found in the report's period. */
         readonly WeeklyRecommendation: {
@@ -18339,6 +18453,13 @@ export interface components {
             /** Format: date-time */
             readonly to: string;
             readonly clusters: readonly components["schemas"]["WeeklyClusterReport"][];
+            /** @description The time zone of the days. */
+            readonly timeZone: string;
+            /**
+             * Format: int32
+             * @description The new problems of all clusters. That of a UPS or backup server is listed with each, and counted once.
+             */
+            readonly newProblems: number;
         };
         /** @description The e-mail channels for which the report was queued. */
         readonly WeeklyReportRecipients: {
@@ -18551,6 +18672,7 @@ export type EditMemoryRequest = components['schemas']['EditMemoryRequest'];
 export type Effect = components['schemas']['Effect'];
 export type EntityPage = components['schemas']['EntityPage'];
 export type EscalationReason = components['schemas']['EscalationReason'];
+export type EvacuatedGuests = components['schemas']['EvacuatedGuests'];
 export type EventPageView = components['schemas']['EventPageView'];
 export type EventView = components['schemas']['EventView'];
 export type Evidence = components['schemas']['Evidence'];
@@ -18808,7 +18930,9 @@ export type RollingUpdateState = components['schemas']['RollingUpdateState'];
 export type RollingUpdateStep = components['schemas']['RollingUpdateStep'];
 export type RunEvent = components['schemas']['RunEvent'];
 export type RunProgress = components['schemas']['RunProgress'];
+export type RunResult = components['schemas']['RunResult'];
 export type RunStep = components['schemas']['RunStep'];
+export type RunSummary = components['schemas']['RunSummary'];
 export type RunView = components['schemas']['RunView'];
 export type RunbookDraft = components['schemas']['RunbookDraft'];
 export type RunbookError = components['schemas']['RunbookError'];
@@ -18903,6 +19027,8 @@ export type SuggestedCheck = components['schemas']['SuggestedCheck'];
 export type SuggestedCheckList = components['schemas']['SuggestedCheckList'];
 export type Symptom = components['schemas']['Symptom'];
 export type Target = components['schemas']['Target'];
+export type TargetOutcome = components['schemas']['TargetOutcome'];
+export type TargetResult = components['schemas']['TargetResult'];
 export type TargetRule = components['schemas']['TargetRule'];
 export type TargetRuleInput = components['schemas']['TargetRuleInput'];
 export type TaskActor = components['schemas']['TaskActor'];
@@ -18998,6 +19124,7 @@ export type WeeklyClusterReport = components['schemas']['WeeklyClusterReport'];
 export type WeeklyDay = components['schemas']['WeeklyDay'];
 export type WeeklyFix = components['schemas']['WeeklyFix'];
 export type WeeklyIgnoredRecommendation = components['schemas']['WeeklyIgnoredRecommendation'];
+export type WeeklyProblem = components['schemas']['WeeklyProblem'];
 export type WeeklyRecommendation = components['schemas']['WeeklyRecommendation'];
 export type WeeklyRecommendationGroup = components['schemas']['WeeklyRecommendationGroup'];
 export type WeeklyReport = components['schemas']['WeeklyReport'];
