@@ -111,7 +111,7 @@ public sealed class RenewalTests : IDisposable
     [InlineData("setting in the plan", "Step 2 now says: Cores: 4 → 2.")]
     [InlineData("data loss", "Step 2 now says: The cache is lost.")]
     [InlineData("binds", "A setting or item that the action works on has changed.")]
-    public async Task C32_a_job_lapses_for_the_same_changes_of_a_step(string change, string? expected)
+    public async Task C13_a_job_lapses_for_the_same_changes_of_a_step(string change, string? expected)
     {
         var job = JobRig.Arguments("start_vm 102", "restart 101");
         var approval = await _rig.RequestApproval(JobRig.Tool, job, Rig.Model);

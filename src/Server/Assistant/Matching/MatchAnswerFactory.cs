@@ -23,6 +23,7 @@ internal sealed class MatchAnswerFactory(ToolCatalogue catalog, Caller caller, F
     [Limit("Nodes that a lookup reads if the message names none")]
     private const int MaxNodes = 8;
     private const int MaxRowChoices = 3;
+    private const int MaxRowLabelLength = 80;
 
     /// <summary>Whether the change needs the ID of a row that a read returns, such as a backup job.</summary>
     public static bool SelectsRow(Candidate candidate) =>
@@ -202,6 +203,13 @@ internal sealed class MatchAnswerFactory(ToolCatalogue catalog, Caller caller, F
     private static ChatProposal CreateProposal(Candidate change, JsonObject values) =>
         new(change.Capability.Id, JsonElement.Parse(values.ToJsonString()), GetLabel(change));
 
+    /// <summary>The title names the row, because the dialog does not show its ID.</summary>
+    private static ChatProposal CreateRowProposal(Candidate change, JsonObject values, string rowLabel) =>
+        CreateProposal(change, values) with
+        {
+            DialogTitle = $"{change.Title}: {ShortText.Truncate(rowLabel.TrimEnd('.'), MaxRowLabelLength)}",
+        };
+
     private static Intent.Suggestion Offer(Candidate change, JsonObject values, string note = "")
     {
         var missing = change
@@ -256,7 +264,7 @@ internal sealed class MatchAnswerFactory(ToolCatalogue catalog, Caller caller, F
             )
             .GroupBy(row => words.Count(t => row.Text.Contains(t.Text, StringComparison.OrdinalIgnoreCase)))
             .MaxBy(group => group.Key)
-            ?.Select(row => (row.Label, Values: With(values, (id.Name, JsonNode.Parse(row.Id.GetRawText())))))
+            ?.Select(row => (row.Label, row.Text, Values: With(values, (id.Name, JsonNode.Parse(row.Id.GetRawText())))))
             .ToList();
         var listsAllIds =
             result.CountOmittedRows() == 0 && result.ReadRows().All(row => row.ReadElement("id") is not null);
@@ -264,15 +272,24 @@ internal sealed class MatchAnswerFactory(ToolCatalogue catalog, Caller caller, F
         {
             null when !listsAllIds => Offer(change, values, "I found no entry that matches. "),
             null => DescribeMissingRow(change, result),
-            [var row] => Offer(change, row.Values, $"I found “{row.Label}”. "),
+            [var row] => Offer(change, row.Values, $"I found “{row.Label}”. ") with
+            {
+                IgnoredWords = change.Coverage.GetWordsIgnoredBy(row.Text),
+                Offer = CreateRowProposal(change, row.Values, row.Label),
+            },
             _ => Offer(change, values) with
             {
+                IgnoredWords = change.Coverage.GetWordsIgnoredBy(rows[0].Text),
                 Text =
                     $"The closest action is “{GetLabel(change)}”. Nothing has changed yet: choose an entry to review and run it.",
                 Choices =
                 [
                     .. rows.Take(MaxRowChoices)
-                        .Select(row => new ChatChoice(row.Label, null, CreateProposal(change, row.Values))),
+                        .Select(row => new ChatChoice(
+                            row.Label,
+                            null,
+                            CreateRowProposal(change, row.Values, row.Label)
+                        )),
                 ],
             },
         };

@@ -32,8 +32,8 @@ public sealed class PlanFormatterTests
     public void The_model_gets_the_whole_plan_without_the_approval_id_or_a_taint()
     {
         Assert.Equal(
-            """
-            awaiting_approval (RED, until 1970-01-01 00:05:00Z)
+            $"""
+            awaiting_approval (RED, until 1970-01-01 00:05:00{TimeText.Suffix})
             A user approves or denies this outside the conversation. Do not call again.
             Plan: Migrate 2 of 2 guests from hermes.
             Warnings:

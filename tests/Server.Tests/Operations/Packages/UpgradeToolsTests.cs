@@ -190,7 +190,7 @@ public sealed class UpgradeToolsTests
 
         Assert.Equal((HttpStatusCode.Conflict, "DENY_STATE"), (status, answer.GetProperty("code").GetString()));
         Assert.Contains(
-            "have changed since the plan was shown",
+            "gamma: 3.0 → removed",
             answer.GetProperty("detail").GetString(),
             StringComparison.Ordinal
         );

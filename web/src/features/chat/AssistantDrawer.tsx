@@ -30,9 +30,10 @@ export default function AssistantDrawer({ context, onClose }: Props) {
   // On a phone, the drawer covers the page, so it makes way for the page that the user opens.
   const coversPage = useIsPhone()
   useEffect(() => {
-    if (coversPage) {
-      return browserHistory.subscribe(({ action }) => action.type !== 'REPLACE' && onClose())
+    if (!coversPage) {
+      return undefined
     }
+    return browserHistory.subscribe(({ action }) => action.type !== 'REPLACE' && onClose())
   }, [coversPage, onClose])
   // A link to the page behind the drawer adds no history entry.
   const closeOnLink = ({ target }: MouseEvent) => {

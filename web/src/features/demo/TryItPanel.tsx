@@ -20,7 +20,7 @@ export default function TryItPanel({ cluster }: { readonly cluster: string }) {
   const { data: scenes = [], error, refetch } = useScenes(cluster, mayPlay)
   const { isCollapsed, selected } = usePanelStore()
   const change = useMutation({
-    mutationFn: (request: () => Promise<void>) => request(),
+    mutationFn: (request: () => Promise<unknown>) => request(),
     onSettled: () => refetch(),
   })
   if (!mayPlay || scenes.length === 0) {

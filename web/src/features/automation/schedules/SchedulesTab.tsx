@@ -13,7 +13,6 @@ import { capitalize, formatTimestamp } from '../../../lib/format.ts'
 import { navigate } from '../../../lib/routing/navigation.ts'
 import type { PageProps } from '../../../lib/routing/pageProps.ts'
 import { readJob } from '../../actions/jobs/jobCall.ts'
-import { useOnToolRunFinished } from '../../actions/runs/useOnToolRunFinished.ts'
 import { useTools } from '../../actions/useTools.ts'
 import { useHasRole } from '../../auth/store.ts'
 import { asSchema } from '../../tools/schema.ts'
@@ -51,7 +50,6 @@ const COLUMNS: readonly Column<ScheduleView>[] = [
     id: 'schedule',
     header: 'Schedule',
     value: (row) => `${capitalize(row.description)} (${row.timeZone})`,
-    width: 240,
     wrap: true,
   },
   { id: 'next', header: 'Next run', value: (row) => row.nextRunAt, cell: renderNextRun, width: 170 },
@@ -138,7 +136,6 @@ export function SchedulesPanel({ cluster, title, tools, presets }: PanelProps) {
   const [draft, setDraft] = useState(readDraftFromUrl)
   const [deleting, setDeleting] = useState<ScheduleView | null>(null)
   const refresh = () => client.invalidateQueries({ queryKey: ['schedules'] })
-  useOnToolRunFinished(() => void refresh())
   const { mutate: togglePaused, error: pauseError } = useMutation({
     mutationFn: ({ id, paused }: ScheduleView) => setSchedulePaused(id, !paused),
     onSuccess: refresh,
