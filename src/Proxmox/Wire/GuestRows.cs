@@ -31,6 +31,8 @@ public sealed record GuestStatus
 
     public long? Balloon { get; init; }
 
+    public BalloonInfo? BalloonInfo { get; init; }
+
     public long? Swap { get; init; }
 
     public long? MaxSwap { get; init; }
@@ -77,6 +79,14 @@ public sealed record GuestStatus
     public double? PressureIoSome { get; init; }
 
     public double? PressureMemorySome { get; init; }
+}
+
+/// <summary>What the balloon driver inside a VM reports.</summary>
+public sealed record BalloonInfo
+{
+    /// <summary>Since the VM's start.</summary>
+    [JsonPropertyName("major_page_faults")]
+    public double? MajorPageFaults { get; init; }
 }
 
 public sealed record GuestHa

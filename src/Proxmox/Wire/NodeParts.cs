@@ -95,6 +95,10 @@ public sealed record NetworkInterface
     [JsonPropertyName("bridge_ports")]
     public string? BridgePorts { get; init; }
 
+    /// <summary>The VLANs of a VLAN-aware bridge, such as <c>10 20-29</c>.</summary>
+    [JsonPropertyName("bridge_vids")]
+    public string? BridgeVids { get; init; }
+
     [JsonPropertyName("bridge_vlan_aware")]
     public bool? BridgeVlanAware { get; init; }
 

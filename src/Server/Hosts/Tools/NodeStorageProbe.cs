@@ -51,6 +51,19 @@ internal sealed partial class NodeStorageProbe(SshHostResolver hosts, SshCommand
             _ => null,
         };
 
+    /// <summary>Returns the inode usage of the root file system. ZFS and btrfs create inodes as needed.</summary>
+    public async Task<double?> ReadInodePercentAsync(
+        LiveCluster cluster,
+        string node,
+        CancellationToken cancellationToken
+    )
+    {
+        var result = await RunAsync(cluster, node, ["stat", "-f", "-c", "%c %d", "/"], cancellationToken);
+        return result?.Output.Trim().Split(' ') is [var total, var free] && ParseSize(total) > 0
+            ? 100 - (100.0 * ParseSize(free) / ParseSize(total))
+            : null;
+    }
+
     /// <summary>Returns a dataset and all datasets below it.</summary>
     public async Task<List<DatasetSpace>?> ReadDatasetsAsync(
         LiveCluster cluster,

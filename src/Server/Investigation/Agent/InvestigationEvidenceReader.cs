@@ -20,7 +20,7 @@ internal sealed class InvestigationEvidenceReader(
 
     [Limit("Earlier problems that an investigation reads")]
     private const int MaxEarlierIncidents = 5;
-    private const int MaxSourceLength = 5_000;
+    private const int MaxSourceLength = 8_000;
 
     public async Task ReadAsync(InvestigationRun run, CancellationToken cancellationToken)
     {
@@ -64,9 +64,12 @@ internal sealed class InvestigationEvidenceReader(
                     $"Action of Jarvis at {Timestamps.FormatExact(a.At)}: {a.Title} ({a.Outcome})"
                 ),
                 .. diagnosis.Evidence.Select(e => $"{e.Source}: {e.Text}"),
-                .. diagnosis.Checked.Select(c =>
-                    c.Error is null ? $"Checked: {c.Name}" : $"Not checked: {c.Name}: {c.Error}"
-                ),
+                .. (diagnosis.Unusual ?? []).Select(text => $"Unusual: {text}"),
+                .. (diagnosis.Changes ?? []).Select(c => $"Change at {Timestamps.FormatExact(c.At)}: {c.Summary}"),
+                .. diagnosis.Checked.Where(c => c.Error is not null).Select(c => $"Not checked: {c.Name}: {c.Error}"),
+                "Details:",
+                .. (diagnosis.Measurements ?? []).Except(diagnosis.Unusual ?? []),
+                $"Checked: {string.Join(", ", diagnosis.Checked.Where(c => c.Error is null).Select(c => c.Name))}",
             ]
         );
     }
@@ -135,6 +138,9 @@ internal sealed class InvestigationEvidenceReader(
             NextStep = Clean(diagnosis.NextStep),
             OpenProblems = diagnosis.OpenProblems?.Select(p => p with { Summary = Clean(p.Summary) }).ToList(),
             Evidence = [.. diagnosis.Evidence.Select(e => e with { Text = Clean(e.Text) })],
+            Unusual = diagnosis.Unusual?.Select(Clean).ToList(),
+            Changes = diagnosis.Changes?.Select(c => c with { Summary = Clean(c.Summary) }).ToList(),
+            Measurements = diagnosis.Measurements?.Select(Clean).ToList(),
             Checked = [.. diagnosis.Checked.Select(c => c.Error is null ? c : c with { Error = Clean(c.Error) })],
         };
 

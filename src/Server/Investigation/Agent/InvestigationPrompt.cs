@@ -10,7 +10,7 @@ internal static class InvestigationPrompt
     public static string CreateInstructions(string fixTools, int maxToolCalls) =>
         $$$"""
             You investigate a fault in a Proxmox VE cluster and find its root cause. You can only read.
-            Start from the sources that you are given. The diagnosis comes from fixed rules and may be wrong or incomplete.
+            Start from the sources that you are given. The diagnosis has measurements, and a conclusion that may be wrong.
             Use at most {{{maxToolCalls}}} tool calls to confirm or rule out causes. Request independent reads together.
             What could not be read is unknown, not fine. An event near the time of the fault is not necessarily its cause.
 

@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Apps;
+using Jarvis.Server.Investigation.Diagnosis;
 using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.LanguageModels.Requests;
 using Jarvis.Server.Monitoring.Incidents;
@@ -15,9 +16,29 @@ namespace Jarvis.Server.Investigation.Agent;
 internal sealed class InvestigationToolbox(SafetyKernel kernel)
 {
     private const int MaxArgumentsLength = 200;
+    private const Audiences Investigations = Audiences.Investigation | Audiences.LargeInvestigation;
+
+    [Limit("Context that a model needs for more than the basic tools of an investigation, in tokens")]
+    private const int MinContextForMoreTools = 16_000;
 
     [Limit("Context that a model needs for all tools of an investigation, in tokens")]
-    private const int MinContextForAllTools = 16_000;
+    private const int MinContextForAllTools = 48_000;
+
+    /// <summary>
+    /// Every read of these features is offered. Viewers can read a report, so the others, which reach the web, node files,
+    /// memories or the smart home, offer only the tools that say so.
+    /// </summary>
+    private static readonly string[] ClusterFeatures =
+    [
+        "Apps",
+        "Automation",
+        "Backups",
+        "Capacity",
+        "Clusters",
+        "Monitoring",
+        "Operations",
+        "Ups",
+    ];
 
     /// <summary>The autonomy level at which the gate lets a runbook run a YELLOW tool.</summary>
     private const int YellowAutonomy = 3;
@@ -33,15 +54,16 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel)
             Autonomy = 0,
         };
 
-    public IReadOnlyList<AITool> Declare(InvestigationRun run, int contextTokens) =>
+    public IReadOnlyList<AITool> Declare(InvestigationRun run, int contextTokens)
+    {
+        var audiences = contextTokens >= MinContextForMoreTools ? Investigations : Audiences.Investigation;
+        return
         [
             .. GetReadTools(run.Caller)
-                .Where(tool =>
-                    contextTokens >= MinContextForAllTools
-                    || ToolFacts.Get(tool.Name).IsOfferedTo(Audiences.Investigation)
-                )
+                .Where(tool => contextTokens >= MinContextForAllTools || ToolFacts.Get(tool.Name).IsOfferedTo(audiences))
                 .Select(ToolCalling.Declare),
         ];
+    }
 
     /// <summary>Removes the cost, and the output of the reads that need the operator role.</summary>
     public InvestigationResult LimitToViewer(InvestigationResult result)
@@ -157,7 +179,12 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel)
                 or Caller.McpClient { Limit: >= Tier.Yellow }
         && caller.Role >= Role.Operator;
 
-    private static bool NeedsOperator(Tool tool) => tool.Tier > Tier.Green || tool.Name is AppTools.LogsToolName;
+    private static bool NeedsOperator(Tool tool) => tool.Tier > Tier.Green || tool.MinRole > Role.Viewer || tool.Name is AppTools.LogsToolName;
+
+    private static bool IsClusterRead(Tool tool) =>
+        tool is { Tier: Tier.Green, Waits: WaitKind.None }
+        && !ToolFacts.Get(tool.Name).Has(ToolTraits.NotForModels)
+        && (tool.Toolset == typeof(DiagnosisTools) || ClusterFeatures.Contains(tool.Toolset.Namespace!.Split('.')[2]));
 
     private static IEnumerable<string?> GetRequired(Tool tool) =>
         tool.Schema.TryGetProperty("required", out var names) ? names.EnumerateArray().Select(n => n.GetString()) : [];
@@ -166,7 +193,7 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel)
         kernel.Invoker.Catalogue.Tools.Where(tool => ToolFacts.Get(tool.Name).IsOfferedTo(audiences));
 
     private IEnumerable<Tool> GetReadTools(Caller caller) =>
-        FindTools(Audiences.Investigation | Audiences.LargeInvestigation)
+        kernel.Invoker.Catalogue.Tools.Where(tool => IsClusterRead(tool) || ToolFacts.Get(tool.Name).IsOfferedTo(Investigations))
             .Where(tool => caller.Scope is null || caller.Scope.Contains(tool.Name))
             .Where(tool => tool.Tier is Tier.Green || (tool.OnlyReads && MayReadInGuests(caller)));
 
@@ -177,8 +204,8 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel)
         var viewer = requester with { Role = Role.Viewer, Scope = [.. tools.Select(tool => tool.Name)] };
         if (!tools.Exists(tool => tool.Name == toolName && tool.Tier is Tier.Yellow))
         {
-            var readsLogs = toolName is AppTools.LogsToolName && requester.Role >= Role.Operator;
-            return readsLogs ? viewer with { Role = Role.Operator } : viewer;
+            var needsOperator = tools.Exists(tool => tool.Name == toolName && NeedsOperator(tool));
+            return needsOperator && requester.Role >= Role.Operator ? viewer with { Role = Role.Operator } : viewer;
         }
 
         var caller = viewer with { Role = Role.Operator };

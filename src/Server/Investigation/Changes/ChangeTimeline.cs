@@ -19,6 +19,8 @@ internal sealed class ChangeTimeline(
     ClusterStateHistory stateHistory
 )
 {
+    private const string HistoryStartPrefix = "The history of the ";
+
     [Limit("Period of the change timeline")]
     public const int MaxHours = 90 * 24;
 
@@ -167,6 +169,9 @@ internal sealed class ChangeTimeline(
         }
     }
 
+    /// <summary>Whether a warning only says that the history is shorter than the period, and not that a read has failed.</summary>
+    public static bool IsAboutHistoryStart(string warning) => warning.StartsWith(HistoryStartPrefix, StringComparison.Ordinal);
+
     /// <summary>Returns the configurations to read again for a query.</summary>
     private static List<ConfigSubject> GetSubjects(LiveCluster cluster, ChangeQuery query) =>
         query switch
@@ -197,7 +202,7 @@ internal sealed class ChangeTimeline(
 
         var start = await store.GetHistoryStartAsync(cluster.Key, subject, cancellationToken);
         return start > query.Since
-            ? $"The history of the {subject.Describe(cluster.Current)} starts at {Timestamps.Format(start.Value)}."
+            ? $"{HistoryStartPrefix}{subject.Describe(cluster.Current)} starts at {Timestamps.Format(start.Value)}."
             : null;
     }
 

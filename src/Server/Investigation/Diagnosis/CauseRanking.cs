@@ -1,8 +1,9 @@
+using Jarvis.Server.Investigation.Diagnosis.Measurements;
 using Jarvis.Server.Investigation.Diagnosis.Rules;
 
 namespace Jarvis.Server.Investigation.Diagnosis;
 
-/// <summary>Runs every rule that fits a fault's subject, and weighs the causes that they find against each other.</summary>
+/// <summary>Weighs the causes that the rules find in logs and records against those that the measurements support.</summary>
 internal static class CauseRanking
 {
     /// <summary>An error that the target has survived counts less than a fault that still lasts, and later less than load.</summary>
@@ -32,20 +33,12 @@ internal static class CauseRanking
         new(ClusterStateRules.MatchStatusDaemon, 72),
         new(FailingDiskRule.Match, 70, FaultSubject.Pool, FaultSubject.Disk),
         new(StorageErrorRule.Match, 68),
-        new(TargetStateRules.MatchFullDisk, 67),
         new(RecentActionRule.Match, 66),
         new(AppRule.Match, 64),
-        new(TargetStateRules.MatchClock, 62),
-        new(TargetStateRules.MatchNetworkRestart, 61),
         new(JournalRule.MatchUnlessLoadIsLikely, 60),
         new(TaskLogRule.Match, 58),
-        // Load. Swapping and a busy neighbor both raise the I/O delay, so that comes after them.
-        new(MemoryRules.MatchContainer, 55),
-        new(MemoryRules.MatchNode, 54),
-        new(LoadRules.MatchNoisyNeighbor, 52),
+        // Load has the weights 42 to 58, here and in explanations.tsv.
         new(HardwareRules.MatchHeat, 50),
-        new(LoadRules.MatchIoDelay, 48),
-        new(LoadRules.MatchCpu, 46),
         // Whatever else is known to be wrong.
         new(SpaceRules.MatchNearlyFull, 38, FaultSubject.Space),
         new(JournalRule.Match, 36),
@@ -61,27 +54,18 @@ internal static class CauseRanking
             where fault.Subject is FaultSubject.Anything || rule.Subjects.Contains(fault.Subject)
             let match = rule.Match(fault)
             where match is not null
-            orderby rule.Weight + match.Strength - GetAgePenalty(fault, match) descending
-            select match
-        ).FirstOrDefault();
+            select match with { Strength = match.Strength + rule.Weight }
+        )
+            .Concat(Explanation.Match(fault))
+            .MaxBy(match => match.Strength - GetAgePenalty(fault, match));
 
-    private static int GetAgePenalty(Fault fault, RuleMatch match)
-    {
-        var isAboutPresent =
-            fault.Symptom
-                is Symptom.Unspecified
-                    or Symptom.Frozen
-                    or Symptom.Slow
-                    or Symptom.Unreachable
-                    or Symptom.ServiceDown
-            && fault is { Guest: null or { Status: "running" }, Node.Online: true };
-        return (isAboutPresent ? fault.At - match.At : null) switch
+    private static int GetAgePenalty(Fault fault, RuleMatch match) =>
+        (fault.IsAboutPresent ? fault.At - match.At : null) switch
         {
             var age when age > OldAge => OldPenalty,
             var age when age > PastAge => PastPenalty,
             _ => 0,
         };
-    }
 
     /// <param name="Match">Returns the cause that the rule finds, or null.</param>
     /// <param name="Weight">How well such evidence explains a fault, from 1 to 100.</param>

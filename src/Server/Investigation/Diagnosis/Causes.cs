@@ -61,6 +61,18 @@ internal static class Causes
     /// <summary>The health check has found a setting or state that can produce the symptom.</summary>
     public const string HealthFinding = "health-finding";
 
+    /// <summary>A link, bridge, address, gateway, DNS server or firewall is broken or set up wrongly.</summary>
+    public const string NetworkError = "network-error";
+
+    /// <summary>A configured limit, software emulation or a low CPU frequency holds the target back.</summary>
+    public const string ResourceLimit = "resource-limit";
+
+    /// <summary>A VM is paused or asleep, or its operating system hangs or cannot boot.</summary>
+    public const string GuestHalted = "guest-halted";
+
+    /// <summary>A service of a node is not running, or its certificate has expired.</summary>
+    public const string NodeService = "node-service";
+
     public static IReadOnlyList<string> All { get; } =
     [
         OutOfMemory,
@@ -91,5 +103,9 @@ internal static class Causes
         CpuSaturated,
         WrongClock,
         HealthFinding,
+        NetworkError,
+        ResourceLimit,
+        GuestHalted,
+        NodeService,
     ];
 }

@@ -1,12 +1,13 @@
 using Jarvis.Safety;
 using Jarvis.Server.Investigation.Changes;
 using Jarvis.Server.Investigation.Diagnosis.Facts;
+using Jarvis.Server.Investigation.Diagnosis.Measurements;
 using Jarvis.Server.Investigation.Diagnosis.Rules;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Investigation.Diagnosis;
 
-/// <summary>Applies the rules to the facts of a fault. It reads nothing itself.</summary>
+/// <summary>Takes the measurements from the facts of a fault, and then looks for its cause. It reads nothing itself.</summary>
 internal static class DiagnosisEngine
 {
     private const int MaxSummaryLength = 900;
@@ -16,6 +17,9 @@ internal static class DiagnosisEngine
     private const int MaxEvidence = 8;
     private const int MaxEvidenceLength = 400;
     private const int MaxListed = 3;
+
+    [Limit("Unusual measurements that a diagnosis lists")]
+    private const int MaxUnusual = 6;
 
     /// <summary>A task also logs its error to the journal. Within this time, the task is the better explanation.</summary>
     private static readonly TimeSpan TaskPrecedence = TimeSpan.FromMinutes(5);
@@ -68,9 +72,31 @@ internal static class DiagnosisEngine
                 .. fault
                     .Facts.Actions.Take(MaxListed)
                     .Select(action => new DiagnosisAction(ToolTitles.Describe(action.Tool), action.At, action.Outcome)),
-            ]
+            ],
+            [.. SelectUnusual(asked.Fault, match).Take(MaxUnusual).Select(Describe)],
+            [.. SelectChanges(main).Take(MaxListed)],
+            [.. asked.Fault.Measurements.All.Select(Describe)]
         );
     }
+
+    private static string Describe(Measurement measurement) => PlainText.Shown(measurement.Describe(), MaxEvidenceLength);
+
+    private static IEnumerable<Measurement> SelectUnusual(Fault fault, RuleMatch? match) =>
+        fault
+            .Measurements.All.Where(measurement => measurement.IsUnusual)
+            .Where(measurement => match?.Evidence.Contains(measurement.Quote()) is not true)
+            .OrderByDescending(measurement => measurement.Level);
+
+    private static IEnumerable<DiagnosisChange> SelectChanges(Fault fault) =>
+        from change in fault.Changes
+        let settings = string.Join("; ", RecentChangeRule.DescribeSettings(change))
+        where change.Kind is not ChangeEntryKind.Task && (change.Settings.Count == 0 || settings.Length > 0)
+        let subject = change.Vmid is { } vmid && !change.NamesGuest ? $"{fault.DescribeGuest(vmid)}: " : ""
+        let detail = settings.Length == 0 ? "" : $" ({settings})"
+        select new DiagnosisChange(
+            PlainText.Shown($"{subject}{change.Summary.TrimEnd('.')}{detail}", MaxEvidenceLength),
+            change.At
+        );
 
     private static Finding Explain(Fault fault, IReadOnlyList<ChangeEntry> changes)
     {
@@ -78,6 +104,7 @@ internal static class DiagnosisEngine
         fault = fault with
         {
             Changes = [.. changes.Where(c => (c.NotBefore ?? c.At) <= deadline).OrderByDescending(c => c.At)],
+            Measurements = MeasurementSet.Take(fault),
         };
 
         // A node that shuts down stops its guests with ordinary tasks, so its reboot is checked before them.

@@ -15,6 +15,9 @@ namespace Jarvis.Server.Investigation.Diagnosis;
 /// <param name="Checked">The sources that were read or could not be read.</param>
 /// <param name="OpenProblems">The target's worst open problems. Null in a result that an earlier release stored.</param>
 /// <param name="RecentActions">Jarvis's latest changes to the target. Null in a result that an earlier release stored.</param>
+/// <param name="Unusual">The measurements that stand out, apart from the evidence. Null in a result that an earlier release stored.</param>
+/// <param name="Changes">The latest changes to the target and its node. Null in a result that an earlier release stored.</param>
+/// <param name="Measurements">All measurements. Null in a result that an earlier release stored.</param>
 public sealed record DiagnosisResult(
     string Cluster,
     string Target,
@@ -26,7 +29,10 @@ public sealed record DiagnosisResult(
     IReadOnlyList<DiagnosisEvidence> Evidence,
     IReadOnlyList<DiagnosisSource> Checked,
     IReadOnlyList<DiagnosisProblem>? OpenProblems = null,
-    IReadOnlyList<DiagnosisAction>? RecentActions = null
+    IReadOnlyList<DiagnosisAction>? RecentActions = null,
+    IReadOnlyList<string>? Unusual = null,
+    IReadOnlyList<DiagnosisChange>? Changes = null,
+    IReadOnlyList<string>? Measurements = null
 );
 
 /// <summary>A quoted log line or a measurement. <c>Source</c> is a label such as "journal of pve1".</summary>
@@ -34,14 +40,18 @@ public sealed record DiagnosisEvidence(string Source, string Text, DateTimeOffse
 
 /// <summary>
 /// A source of facts. <c>Error</c> is the reason why it could not be read, or null if it was read. A journal has the
-/// period that was read.
+/// period that was read. <c>Note</c> says what else a source does not cover.
 /// </summary>
 public sealed record DiagnosisSource(
     string Name,
     string? Error = null,
     DateTimeOffset? From = null,
-    DateTimeOffset? Until = null
+    DateTimeOffset? Until = null,
+    string? Note = null
 );
+
+/// <summary>A change of a configuration or a package, a migration or a reboot.</summary>
+public sealed record DiagnosisChange(string Summary, DateTimeOffset At);
 
 /// <summary>An open problem of the target.</summary>
 public sealed record DiagnosisProblem(string Summary, DateTimeOffset? Since);

@@ -1,6 +1,7 @@
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Investigation.Changes;
@@ -22,6 +23,8 @@ internal sealed class DiagnosisService(
     AppFactsReader apps,
     HardwareFactsReader hardware,
     NodeStorageProbe probe,
+    GuestAddressCache addresses,
+    GuestFileSystems fileSystems,
     ErrorCatalog catalog,
     TimeProvider time
 )
@@ -30,6 +33,9 @@ internal sealed class DiagnosisService(
     private const int MaxAlerts = 200;
     private static readonly TimeSpan ClockTolerance = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan TimelineTimeout = TimeSpan.FromSeconds(12);
+
+    [Limit("Age of a fault up to which a diagnosis uses the present settings and states")]
+    private static readonly TimeSpan MaxOngoingAge = TimeSpan.FromHours(1);
 
     private readonly GuestFactsCache _guestFacts = new();
 
@@ -120,8 +126,17 @@ internal sealed class DiagnosisService(
         {
             NeedsAllJournals = fault.IsFencingPossible || hasChecks || resource.StorageParts is { Node: null },
             NeedsHistory = fault.Failure is null || fault.IsOpenQuestion,
+            IsOngoing = fault.Failure is null && !(now - request.At > MaxOngoingAge),
         };
         facts = await query.ReadDetailsAsync(facts, focus, cancellationToken);
+        if (
+            focus.IsOngoing
+            && fault is { Subject: FaultSubject.Anything, StorageName: null, Guest: null or { Status: "running" } }
+        )
+        {
+            facts = await ReadSurroundingsAsync(reader, facts, focus, cancellationToken);
+        }
+
         if (hasChecks && facts.Guests.FirstOrDefault(g => g.Vmid == focus.Vmid) is { } own)
         {
             var tested = await new GuestVolumeQuery(reader, probe).ReadAsync(own, cancellationToken);
@@ -144,19 +159,46 @@ internal sealed class DiagnosisService(
             ? []
             : await ownRecords.ReadRebootRequestsAsync(reader, focus.Node, until, cancellationToken);
         var hardwareAlerts = await hardware.ReadAsync(reader, focus.Node, cancellationToken);
-        var (entries, timelineError) = await changes;
+        var (entries, timelineSource) = await changes;
         fault = fault with
         {
             Facts = facts with
             {
                 HardwareAlerts = hardwareAlerts,
                 RebootRequests = reboots,
-                Sources = [.. reader.Sources, new(TimelineSource, timelineError)],
+                Sources = [.. reader.Sources, timelineSource],
             },
             Guest = facts.Guests.FirstOrDefault(g => g.Vmid == focus.Vmid),
             Node = facts.Nodes.FirstOrDefault(n => n.Name == focus.Node),
         };
         return DiagnosisEngine.Diagnose(cluster.Key, target, fault, entries);
+    }
+
+    private async Task<FaultFacts> ReadSurroundingsAsync(
+        FactReader reader,
+        FaultFacts facts,
+        FaultFocus focus,
+        CancellationToken cancellationToken
+    )
+    {
+        if (facts.Nodes.FirstOrDefault(n => n.Name == focus.Node) is not { Online: true } node || !reader.Cluster.CanSeeAll())
+        {
+            return facts;
+        }
+
+        var query = new SurroundingsQuery(reader, addresses, probe);
+        var neighbors = query.ReadNeighborsAsync(node.Name, cancellationToken);
+        var surroundings = query.ReadNodeAsync(node, cancellationToken);
+        var guest = facts.Guests.FirstOrDefault(g => g.Vmid == focus.Vmid) is { } own
+            ? await new GuestInsideQuery(reader, fileSystems, own, time.GetUtcNow()).ReadAsync(cancellationToken)
+            : null;
+        var addNetwork = await neighbors;
+        node = await surroundings;
+        return facts with
+        {
+            Nodes = [.. facts.Nodes.Select(other => other.Name == node.Name ? node : other)],
+            Guests = [.. facts.Guests.Select(other => other.Vmid == guest?.Vmid ? guest : addNetwork(other))],
+        };
     }
 
     /// <summary>A shared storage is diagnosed on a node that has lost it. Returns null for any other target.</summary>
@@ -201,7 +243,7 @@ internal sealed class DiagnosisService(
             .Max();
     }
 
-    private async Task<(IReadOnlyList<ChangeEntry> Entries, string? Error)> ReadChangesAsync(
+    private async Task<(IReadOnlyList<ChangeEntry> Entries, DiagnosisSource Source)> ReadChangesAsync(
         string cluster,
         Fault fault,
         CancellationToken cancellationToken
@@ -222,11 +264,13 @@ internal sealed class DiagnosisService(
         try
         {
             var response = await timeline.GetAsync(query, linked.Token);
-            return (response.Entries, response.Warnings.Count == 0 ? null : string.Join(' ', response.Warnings));
+            var texts = response.Warnings.ToLookup(ChangeTimeline.IsAboutHistoryStart);
+            var error = texts.Contains(false) ? string.Join(' ', texts[false]) : null;
+            return (response.Entries, new(TimelineSource, error, Note: texts[true].FirstOrDefault()));
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return ([], "The request timed out.");
+            return ([], new(TimelineSource, "The request timed out."));
         }
     }
 }

@@ -15,8 +15,8 @@ internal sealed class DiagnosisTools(TargetResolver resolver, DiagnosisService d
         Tool(Tier.Green, Outside = true, Scope = ScopeAccess.WholeClusters),
         Description(
             "Finds the cause of a crash, reboot, failed task or replication, stale lock, slow guest, failing service, "
-                + "storage error or node outage from task logs, journals, metrics and recent changes. Without a "
-                + "symptom it looks for anything. Returns open problems, the cause, evidence and next step."
+                + "storage error or node outage from logs, measurements and recent changes. Without a "
+                + "symptom it looks for anything. Returns the cause, evidence, next step and what is unusual."
         )
     ]
     [Examples(

@@ -1,8 +1,10 @@
 using System.Globalization;
 using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.Queries.Hardware;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Investigation.Changes;
 using Jarvis.Server.Investigation.Diagnosis.Facts;
+using Jarvis.Server.Investigation.Diagnosis.Measurements;
 using Jarvis.Server.Investigation.Diagnosis.Reboots;
 using Jarvis.Server.Monitoring.Detection;
 
@@ -37,6 +39,13 @@ internal sealed record Fault(FaultFacts Facts, ErrorCatalog Catalog, Symptom Sym
     /// <summary>The changes before the fault, newest first.</summary>
     public IReadOnlyList<ChangeEntry> Changes { get; init; } = [];
 
+    public MeasurementSet Measurements { get; init; } = MeasurementSet.Empty;
+
+    /// <summary>Whether the symptom is a state that a running guest or node is still in, and not an event.</summary>
+    public bool IsAboutPresent =>
+        Symptom is Symptom.Unspecified or Symptom.Frozen or Symptom.Slow or Symptom.Unreachable or Symptom.ServiceDown
+        && this is { Guest: null or { Status: "running" }, Node.Online: true };
+
     /// <summary>A guest's backup can fail long before its job ends, so the period includes the failed task.</summary>
     public DateTimeOffset From =>
         new[] { (Failure?.Task.StartedAt ?? At) - JournalBefore, At - MaxJournalBefore }.Max();
@@ -51,6 +60,9 @@ internal sealed record Fault(FaultFacts Facts, ErrorCatalog Catalog, Symptom Sym
 
     /// <summary>The node's journal as far back as it was read, oldest first.</summary>
     public IEnumerable<JournalEntry> History => (Node?.Journal ?? []).Where(entry => entry.At <= Until);
+
+    /// <summary>The part of <see cref="History"/> since the node's latest boot.</summary>
+    public IEnumerable<JournalEntry> SinceBoot => History.Reverse().TakeWhile(entry => !entry.IsBootSeparator).Reverse();
 
     /// <summary>
     /// The lines that can be the direct cause of a guest's fault. A guest may have stopped or broken hours before
@@ -99,7 +111,14 @@ internal sealed record Fault(FaultFacts Facts, ErrorCatalog Catalog, Symptom Sym
                 return NodeStorages;
             }
 
-            var names = Guest?.Storages ?? [];
+            // A container can mount a folder of a storage by its path on the node.
+            var names = (Guest?.Storages ?? [])
+                .Concat(
+                    from volume in Guest is null ? [] : GuestVolume.From(Guest.Config)
+                    where volume.IsHostPath && Failure is null
+                    select FindStorageByPath($"{volume.Source}/")?.Name
+                )
+                .ToList();
             return NodeStorages
                 .Where(storage => storage == BackupStorage || names.Contains(storage.Name))
                 .OrderByDescending(storage => storage == BackupStorage);

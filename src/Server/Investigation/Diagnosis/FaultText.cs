@@ -9,7 +9,7 @@ namespace Jarvis.Server.Investigation.Diagnosis;
 /// <summary>The sentences of a diagnosis that do not come from a rule.</summary>
 internal static class FaultText
 {
-    private const string NoCause = "No cause was found.";
+    private const string NoCause = "No cause found.";
 
     /// <summary>Returns the explanation if the symptom is the normal effect of a task.</summary>
     public static string? ExplainWithoutFault(Fault fault)

@@ -10,7 +10,7 @@ internal static class UnusualLines
     private const int MaxLines = 3;
     private const int MaxScannedLines = 500;
 
-    /// <summary>Returns the errors and warnings about the target, the most frequent first.</summary>
+    /// <summary>Returns the errors and warnings about the target and of its node's kernel, the most frequent first.</summary>
     public static IReadOnlyList<DiagnosisEvidence> Quote(Fault fault)
     {
         if (fault.Subject is not FaultSubject.Anything || fault.Failure is not null)
@@ -34,7 +34,10 @@ internal static class UnusualLines
     private static IEnumerable<JournalEntry> ListCandidates(Fault fault) =>
         fault switch
         {
-            { Guest: { } guest } => fault.PossibleCauses.Where(entry => fault.Names(entry, guest.Vmid)),
+            { Guest: { } guest } => fault.PossibleCauses.Where(entry =>
+                fault.Names(entry, guest.Vmid)
+                || (entry.Program is "kernel" && entry.At >= fault.From && !GuestMentions.NamesAny(entry.Message))
+            ),
             { StorageName: { } name } => fault.Journal.Where(entry =>
                 entry.Message.Contains(name, StringComparison.Ordinal)
             ),

@@ -18,6 +18,8 @@ internal static class ResultFields
 
     public static bool IsState(string name) => States.Contains(name) || IsVerdict(name);
 
+    public static bool IsDetail(string name) => Sections["details"].Contains(name);
+
     public static bool IsVerdict(string name) => Verdicts.Contains(name);
 
     public static bool IsRequirement(string name) => Requirements.Contains(name);

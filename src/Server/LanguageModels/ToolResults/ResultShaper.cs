@@ -31,8 +31,10 @@ internal static class ResultShaper
         }
 
         var lines = ResultWriter.Write(result);
-        var isShort = problems.Length + lines.Sum(GetLength) <= MaxWholeLength;
-        var leftOut = keepsAllRows || isShort ? [] : SelectLeftOut(lines, OverviewLength - problems.Length);
+        var byDetail = lines.ToLookup(line => !keepsAllRows && line.List is { } list && ResultFields.IsDetail(list.Name));
+        var isShort = problems.Length + byDetail[false].Sum(GetLength) <= MaxWholeLength;
+        var leftOut = keepsAllRows || isShort ? [] : SelectLeftOut([.. byDetail[false]], OverviewLength - problems.Length);
+        leftOut.AddRange(byDetail[true]);
         var byList = leftOut.ToLookup(line => line.List!);
         var rest = byList.SelectMany(rows =>
             rows.Key.Header.Prepend($"{rows.Key.Name}, continued:").Concat(rows.Select(row => row.Text))
@@ -90,7 +92,7 @@ internal static class ResultShaper
         var names = rows.Select(row => row.Label).OfType<string>().Distinct().ToList();
         var shown = names.TakeWhile(name => (length += name.Length + 2) <= MaxNamesLength).ToList();
         var text = $"Left out here: {Plural.Format(rows.Count, "row")}";
-        if (shown.Count == 0)
+        if (shown.Count == 0 || ResultFields.IsDetail(rows[0].List!.Name))
         {
             return text;
         }

@@ -97,7 +97,7 @@ internal enum Audiences
     /// </summary>
     Investigation = 1 << 3,
 
-    /// <summary>Like <see cref="Investigation"/>, if the context has room for both its declaration and the results.</summary>
+    /// <summary>Like <see cref="Investigation"/>, if the context has room. The largest contexts get every read of a cluster.</summary>
     LargeInvestigation = 1 << 4,
 
     /// <summary>A fix that the report of an investigation can propose.</summary>

@@ -28,6 +28,7 @@ public sealed class DiagnosisQueryTests
     [InlineData("why is nas frozen?", "frozen")]
     [InlineData("why did pve2 reboot?", "rebooted")]
     [InlineData("why cant i reach pihole", "unreachable")]
+    [InlineData("why does plex have no internet?", "unreachable")]
     [InlineData("db won't start", "start_failed")]
     [InlineData("jellyfin refuses to boot", "start_failed")]
     [InlineData("plex keeps crashing", "stopped")]
@@ -143,14 +144,17 @@ public sealed class DiagnosisQueryTests
             Symptom.Slow,
             Lab.Now,
             null,
-            "No cause was found.",
+            "No cause found.",
             "",
             [],
-            sources
+            sources,
+            Unusual: ["I/O delay of pve2: 9%, usually 1%."],
+            Changes: [new("nas (102): Memory changed", Lab.Now.AddMinutes(-20))]
         );
 
         Assert.Equal(
-            "nas is running. No cause was found. Checked: tasks of pve2. Not checked: journal of pve2 (The request timed out).",
+            "No cause found. Unusual: I/O delay of pve2: 9%, usually 1%. Recent change: nas (102): Memory changed, 20 minutes ago. "
+                + "Not checked: journal of pve2 (The request timed out). nas is running.\n\nDetails: Checked: tasks of pve2.",
             DiagnosisFormatter.Describe(diagnosis, [ToAnswer(result)], Lab.Now)
         );
     }

@@ -54,6 +54,34 @@ public sealed class InvestigationToolboxTests
         "get_storage_pool",
     ];
 
+    private static readonly string[] ReadsInLargestContext =
+    [
+        "diagnose",
+        "find_guest_placement",
+        "find_resource",
+        "get_backup_coverage",
+        "get_capacity",
+        "get_certificates",
+        "get_cluster_at",
+        "get_containers",
+        "get_deleted_guests",
+        "get_events",
+        "get_jarvis_update",
+        "get_job_report",
+        "get_largest_folders",
+        "get_pending_updates",
+        "get_recommendations",
+        "get_rightsizing",
+        "get_rolling_updates",
+        "get_schedules",
+        "get_storage_content",
+        "get_updates",
+        "get_vms",
+        "get_weekly_report",
+        "plan_guest_restores",
+        "predict_node_loss",
+    ];
+
     [Fact]
     public async Task An_investigation_reads_inside_guests_within_the_rights_of_its_requester()
     {
@@ -71,13 +99,19 @@ public sealed class InvestigationToolboxTests
 
         Assert.Equal(
             Reads.Concat(ReadsInLargeContext).Order(StringComparer.Ordinal),
-            toolbox.Declare(run, 200_000).Select(tool => tool.Name)
+            toolbox.Declare(run, 32_000).Select(tool => tool.Name)
+        );
+        Assert.Equal(
+            ReadsInLargestContext,
+            toolbox.Declare(run, 200_000).Select(tool => tool.Name).Except(Reads).Except(ReadsInLargeContext)
         );
         Assert.Equal(Reads, toolbox.Declare(run, 8_000).Select(tool => tool.Name));
         await AssertStepAsync(InvestigationStepState.Completed, run, "inspect_guest", Command);
         Assert.True(run.Turn.Tainted);
         await AssertStepAsync(InvestigationStepState.Completed, run, "get_guest_updates", """{"guest":104}""");
         await AssertStepAsync(InvestigationStepState.Completed, run, "get_disks", """{"node":"pve1"}""");
+        await AssertStepAsync(InvestigationStepState.Completed, run, "get_vms", "{}");
+        await AssertStepAsync(InvestigationStepState.Refused, run, "recall", """{"query":"nas"}""");
         await AssertStepAsync(InvestigationStepState.Refused, run, "refresh_vm_updates", """{"guest":104}""");
         await AssertStepAsync(InvestigationStepState.Refused, run, "start_vm", """{"guest":105}""");
         await AssertStepAsync(InvestigationStepState.Completed, Start(key), "inspect_guest", Command);

@@ -11,7 +11,7 @@ public sealed class DiagnosisToolTests
     {
         await using var rig = await ToolRig.StartAsync();
         var healthy = await rig.ReadAsync("diagnose", new { target = "guest/101", symptom = "stopped" });
-        Assert.Equal("No cause was found.", healthy.GetProperty("summary").GetString());
+        Assert.Equal("No cause found.", healthy.GetProperty("summary").GetString());
         var sources = healthy
             .GetProperty("checked")
             .EnumerateArray()
@@ -45,6 +45,33 @@ public sealed class DiagnosisToolTests
             await rig.GetErrorAsync("diagnose", new { target = "guest/999" }),
             StringComparison.Ordinal
         );
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_healthy_cluster_has_no_cause_for_any_complaint_and_a_duplicate_address_is_measured()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        foreach (var target in (string[])["guest/100", "guest/101", "guest/103", "guest/104", "node/pve1"])
+        {
+            foreach (var symptom in (string[])["unspecified", "slow", "frozen", "unreachable"])
+            {
+                var result = await rig.ReadAsync("diagnose", new { target, symptom });
+                Assert.Equal("No cause found.", result.GetProperty("summary").GetString());
+                Assert.Contains(", usually ", result.GetProperty("measurements").GetRawText(), StringComparison.Ordinal);
+            }
+        }
+
+        foreach (var guest in (string[])["dns", "cache"])
+        {
+            var arguments = new { guest, ip_address = "10.0.0.25/24", gateway = "10.0.0.1" };
+            await rig.WaitForRunAsync(await rig.ApproveAsync("set_network_interface", arguments), TimeSpan.FromSeconds(1));
+        }
+
+        await rig.AdvanceOneMinuteAsync();
+        var conflict = await rig.ReadAsync("diagnose", new { target = "guest/103", symptom = "unreachable" });
+        AssertCause("network-error", "dns (101) have the same IP address", conflict);
+        Assert.Contains("10.0.0.25", conflict.GetProperty("changes").GetRawText(), StringComparison.Ordinal);
     }
 
     private static void AssertCause(string cause, string mention, JsonElement result)

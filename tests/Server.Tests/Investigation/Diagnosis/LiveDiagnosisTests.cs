@@ -34,8 +34,8 @@ public sealed class LiveDiagnosisTests
         var answer = await AskAsync(rig.Tools, $"why did {guest.Name} crash?");
 
         Assert.Equal(cause, incident.LikelyCause);
-        Assert.StartsWith("Open problem", answer, StringComparison.Ordinal);
-        Assert.Contains(cause, answer, StringComparison.Ordinal);
+        Assert.Contains("Open problem", answer, StringComparison.Ordinal);
+        Assert.StartsWith(cause, answer, StringComparison.Ordinal);
         Assert.Contains("Out of memory: Killed process", answer, StringComparison.Ordinal);
     }
 
@@ -98,8 +98,8 @@ public sealed class LiveDiagnosisTests
             .GetRequiredService<EventLog>()
             .ReadAsync(new() { Type = "node.reboot-classified" }, ToolRig.Cancellation);
 
-        Assert.StartsWith("Jarvis recently ran “Reboot node”", answer, StringComparison.Ordinal);
-        Assert.Contains(summary, answer, StringComparison.Ordinal);
+        Assert.Contains("Jarvis recently ran “Reboot node”", answer, StringComparison.Ordinal);
+        Assert.StartsWith(summary, answer, StringComparison.Ordinal);
         Assert.Contains($"Node {summary}", timeline.GetRawText(), StringComparison.Ordinal);
         Assert.Equal($"Node {summary}.", Assert.Single(events.Items).Event.Summary);
     }
@@ -154,8 +154,8 @@ public sealed class LiveDiagnosisTests
             incident.LikelyCause,
             StringComparison.Ordinal
         );
-        Assert.Matches("^Open problem: .*Runner.* Jarvis recently ran “Run shell command in guest”", answer);
-        Assert.Contains(incident.LikelyCause!, answer, StringComparison.Ordinal);
+        Assert.Matches("Open problem: .*Runner.* Jarvis recently ran “Run shell command in guest”", answer);
+        Assert.StartsWith(incident.LikelyCause!, answer, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -13,12 +13,11 @@ internal static class DiagnosisFormatter
 {
     private const int MaxQuotes = 2;
     private const int MaxQuoteLength = 220;
-    private const int MaxJournalsListed = 3;
     private static readonly TimeSpan Recently = TimeSpan.FromMinutes(5);
 
     /// <summary>
-    /// Returns the open problems and Jarvis's recent actions, then the cause, the evidence, the next step and the
-    /// sources. The answer of an earlier lookup remains if no cause was found, or if it has the load of a slow target.
+    /// Returns the finding, its evidence and the next step, then what is unusual and what has changed. The sources follow
+    /// in a last paragraph, which the web UI folds. The answer of an earlier lookup remains if no cause was found.
     /// </summary>
     public static string Describe(Intent.ToolCalls intent, IReadOnlyList<ToolAnswer> answers, DateTimeOffset now)
     {
@@ -27,35 +26,47 @@ internal static class DiagnosisFormatter
             return Join(intent.Preamble, $"The diagnosis failed: {answers[0].Text}");
         }
 
-        var context = Join(DescribeProblems(result), DescribeActions(result, now));
         var summary = result.ReadString("summary");
-        var sources = result.ReadRows("checked");
-        if (result.ReadString("cause") is null)
-        {
-            var found = DescribeEvidence(result, "Unusual lines") ?? DescribeRead(sources, now);
-            return Join(context, intent.Preamble, summary, found, DescribeUnread(sources));
-        }
+        var hasCause = result.ReadString("cause") is not null;
 
         // The list of what uses a storage has its own advice.
-        if (intent is { Symptom: DiagnosisQuery.StorageFull, Preamble: not null })
+        if (hasCause && intent is { Symptom: DiagnosisQuery.StorageFull, Preamble: not null })
         {
             return Join(summary, intent.Preamble);
         }
 
         var at = result.ReadTimestamp("at");
-        var journals = sources
-            .Where(source => source.ReadTimestamp("from") is not null)
-            .OrderBy(source => source.ReadTimestamp("from"))
-            .Take(MaxJournalsListed);
-        return Join(
-            context,
-            summary,
-            now - at > Recently ? $"This happened {Timestamps.FormatAgo(at, now)}." : null,
-            DescribeEvidence(result, "Evidence"),
-            result.ReadString("nextStep") is { Length: > 0 } nextStep ? $"Next step: {nextStep}" : null,
-            result.ReadString("symptom") is "slow" ? intent.Preamble : null,
-            DescribeRead(journals, now)
+        var sources = result.ReadRows("checked");
+        var context = Join(
+            DescribeUnusual(result),
+            DescribeChanges(result, now),
+            DescribeProblems(result),
+            DescribeActions(result, now)
         );
+        var finding = hasCause
+            ? Join(
+                summary,
+                now - at > Recently ? $"This happened {Timestamps.FormatAgo(at, now)}." : null,
+                DescribeEvidence(result, "Evidence"),
+                result.ReadString("nextStep") is { Length: > 0 } nextStep ? $"Next step: {nextStep}" : null,
+                context
+            )
+            : Join(summary, context, DescribeEvidence(result, "Unusual lines"), DescribeUnread(sources), intent.Preamble);
+        var details = Join(DescribeRead(sources, now), hasCause ? DescribeUnread(sources) : null);
+        return details.Length == 0 ? finding : $"{finding}\n\nDetails: {details}";
+    }
+
+    private static string? DescribeUnusual(JsonElement result) =>
+        result.TryGetProperty("unusual", out var list) && list.ValueKind is JsonValueKind.Array && list.GetArrayLength() > 0
+            ? $"Unusual: {string.Join(' ', list.EnumerateArray())}"
+            : null;
+
+    private static string? DescribeChanges(JsonElement result, DateTimeOffset now)
+    {
+        var changes = result
+            .ReadRows("changes")
+            .Select(change => $"{change.ReadString("summary")}, {Timestamps.FormatAgo(change.ReadTimestamp("at"), now)}.");
+        return Label("Recent change", [.. changes], " ");
     }
 
     private static string? DescribeProblems(JsonElement result)
@@ -83,6 +94,7 @@ internal static class DiagnosisFormatter
     {
         var quotes = result
             .ReadRows("evidence")
+            .Where(e => result.ReadString("summary")?.Contains(e.ReadString("text") ?? "", StringComparison.Ordinal) is not true)
             .Take(MaxQuotes)
             .Select(e => $"“{PlainText.Shown(e.ReadString("text") ?? "", MaxQuoteLength)}” ({e.ReadString("source")})")
             .ToList();
@@ -93,7 +105,7 @@ internal static class DiagnosisFormatter
     {
         var names = sources
             .Where(source => source.ReadString("error") is null)
-            .Select(source => Join(source.ReadString("name"), DescribePeriod(source, now)))
+            .Select(source => Join(source.ReadString("name"), DescribePeriod(source, now), source.ReadString("note") is { } note ? $"({note.TrimEnd('.')})" : null))
             .ToList();
         return names.Count == 0 ? null : $"Checked: {string.Join(", ", names)}.";
     }

@@ -43,9 +43,12 @@ internal static class GuestAddressParser
     public static IEnumerable<GuestAddressRow> ParseReachable(IReadOnlyList<GuestInterface> interfaces) =>
         Parse(interfaces)
             .Where(row => !IPAddress.IsLoopback(row.Address) && !IsLinkLocal(row.Address))
-            .OrderBy(row => InternalInterfacePrefixes.Any(p => row.Interface.StartsWith(p, StringComparison.Ordinal)))
+            .OrderBy(IsInternal)
             .ThenBy(row => row.Address.AddressFamily is AddressFamily.InterNetworkV6)
             .DistinctBy(row => row.Address);
+
+    public static bool IsInternal(GuestAddressRow row) =>
+        InternalInterfacePrefixes.Any(prefix => row.Interface.StartsWith(prefix, StringComparison.Ordinal));
 
     private static bool IsLinkLocal(IPAddress address) =>
         address.IsIPv6LinkLocal || address.GetAddressBytes() is [169, 254, _, _];

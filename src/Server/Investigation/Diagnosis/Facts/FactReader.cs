@@ -3,6 +3,7 @@ using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Monitoring.HealthChecks.Audit;
 
 namespace Jarvis.Server.Investigation.Diagnosis.Facts;
 
@@ -10,7 +11,7 @@ namespace Jarvis.Server.Investigation.Diagnosis.Facts;
 internal sealed class FactReader(LiveCluster cluster, LookupService lookups, TimeProvider time)
 {
     [Limit("Time for each request of a diagnosis to Proxmox")]
-    private static readonly TimeSpan SourceTimeout = TimeSpan.FromSeconds(8);
+    public static readonly TimeSpan SourceTimeout = TimeSpan.FromSeconds(8);
     private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(5);
 
     private readonly ConcurrentQueue<DiagnosisSource> _sources = new();
@@ -36,6 +37,23 @@ internal sealed class FactReader(LiveCluster cluster, LookupService lookups, Tim
         var (value, error) = await TryQueryAsync($"{source} {variant}", query, cancellationToken);
         AddSource(new(source, error));
         return value;
+    }
+
+    /// <summary>Reads an endpoint that has no type of its own. Returns null if that fails.</summary>
+    public async Task<ApiValue?> QueryJsonAsync(
+        string source,
+        string template,
+        string[] segments,
+        CancellationToken cancellationToken
+    )
+    {
+        var json = await QueryAsync(
+            source,
+            template,
+            async client => Tuple.Create(await client.GetJsonAsync(template, segments, [], CancellationToken.None)),
+            cancellationToken
+        );
+        return json is null ? null : new ApiValue(json.Item1);
     }
 
     /// <summary>Returns the value or the error, and leaves recording the source to the caller.</summary>

@@ -4,6 +4,7 @@ using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Investigation.Diagnosis.Reboots;
 using Jarvis.Server.Monitoring.HealthChecks;
+using NetworkInterface = Jarvis.Proxmox.Wire.NetworkInterface;
 
 namespace Jarvis.Server.Investigation.Diagnosis.Facts;
 
@@ -104,6 +105,30 @@ internal sealed record NodeFacts
     public PressureFacts Pressure { get; init; } = new();
     public double? RootPercent { get; init; }
 
+    public double? InodePercent { get; init; }
+
+    /// <summary>The ZFS cache, which <see cref="MemoryPercent"/> does not include.</summary>
+    public double? ArcPercent { get; init; }
+
+    public double? LoadAverage { get; init; }
+
+    public double? CpuMhz { get; init; }
+
+    public double? TrafficMbps { get; init; }
+
+    /// <summary>Samples of the load in the past week.</summary>
+    public IReadOnlyList<NodeFacts> Past { get; init; } = [];
+
+    /// <summary>Empty if they were not read.</summary>
+    public IReadOnlyList<NetworkInterface> Interfaces { get; init; } = [];
+
+    public IReadOnlyList<string>? DnsServers { get; init; }
+
+    /// <summary>The services that have failed, and the essential ones that are stopped.</summary>
+    public IReadOnlyList<string>? StoppedServices { get; init; }
+
+    public DateTimeOffset? CertificateExpiresAt { get; init; }
+
     /// <summary>How far the node's clock is ahead of Jarvis's.</summary>
     public TimeSpan? ClockOffset { get; init; }
 
@@ -154,8 +179,24 @@ internal sealed record GuestFacts
     public double? SwapPercent { get; init; }
     public PressureFacts Pressure { get; init; } = new();
 
-    /// <summary>The root disk of a container, unless its pool limits it.</summary>
+    public VmMemoryFacts? VmMemory { get; init; }
+
+    public RateFacts? Rates { get; init; }
+
+    /// <summary>Samples of the load in the past week.</summary>
+    public IReadOnlyList<GuestFacts> Past { get; init; } = [];
+
+    /// <summary>The root file system, unless its pool limits it.</summary>
     public double? DiskPercent { get; init; }
+
+    public MountFacts? FullestDataDisk { get; init; }
+
+    /// <summary>The IP addresses that the guest reports, the most likely LAN address first.</summary>
+    public IReadOnlyList<string>? Addresses { get; init; }
+
+    public bool? AgentResponds { get; init; }
+
+    public FirewallFacts? Firewall { get; init; }
 
     /// <summary>The size of a running container's files, or else of the boot disk.</summary>
     public long? DiskBytes { get; init; }
@@ -176,6 +217,17 @@ internal sealed record GuestFacts
 
     public override string ToString() => ResourceRef.FormatGuest(Name, Vmid);
 }
+
+/// <summary>A VM's memory in bytes, and what ballooning has left of it. <c>UsedPercent</c> is of that rest, with the cache.</summary>
+internal sealed record VmMemoryFacts(long Assigned, long Available, double? UsedPercent = null, double? FaultsPerSecond = null);
+
+/// <summary>Disk and network throughput in MB/s.</summary>
+internal sealed record RateFacts(double? Read = null, double? Write = null, double? In = null, double? Out = null);
+
+internal sealed record MountFacts(string Path, double? Percent);
+
+/// <summary><c>Blocks</c> completes a sentence about the firewall, if it cuts the guest off.</summary>
+internal sealed record FirewallFacts(bool IsEnabled, string? Blocks = null);
 
 internal sealed record StorageFacts
 {

@@ -1,5 +1,6 @@
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 
@@ -15,6 +16,9 @@ internal sealed class FaultFactsQuery(
 )
 {
     private const int MaxGuestsWithHistory = 200;
+
+    /// <summary>A boot causes many page faults, which would dominate the average of a shorter uptime.</summary>
+    private const int MinPagingSeconds = 1_800;
     public static readonly TimeSpan AveragingPeriod = TimeSpan.FromMinutes(5);
 
     private static readonly string[] PrivateSettings =
@@ -111,7 +115,7 @@ internal sealed class FaultFactsQuery(
         foreach (var listed in guests)
         {
             var guest = listed.Vmid == focus.Vmid ? await ReadConfigAsync(listed, cancellationToken) : listed;
-            if (!isPast && guest.Vmid == focus.Vmid && guest.Status is "running")
+            if ((!isPast || focus.IsOngoing) && guest.Vmid == focus.Vmid && guest.Status is "running")
             {
                 guest = await ReadStatusAsync(guest, cancellationToken);
             }
@@ -150,6 +154,10 @@ internal sealed class FaultFactsQuery(
 
         var storages = GuestVolume.From(config).Where(v => v.IsDisk).Select(v => v.Storage).OfType<string>();
         var view = _snapshot.Guest(guest.Vmid)!;
+        var rootVolume = GuestVolume.From(config).FirstOrDefault(volume => volume.Slot is "rootfs");
+        var root = view is { Disk: { } used, MaxDisk: { } total, DiskLimitedBy: null }
+            ? MountUsage.ForContainerRoot(used, total, rootVolume)
+            : null;
         return guest with
         {
             Lock = config.Lock,
@@ -158,7 +166,7 @@ internal sealed class FaultFactsQuery(
                 .Settings.Where(setting => !PrivateSettings.Contains(setting.Key.Split('.')[0]))
                 .ToDictionary(),
             DiskBytes = view.Disk ?? view.MaxDisk,
-            DiskPercent = view.DiskLimitedBy is null ? ToPercent(view.Disk, view.MaxDisk) : null,
+            DiskPercent = ToPercent(root?.UsedBytes, root?.TotalBytes),
             StartedAt = view.StartedAt,
             HaState = view.HaState,
         };
@@ -177,6 +185,14 @@ internal sealed class FaultFactsQuery(
         {
             MemoryPercent = guest.Type is "ct" ? ToPercent(status?.Mem, status?.MaxMem) : null,
             SwapPercent = ToPercent(status?.Swap, status?.MaxSwap),
+            VmMemory = status is { MaxMem: > 0 and var assigned, Balloon: > 0 and var available }
+                ? new(
+                    assigned,
+                    available,
+                    100 - ToPercent(status.FreeMem, available),
+                    status.Uptime >= MinPagingSeconds ? status.BalloonInfo?.MajorPageFaults / status.Uptime : null
+                )
+                : null,
             Pressure = new(status?.PressureCpuSome, status?.PressureIoSome, status?.PressureMemorySome),
         };
     }
@@ -226,4 +242,7 @@ internal sealed record FaultFocus(string? Node, int? Vmid, DateTimeOffset At, Da
 
     /// <summary>False for a failed task, whose time is known.</summary>
     public bool NeedsHistory { get; init; }
+
+    /// <summary>Whether the present state says something about the fault.</summary>
+    public bool IsOngoing { get; init; }
 }

@@ -3,6 +3,7 @@ using Jarvis.Server.Clusters.Queries.Hardware;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Tools;
 using static Jarvis.Server.Investigation.Diagnosis.Facts.FaultFactsQuery;
+using RrdPoint = Jarvis.Proxmox.Wire.RrdPoint;
 
 namespace Jarvis.Server.Investigation.Diagnosis.Facts;
 
@@ -27,6 +28,22 @@ internal sealed class NodeFactsQuery(
             MemoryPercent = ToPercent(node.MemoryWithoutArc(), node.MaxMemory),
             SwapPercent = ToPercent(node.Swap, node.MaxSwap),
             RootPercent = ToPercent(node.RootUsed, node.RootTotal),
+            LoadAverage = node.Load is [var load, ..] ? load : null,
+        };
+
+    /// <summary>Replaces the load with that of a point in the node's history.</summary>
+    public static NodeFacts WithLoad(NodeFacts node, RrdPoint? point) =>
+        node with
+        {
+            CpuPercent = point?.Cpu * 100,
+            IoWaitPercent = point?.IoWait * 100,
+            LoadAverage = point?.LoadAvg,
+            MemoryPercent = ToPercent(point?.MemUsed - (point?.ArcSize ?? 0), point?.MemTotal),
+            ArcPercent = ToPercent(point?.ArcSize, point?.MemTotal),
+            SwapPercent = ToPercent(point?.SwapUsed, point?.SwapTotal),
+            RootPercent = node.RootPercent ?? ToPercent(point?.RootUsed, point?.RootTotal),
+            TrafficMbps = (point?.NetIn + point?.NetOut) / 1e6,
+            Pressure = new(point?.PressureCpuSome, point?.PressureIoSome, point?.PressureMemorySome),
         };
 
     public async Task<NodeFacts> ReadAsync(NodeFacts node, FaultFocus focus, CancellationToken cancellationToken)
@@ -156,15 +173,7 @@ internal sealed class NodeFactsQuery(
         );
         if (age > AveragingPeriod)
         {
-            var past = (await history)?.FirstOrDefault(p => p.Time >= at.ToUnixTimeSeconds());
-            return node with
-            {
-                CpuPercent = past?.Cpu * 100,
-                IoWaitPercent = past?.IoWait * 100,
-                MemoryPercent = ToPercent(past?.MemUsed - (past?.ArcSize ?? 0), past?.MemTotal),
-                SwapPercent = ToPercent(past?.SwapUsed, past?.SwapTotal),
-                Pressure = new(past?.PressureCpuSome, past?.PressureIoSome, past?.PressureMemorySome),
-            };
+            return WithLoad(node, (await history)?.FirstOrDefault(p => p.Time >= at.ToUnixTimeSeconds()));
         }
 
         var status = await reader.QueryAsync(
@@ -177,12 +186,14 @@ internal sealed class NodeFactsQuery(
             p.Cpu is not null && p.Time >= (at - AveragingPeriod).ToUnixTimeSeconds()
         );
         var arcSize = latest?.ArcSize ?? reader.Snapshot.Node(node.Name)?.ArcSize ?? 0;
-        return node with
+        return WithLoad(node, latest) with
         {
+            CpuPercent = node.CpuPercent,
+            CpuMhz = status?.CpuInfo?.Mhz,
+            LoadAverage = status?.LoadAvg is [var load, ..] ? load : node.LoadAverage,
             IoWaitPercent = status?.Wait * 100 ?? node.IoWaitPercent,
             MemoryPercent = ToPercent(status?.Memory?.Used - arcSize, status?.Memory?.Total) ?? node.MemoryPercent,
             SwapPercent = ToPercent(status?.Swap?.Used, status?.Swap?.Total) ?? node.SwapPercent,
-            Pressure = new(latest?.PressureCpuSome, latest?.PressureIoSome, latest?.PressureMemorySome),
         };
     }
 }

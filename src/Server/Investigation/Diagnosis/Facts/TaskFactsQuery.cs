@@ -202,7 +202,7 @@ internal sealed class TaskFactsQuery(FactReader reader, Symptom symptom, string?
             Status = task.ExitStatus,
         };
 
-    private static DateTimeOffset? ToTime(long? seconds) =>
+    public static DateTimeOffset? ToTime(long? seconds) =>
         seconds is > 0 and <= TimestampLimits.MaxUnixSeconds ? DateTimeOffset.FromUnixTimeSeconds(seconds.Value) : null;
 
     /// <summary>The ID of a Ceph task is the number of an OSD.</summary>

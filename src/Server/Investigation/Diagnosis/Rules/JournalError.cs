@@ -15,12 +15,13 @@ internal sealed record JournalError(ErrorExplanation Explanation, JournalEntry E
 
     public bool IsRootCause => Explanation.IsRootCause();
 
-    /// <summary>Returns the errors in the entries, the most specific first.</summary>
+    /// <summary>Returns the errors in the entries, the most specific first, without those that a measurement contradicts.</summary>
     public static IEnumerable<JournalError> Find(Fault fault, IEnumerable<JournalEntry> entries)
     {
         var trusted = entries.Where(entry => !entry.HasRemoteText).ToList();
         return fault
             .Catalog.ScanJournal(trusted.Select(entry => entry.Text))
+            .Where(explanation => !(fault.IsAboutPresent && fault.Measurements.Contradicts(explanation.Id)))
             .Select(explanation => new JournalError(explanation, trusted[explanation.LastLineIndex]));
     }
 

@@ -6,7 +6,7 @@ namespace Jarvis.Server.Investigation.Diagnosis.Rules;
 /// <summary>Finds out-of-memory kills and crashes of a guest's process.</summary>
 internal static partial class ProcessRules
 {
-    public const string FreeHostMemory =
+    private const string FreeHostMemory =
         "Reduce the memory of the node's guests, migrate a guest to another node, or lower the ZFS cache limit (zfs_arc_max).";
 
     /// <summary>Tracing a kill that names no guest searches the whole journal, so only the latest are traced.</summary>

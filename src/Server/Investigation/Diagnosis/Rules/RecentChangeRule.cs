@@ -47,11 +47,7 @@ internal static partial class RecentChangeRule
             return null;
         }
 
-        var settings = change
-            .Settings.Where(IsFunctional)
-            .Take(3)
-            .Select(setting => $"{setting.Key}: {setting.Before ?? "(none)"} → {setting.After ?? "(none)"}")
-            .ToList();
+        var settings = DescribeSettings(change);
         var subject = change.Vmid is { } vmid ? fault.DescribeGuest(vmid) : change.Storage ?? change.Node;
         var author = change.User is null ? "" : $" by {change.User}";
         var detail = settings is [var first, ..] ? first : change.Summary;
@@ -74,6 +70,15 @@ internal static partial class RecentChangeRule
         );
     }
 
+    /// <summary>Returns the first changed settings that can have an effect, with their old and new values.</summary>
+    public static List<string> DescribeSettings(ChangeEntry change) =>
+        [
+            .. change
+                .Settings.Where(IsFunctional)
+                .Take(3)
+                .Select(setting => $"{setting.Key}: {setting.Before ?? "(none)"} → {setting.After ?? "(none)"}"),
+        ];
+
     private static bool ExplainsSymptom(Fault fault, ChangeEntry change) =>
         fault.Symptom switch
         {
@@ -84,7 +89,7 @@ internal static partial class RecentChangeRule
                 || IsNewlyBootedKernel(fault, change),
             Symptom.NodeDown => IsNetworkChange(fault, change, fault.Node?.Name, ImmediateEffect)
                 || IsNewlyBootedKernel(fault, change),
-            Symptom.Slow => GetGuestSettings(fault, change, DelayedEffect).Any(IsRestriction),
+            Symptom.Slow => GetGuestSettings(fault, change, DelayedEffect).Any(s => IsRestriction(s) && !IsWithinLimit(fault, s)),
             Symptom.Stopped or Symptom.Frozen => IsMigration(fault, change)
                 || GetGuestSettings(fault, change, ImmediateEffect).Any(s => HardwareKey().IsMatch(s.Key)),
             Symptom.StorageError => IsConnectionChange(change, fault.StorageName)
@@ -207,6 +212,17 @@ internal static partial class RecentChangeRule
             _ => RateLimit().Match(setting.After ?? "") is { Success: true } limit
                 && setting.Before?.Contains(limit.Value, StringComparison.Ordinal) is not true,
         };
+
+    /// <summary>A lower limit explains nothing if the guest is measured to stay well below it.</summary>
+    private static bool IsWithinLimit(Fault fault, ChangedSetting setting) =>
+        setting.Key switch
+        {
+            "cores" or "sockets" or "vcpus" => fault.Measurements.FindMatch("guest.cpu:normal"),
+            "cpulimit" => fault.Measurements.FindMatch("guest.cpu-limit:normal"),
+            "memory" or "balloon" => fault.Measurements.FindMatch("guest.memory:normal/guest.vm-memory:normal"),
+            _ => null,
+        }
+            is not null;
 
     private static double? GetGrowth(ChangedSetting setting) =>
         ParseNumber(setting.After) - ParseNumber(setting.Before);

@@ -36,7 +36,7 @@ internal static partial class ShareRules
 
     public static RuleMatch? MatchOutage(Fault fault)
     {
-        if (!fault.IsStorageFaultPossible)
+        if (!fault.IsStorageFaultPossible && fault is not { Symptom: Symptom.Unreachable, Guest: not null })
         {
             return null;
         }
@@ -63,13 +63,16 @@ internal static partial class ShareRules
     /// <summary>Returns the share's error lines, unless the share had recovered before the fault.</summary>
     private static List<JournalEntry> FindOutage(Fault fault, StorageFacts share)
     {
-        var journal = (fault.StorageName is null ? fault.Journal : fault.AllJournals)
+        // The kernel reports a hanging share only once, so its line counts for as long as the share is inactive.
+        var ofNode = share.Available is false ? fault.SinceBoot.Union(fault.Journal) : fault.Journal;
+        var journal = (fault.StorageName is null ? ofNode : fault.AllJournals)
             .Where(entry => entry.Program is "kernel" or "pvestatd" or "iscsid" or "pvedaemon" or "pvescheduler")
             .Where(entry => Names(entry.Message, share) || share.Type is "iscsi" && IscsiError().IsMatch(entry.Message))
             .ToList();
         var recoveredAt = journal.FindLast(entry => entry.Message.EndsWith(" OK", StringComparison.Ordinal))?.At;
         var errors = journal.FindAll(entry =>
-            Unreachable().IsMatch(entry.Message) || IscsiError().IsMatch(entry.Message)
+            (Unreachable().IsMatch(entry.Message) || IscsiError().IsMatch(entry.Message))
+            && !(entry.At < fault.From && entry.At <= recoveredAt)
         );
         var isOver = recoveredAt < fault.At.AddMinutes(-5) && !errors.Exists(entry => entry.At > recoveredAt);
         return isOver || share.Available is true && !errors.Exists(fault.IsJustBefore) ? [] : errors;

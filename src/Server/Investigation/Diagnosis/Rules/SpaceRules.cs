@@ -216,14 +216,14 @@ internal static partial class SpaceRules
         return DescribeRoot(fault, [.. RuleMatch.Quote(fault.Journal.Where(entry => IsNoSpace(entry.Message)))]);
     }
 
-    private static bool IsNoSpace(string text) => NoSpace().IsMatch(text) && !KernelLimit().IsMatch(text);
+    public static bool IsNoSpace(string text) => NoSpace().IsMatch(text) && !KernelLimit().IsMatch(text);
 
     private static ThinPoolFacts? FindPool(Fault fault, StorageFacts? storage) =>
         fault.Node?.ThinPools.FirstOrDefault(pool => pool.Name == storage?.Pool);
 
     private static double GetUsage(ThinPoolFacts pool) => Math.Max(pool.DataPercent ?? 0, pool.MetadataPercent ?? 0);
 
-    private static double GetUsage(Fault fault, StorageFacts storage) =>
+    public static double GetUsage(Fault fault, StorageFacts storage) =>
         Math.Max(storage.UsedPercent ?? 0, FindPool(fault, storage) is { } pool ? GetUsage(pool) : 0);
 
     private static RuleMatch Describe(Fault fault, StorageFacts? storage, List<DiagnosisEvidence> evidence, bool isThin)

@@ -42,6 +42,8 @@ internal sealed record ScenarioNode
     public double? SwapPercent { get; init; }
     public double? RootPercent { get; init; }
     public int ClockOffsetSeconds { get; init; }
+
+    public IReadOnlyList<string>? StoppedServices { get; init; }
     public IReadOnlyList<DiskFacts> Disks { get; init; } = [];
     public IReadOnlyList<ZfsPoolFacts> ZfsPools { get; init; } = [];
     public IReadOnlyList<ThinPoolFacts> ThinPools { get; init; } = [];

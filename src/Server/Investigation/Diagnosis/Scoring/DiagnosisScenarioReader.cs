@@ -142,6 +142,7 @@ internal static class DiagnosisScenarioReader
             SwapPercent = node.SwapPercent,
             RootPercent = node.RootPercent,
             ClockOffset = TimeSpan.FromSeconds(node.ClockOffsetSeconds),
+            StoppedServices = node.StoppedServices,
             Disks = node.Disks,
             ZfsPools = node.ZfsPools,
             ThinPools = node.ThinPools,

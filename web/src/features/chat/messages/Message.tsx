@@ -13,6 +13,9 @@ const Markdown = lazy(() => import('./Markdown.tsx'))
 
 const BUILT_IN_PROVIDER = 'built-in'
 
+/** Starts the last paragraph of a built-in answer, if that only says what was checked. */
+const DETAILS_MARKER = '\n\nDetails: '
+
 const truncationNotices: Readonly<Record<ChatTruncationReason, string>> = {
   length: 'The answer was cut off at the model’s output limit.',
   withheld: 'The provider withheld the rest of this answer.',
@@ -57,7 +60,8 @@ export function Message(props: Props) {
 }
 
 function Answer({ line, progress = {}, streaming = false, onReply, onOpenOffer, onRegenerate }: Props) {
-  const { text, tools, provider, details } = line
+  const { tools, provider, details } = line
+  const [text = '', ...folded] = provider === BUILT_IN_PROVIDER ? line.text.split(DETAILS_MARKER) : [line.text]
   const confirmable = details?.proposals.filter(({ dialogTitle }) => !dialogTitle) ?? []
   const plainText = <p className="chat-plain">{text}</p>
   return (
@@ -75,6 +79,12 @@ function Answer({ line, progress = {}, streaming = false, onReply, onOpenOffer, 
             <Markdown text={text} />
           </Suspense>
         </ErrorBoundary>
+        {folded.length > 0 && (
+          <details className="dim">
+            <summary>Details</summary>
+            <p>{folded.join(' ')}</p>
+          </details>
+        )}
         {streaming && <p className="dim">{text === '' ? 'Working…' : '…'}</p>}
       </div>
       {details?.cut && <Warning>{truncationNotices[details.cut]}</Warning>}
