@@ -64,7 +64,7 @@ public sealed class DiagnosisToolTests
 
         foreach (var guest in (string[])["dns", "cache"])
         {
-            var arguments = new { guest, ip_address = "10.0.0.25/24", gateway = "10.0.0.1" };
+            var arguments = new { guest, device = "net0", ip_address = "10.0.0.25/24", gateway = "10.0.0.1" };
             await rig.WaitForRunAsync(await rig.ApproveAsync("set_network_interface", arguments), TimeSpan.FromSeconds(1));
         }
 

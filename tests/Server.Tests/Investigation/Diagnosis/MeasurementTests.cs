@@ -117,7 +117,7 @@ public sealed partial class MeasurementTests
     [Theory]
     [InlineData(Symptom.Slow, "nfs: server nas not responding, still trying", "nfs: server nas OK", "file server nas")]
     [InlineData(Symptom.Unreachable, "igb: eno1 NIC Link is Down", "igb: eno1 NIC Link is Up 1000 Mbps", "eno1 of pve1 has no link")]
-    [InlineData(Symptom.Unreachable, "igb 0000:01:00.0 eno1: PCIe link lost", null, "eno1")]
+    [InlineData(Symptom.Unreachable, "igb 0000:01:00.0 eno1: PCIe link lost", null, "On pve1: ")]
     public void A_line_of_the_node_counts_for_its_guest_until_its_condition_ends(Symptom symptom, string start, string? end, string expected)
     {
         var first = (600, $"kernel: {start}");

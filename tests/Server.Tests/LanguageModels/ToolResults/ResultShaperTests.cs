@@ -113,6 +113,20 @@ public sealed class ResultShaperTests
     }
 
     [Fact]
+    public void The_list_of_checks_is_left_for_read_more_unless_a_check_failed()
+    {
+        var sources = Enumerable.Range(0, 40).Select(i => new { name = $"source {i}", error = i == 7 ? "Timed out." : null });
+        var result = JsonSerializer.SerializeToElement(new { summary = "No cause found.", @checked = sources });
+        var text = ModelView.Format(ModelView.CreateAnswer("diagnose", result));
+
+        var sent = ModelView.Send(text);
+
+        Assert.Contains("source 7", sent, StringComparison.Ordinal);
+        Assert.DoesNotContain("source 12", sent, StringComparison.Ordinal);
+        Assert.Contains("source 12", text.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_result_that_the_gate_truncated_is_shaped_from_all_of_it()
     {
         var whole = JsonSerializer.Serialize(CreateListing(1_500));

@@ -121,6 +121,13 @@ internal static class StateMeter
         };
         yield return ForState("guest.halted", name, halt);
 
+        if (guest.Config.GetValueOrDefault("ostype") is "win10" or "win11")
+        {
+            var isHost = PropertyString.Parse(guest.Config.GetValueOrDefault("cpu", ""), "cputype")["cputype"] is "host";
+            var notice = $"{name} has the CPU type host, with which Windows can enable slow security features.";
+            yield return ForState("guest.cpu-type", name, null, isHost ? notice : null);
+        }
+
         if (guest.AgentResponds is { } responds)
         {
             yield return ForState("guest.agent", name, null, responds ? null : $"The guest agent of {name} does not respond.");
