@@ -1,3 +1,4 @@
+using Jarvis.Server.Clusters.Dependencies;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.Queries;
@@ -25,6 +26,7 @@ internal sealed class DiagnosisService(
     NodeStorageProbe probe,
     GuestAddressCache addresses,
     GuestFileSystems fileSystems,
+    DependencyService dependencies,
     ErrorCatalog catalog,
     TimeProvider time
 )
@@ -96,6 +98,7 @@ internal sealed class DiagnosisService(
             new(reader, new(reader, stopAnalyzer), probe, time),
             history,
             _guestFacts,
+            dependencies,
             time
         );
         var facts = query.ReadState() with
