@@ -182,9 +182,9 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel)
     private static bool NeedsOperator(Tool tool) => tool.Tier > Tier.Green || tool.MinRole > Role.Viewer || tool.Name is AppTools.LogsToolName;
 
     private static bool IsClusterRead(Tool tool) =>
-        tool is { Tier: Tier.Green, Waits: WaitKind.None }
+        tool is { Tier: Tier.Green, Waits: WaitKind.None, Sends: false }
         && !ToolFacts.Get(tool.Name).Has(ToolTraits.NotForModels)
-        && (tool.Toolset == typeof(DiagnosisTools) || ClusterFeatures.Contains(tool.Toolset.Namespace!.Split('.')[2]));
+        && (tool.Toolset == typeof(DiagnosisTools) || ClusterFeatures.Contains(tool.Toolset.Namespace!.Split('.').ElementAtOrDefault(2) ?? ""));
 
     private static IEnumerable<string?> GetRequired(Tool tool) =>
         tool.Schema.TryGetProperty("required", out var names) ? names.EnumerateArray().Select(n => n.GetString()) : [];

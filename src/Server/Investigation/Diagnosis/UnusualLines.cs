@@ -31,12 +31,18 @@ internal static class UnusualLines
         return [.. TaskLogRule.QuoteWarnings(fault).Take(MaxLines - 1).Concat(journal).Take(MaxLines)];
     }
 
+    /// <summary>A kill within a cgroup is about one container, even if the line does not name it.</summary>
+    private static bool IsAboutWholeNode(JournalEntry entry) =>
+        entry.Program is "kernel"
+        && !GuestMentions.NamesAny(entry.Message)
+        && !entry.Message.Contains("cgroup", StringComparison.Ordinal);
+
     private static IEnumerable<JournalEntry> ListCandidates(Fault fault) =>
         fault switch
         {
             { Guest: { } guest } => fault.PossibleCauses.Where(entry =>
                 fault.Names(entry, guest.Vmid)
-                || (entry.Program is "kernel" && entry.At >= fault.From && !GuestMentions.NamesAny(entry.Message))
+                || (fault.IsAboutPresent && entry.At >= fault.From && IsAboutWholeNode(entry))
             ),
             { StorageName: { } name } => fault.Journal.Where(entry =>
                 entry.Message.Contains(name, StringComparison.Ordinal)

@@ -100,7 +100,7 @@ public sealed partial class MeasurementTests
         var vm = Wiki with { Type = "vm", CpuPercent = 98, VmMemory = new(8L << 30, 1L << 30, UsedPercent: 97) };
 
         AssertSummary("Ballooning has left wiki (200) only 1", Diagnose(Symptom.Slow, guest: vm));
-        Assert.Null(Diagnose(Symptom.Slow, guest: vm with { VmMemory = vm.VmMemory with { UsedPercent = 30 } }).Cause);
+        Assert.Equal(Causes.CpuSaturated, Diagnose(Symptom.Slow, guest: vm with { VmMemory = new(8L << 30, 1L << 30, 30) }).Cause);
     }
 
     [Fact]

@@ -17,7 +17,8 @@ internal static class DiagnosisFormatter
 
     /// <summary>
     /// Returns the finding, its evidence and the next step, then what is unusual and what has changed. The sources follow
-    /// in a last paragraph, which the web UI folds. The answer of an earlier lookup remains if no cause was found.
+    /// in a last paragraph, which the web UI folds. The answer of an earlier lookup remains if no cause was found, or if
+    /// it has the load of a slow target.
     /// </summary>
     public static string Describe(Intent.ToolCalls intent, IReadOnlyList<ToolAnswer> answers, DateTimeOffset now)
     {
@@ -49,7 +50,8 @@ internal static class DiagnosisFormatter
                 now - at > Recently ? $"This happened {Timestamps.FormatAgo(at, now)}." : null,
                 DescribeEvidence(result, "Evidence"),
                 result.ReadString("nextStep") is { Length: > 0 } nextStep ? $"Next step: {nextStep}" : null,
-                context
+                context,
+                result.ReadString("symptom") is "slow" ? intent.Preamble : null
             )
             : Join(summary, context, DescribeEvidence(result, "Unusual lines"), DescribeUnread(sources), intent.Preamble);
         var details = Join(DescribeRead(sources, now), hasCause ? DescribeUnread(sources) : null);
@@ -58,7 +60,7 @@ internal static class DiagnosisFormatter
 
     private static string? DescribeUnusual(JsonElement result) =>
         result.TryGetProperty("unusual", out var list) && list.ValueKind is JsonValueKind.Array && list.GetArrayLength() > 0
-            ? $"Unusual: {string.Join(' ', list.EnumerateArray())}"
+            ? $"Unusual: {string.Join(' ', list.EnumerateArray().Select(item => item.GetString()))}"
             : null;
 
     private static string? DescribeChanges(JsonElement result, DateTimeOffset now)

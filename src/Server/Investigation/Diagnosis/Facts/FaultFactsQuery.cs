@@ -175,7 +175,7 @@ internal sealed class FaultFactsQuery(
         var storages = GuestVolume.From(config).Where(v => v.IsDisk).Select(v => v.Storage).OfType<string>();
         var view = _snapshot.Guest(guest.Vmid)!;
         var rootVolume = GuestVolume.From(config).FirstOrDefault(volume => volume.Slot is "rootfs");
-        var root = view is { Disk: { } used, MaxDisk: { } total, DiskLimitedBy: null }
+        var root = view is { Type: GuestType.Container, Disk: { } used, MaxDisk: { } total, DiskLimitedBy: null }
             ? MountUsage.ForContainerRoot(used, total, rootVolume)
             : null;
         return guest with

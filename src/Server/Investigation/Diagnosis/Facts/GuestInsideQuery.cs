@@ -5,7 +5,6 @@ using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Monitoring.HealthChecks.Audit;
 using static Jarvis.Server.Investigation.Diagnosis.Facts.FaultFactsQuery;
-using GuestType = Jarvis.Proxmox.GuestType;
 
 namespace Jarvis.Server.Investigation.Diagnosis.Facts;
 

@@ -5,6 +5,7 @@ using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Monitoring.HealthChecks.Audit;
+using GuestConfig = Jarvis.Proxmox.GuestConfig;
 
 namespace Jarvis.Server.Investigation.Diagnosis.Facts;
 

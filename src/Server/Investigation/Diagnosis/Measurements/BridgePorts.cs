@@ -25,7 +25,7 @@ internal sealed class BridgePorts
     public NetworkInterface? Find(string name) => _node.Interfaces.LastOrDefault(item => item.Iface == name);
 
     /// <summary>A port that is configured, but that the node does not list, is returned as inactive.</summary>
-    public IEnumerable<NetworkInterface> ListPorts(string bridge) => Find(bridge) is null ? [] : ListPorts(bridge, MaxDepth);
+    public IEnumerable<NetworkInterface> ListPorts(string bridge) => Find(bridge) is null ? [] : ListPortsBelow(bridge, MaxDepth);
 
     /// <summary>Whether a line is about a port of the node that is known not to be in use.</summary>
     public bool NamesOnlyOthers(string message) =>
@@ -37,7 +37,7 @@ internal sealed class BridgePorts
             && !InUse.Any(port => port.Iface == item.Iface)
         );
 
-    private IEnumerable<NetworkInterface> ListPorts(string name, int depth)
+    private IEnumerable<NetworkInterface> ListPortsBelow(string name, int depth)
     {
         var item = Find(name);
         var parent = name.Split('.') is [var first, _] ? first : null;
@@ -47,6 +47,6 @@ internal sealed class BridgePorts
             return item is null or { Type: "eth" or "unknown" } ? [item ?? new() { Iface = name }] : [];
         }
 
-        return MeasurementKind.SplitWords(below).Where(port => port is not "none").SelectMany(port => ListPorts(port, depth - 1));
+        return MeasurementKind.SplitWords(below).Where(port => port is not "none").SelectMany(port => ListPortsBelow(port, depth - 1));
     }
 }

@@ -79,7 +79,7 @@ internal static partial class JournalMeter
         var down = links.FindAll(link => link.Match.Groups["down"].Success);
         var (line, match) = down.FirstOrDefault();
         var lost = ForLine("node.link", node.Name, line, $"The network port {match?.Groups["key"]} of {node.Name} has no link.");
-        var hasOtherPort = ports.InUse.Count > down.Count;
+        var hasOtherPort = ports.InUse.Any(port => !down.Exists(link => link.Match.Groups["key"].Value == port.Iface));
         yield return line is not null && hasOtherPort ? lost with { Level = MeasurementLevel.High } : lost;
 
         (line, match) = links.Find(link => link.Match.Groups["speed"].Success);
@@ -109,7 +109,7 @@ internal static partial class JournalMeter
     /// <summary>An error is a fault while it lasts or keeps recurring. An older or rare one is only worth a mention.</summary>
     private static IEnumerable<Measurement> MeasureErrors(Fault fault, NodeFacts node, List<JournalEntry> lines)
     {
-        var errors = JournalError.Find(fault, lines.Where(line => !GuestMentions.NamesAny(line.Message))).ToList();
+        var errors = JournalError.Find(fault, lines.Where(line => line.Program is not "systemd" && !GuestMentions.NamesAny(line.Message))).ToList();
         foreach (var kind in MeasurementKind.All.Values.Where(kind => kind.Errors.Count > 0))
         {
             if (kind.Setting is not null && (fault.Guest is null || StateMeter.FindSettings(fault.Guest, kind).Count == 0))

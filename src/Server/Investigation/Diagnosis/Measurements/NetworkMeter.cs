@@ -148,7 +148,7 @@ internal sealed class NetworkMeter(Fault fault, NodeFacts node)
 
         var text = $"The bridge port {inactive.Iface} of {node.Name} is missing or not active.";
         var ports = _ports.ListPorts(main.Bridge).ToList();
-        var isCutOff = ports.Contains(inactive) && ports.TrueForAll(port => port.Active is not true);
+        var isCutOff = ports.Contains(inactive) && ports.TrueForAll(port => port is { Active: not true, Exists: not true });
         return ForState("node.port", node.Name, isCutOff ? text : null, text);
     }
 
@@ -237,7 +237,7 @@ internal sealed class NetworkMeter(Fault fault, NodeFacts node)
         {
             [] => $"{_name} has no DNS server.",
             [var first, ..] when isInherited && isNodeOnly =>
-                $"{_name} inherits the DNS server {first} from {node.Name}, which only the node itself can reach.",
+                $"{_name} inherits the DNS server {first} from {node.Name}, which works only if it runs that service itself.",
             _ => null,
         };
         var foreign = addresses.Find(address => IsPrivate(address) && !all.Exists(endpoint => endpoint.Contains(address)));
