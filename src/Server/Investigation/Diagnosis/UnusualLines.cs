@@ -10,7 +10,7 @@ internal static class UnusualLines
     private const int MaxLines = 3;
     private const int MaxScannedLines = 500;
 
-    /// <summary>Returns the errors and warnings about the target, the most frequent first.</summary>
+    /// <summary>Returns the errors and warnings about the target and of its node's kernel, the most frequent first.</summary>
     public static IReadOnlyList<DiagnosisEvidence> Quote(Fault fault)
     {
         if (fault.Subject is not FaultSubject.Anything || fault.Failure is not null)
@@ -31,10 +31,19 @@ internal static class UnusualLines
         return [.. TaskLogRule.QuoteWarnings(fault).Take(MaxLines - 1).Concat(journal).Take(MaxLines)];
     }
 
+    /// <summary>A kill within a cgroup is about one container, even if the line does not name it.</summary>
+    private static bool IsAboutWholeNode(JournalEntry entry) =>
+        entry.Program is "kernel"
+        && !GuestMentions.NamesAny(entry.Message)
+        && !entry.Message.Contains("cgroup", StringComparison.Ordinal);
+
     private static IEnumerable<JournalEntry> ListCandidates(Fault fault) =>
         fault switch
         {
-            { Guest: { } guest } => fault.PossibleCauses.Where(entry => fault.Names(entry, guest.Vmid)),
+            { Guest: { } guest } => fault.PossibleCauses.Where(entry =>
+                fault.Names(entry, guest.Vmid)
+                || (fault.IsAboutPresent && entry.At >= fault.From && IsAboutWholeNode(entry))
+            ),
             { StorageName: { } name } => fault.Journal.Where(entry =>
                 entry.Message.Contains(name, StringComparison.Ordinal)
             ),
