@@ -18,7 +18,8 @@ case $1 in
     # A fixed ID, so that a volume keeps its owner across image versions.
     groupadd --gid 10001 jarvis
     useradd --uid 10001 --gid 10001 --home-dir /var/lib/jarvis --no-create-home --shell /usr/sbin/nologin jarvis
-    dpkg --install "$2"
+    # Debian's slim image excludes /usr/share/doc, which has the license notices and the SBOM.
+    dpkg --path-include='/usr/share/doc/jarvis/*' --install "$2"
     # The default configuration holds no secret, and the container may run with another user ID.
     chmod 644 /etc/jarvis/jarvis.json
     find /var/log -type f -delete
