@@ -51,10 +51,10 @@ install_npm_packages() {
 # Third-party programs that the --full level runs on loopback. A test whose program is missing is skipped with the reason.
 test_tools="${XDG_CACHE_HOME:-$HOME/.cache}/jarvis-test-tools"
 
-# install_conda_program PACKAGE PROGRAM VERSION: one environment each, because their libraries conflict.
+# install_conda_program PACKAGE PROGRAM VERSION [OTHER_PACKAGE...]: one environment each, because their libraries conflict.
 install_conda_program() {
   [[ -x $test_tools/$1/bin/$2 ]] ||
-    timeout 600 micromamba create --quiet --yes --prefix "$test_tools/$1" --override-channels -c conda-forge "$1=$3"
+    timeout 600 micromamba create --quiet --yes --prefix "$test_tools/$1" --override-channels -c conda-forge "$1=$3" "${@:4}"
 }
 
 # unpack_debian_program FOLDER PACKAGE PATH: unpacks one program instead of installing its package, which would start a service.
@@ -160,10 +160,14 @@ install_debian_programs() {
 install_test_tools() {
   if command -v apt-get >/dev/null; then install_debian_programs; fi
   if ! command -v micromamba >/dev/null; then
-    echo "micromamba is not installed; the tests against llama.cpp, whisper.cpp, ntfy and Traefik, and actionlint, need it or those programs on PATH."
+    echo "micromamba is not installed; the tests against llama.cpp, Ollama, LiteLLM, whisper.cpp, ntfy and Traefik, and actionlint, need it or those programs on PATH."
     return 0
   fi
   install_conda_program llama.cpp llama-server '9222=cpu_*' || echo "Cannot install llama.cpp; its test will be skipped."
+  install_conda_program ollama ollama '0.24.0=cpu_*' || echo "Cannot install Ollama; its test will be skipped."
+  # The package does not depend on what its proxy needs.
+  install_conda_program litellm litellm 1.82.6 apscheduler backoff boto3 cryptography email-validator fastapi orjson pyjwt \
+    python-multipart pyyaml rich uvicorn uvloop websockets || echo "Cannot install LiteLLM; its tests will be skipped."
   install_conda_program whisper.cpp whisper-server 1.8.3 || echo "Cannot install whisper.cpp; its test will be skipped."
   command -v docker >/dev/null || install_conda_program docker-cli docker 29.5.2 || echo "Cannot install the Docker CLI; its tests will be skipped."
   install_conda_program docker-compose docker-compose 5.5.1 || echo "Cannot install Docker Compose; its test will be skipped."

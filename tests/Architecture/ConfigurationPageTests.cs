@@ -22,7 +22,7 @@ public sealed class ConfigurationPageTests
             from settings in Classes
             from name in SettingsClass
                 .GetSettings(settings.Type)
-                .Select(p => $"P:{settings.Type.FullName}.{p.Name}")
+                .Select(p => $"P:{p.DeclaringType!.FullName}.{p.Name}")
                 .Append($"T:{settings.Type.FullName}")
             where ConfigurationPage.GetSummary(name).Length == 0
             select name

@@ -172,8 +172,9 @@ internal static class DependencyRules
     /// <summary>Vendor library => the only type that may use it. MQTT has one publisher and one subscriber.</summary>
     public static readonly Dictionary<string, string[]> VendorClientUsers = new()
     {
-        ["Anthropic"] = ["LanguageModels.Providers.ClaudeMessagesClient"],
-        ["OpenAI"] = ["LanguageModels.Providers.ChatCompletionsClient"],
+        ["Anthropic"] = ["LanguageModels.Providers.Protocols.ClaudeMessagesClient"],
+        ["Google.GenAI"] = ["LanguageModels.Providers.Protocols.GeminiClient"],
+        ["OpenAI"] = ["LanguageModels.Providers.Protocols.ChatCompletionsClient", "LanguageModels.Providers.Protocols.ResponsesApiClient"],
         ["Telegram.Bot"] = ["Messaging.TelegramMessenger"],
         ["DnsClient"] = ["Monitoring.ServiceChecks.Probes.DnsProbe"],
         ["MailKit"] = ["Notifications.Channels.EmailChannel"],

@@ -1724,6 +1724,10 @@ namespace Jarvis.Migrations.History
                         .HasDefaultValue(false)
                         .HasColumnName("allow_background");
 
+                    b.Property<string>("CacheReadPerMillion")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("cache_read_price");
+
                     b.Property<bool>("CallsTools")
                         .HasColumnType("INTEGER")
                         .HasColumnName("calls_tools");
@@ -1766,6 +1770,10 @@ namespace Jarvis.Migrations.History
                         .HasColumnType("TEXT")
                         .HasColumnName("output_price");
 
+                    b.Property<string>("Provider")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("provider");
+
                     b.Property<bool>("ShowNames")
                         .ValueGeneratedOnAdd()
                         .HasColumnType("INTEGER")
@@ -1777,6 +1785,10 @@ namespace Jarvis.Migrations.History
                         .HasColumnType("TEXT")
                         .HasDefaultValue("Auto")
                         .HasColumnName("thinking");
+
+                    b.Property<string>("WorkspaceId")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("workspace_id");
 
                     b.HasKey("Name");
 

@@ -19,7 +19,7 @@ internal sealed class EvaluatedModel : IAsyncDisposable
     {
         _host = host;
         Name = provider?.Name ?? RuleBasedChatClient.Name;
-        Card = provider?.Models[0];
+        Card = provider?.Card;
         IReadOnlyList<ModelProvider> providers = provider is null ? [] : [provider];
         Providers = ActivatorUtilities.CreateInstance<ProviderList>(host.Services, providers);
     }
@@ -100,7 +100,7 @@ internal sealed class EvaluatedModel : IAsyncDisposable
         var matches = all.Where(p => p.Name.Equals(name, StringComparison.OrdinalIgnoreCase)).ToList();
         if (matches.Count == 0)
         {
-            matches = [.. all.Where(p => p.Models.Any(model => model.Id == name))];
+            matches = [.. all.Where(p => p.Card.Id == name)];
         }
 
         if (matches is not [var provider])

@@ -83,7 +83,7 @@ public sealed class PriceOptions
 
     /// <summary>
     /// Price of input tokens written to the provider's cache. Default: 1.25 times <c>InputPerMillion</c> for Claude,
-    /// otherwise the same.
+    /// OpenAI and OpenRouter, otherwise the same.
     /// </summary>
     [Range(0.0, 10_000.0)]
     public decimal? CacheWritePerMillion { get; set; }

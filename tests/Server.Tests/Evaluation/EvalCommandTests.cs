@@ -127,7 +127,7 @@ public sealed class EvalCommandTests : IDisposable
         llm.Fallback = ScriptedModels.Idle;
         await using (var server = await TestServer.StartAsync(data: DataFolder))
         {
-            var model = new StoredModel
+            var model = new ModelSettings
             {
                 Name = "Paid",
                 Kind = ModelKind.OpenAi,

@@ -4,6 +4,7 @@ using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Events;
 using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.LanguageModels.Providers.Middleware;
+using Jarvis.Server.LanguageModels.Providers.Presets;
 using Jarvis.Server.LanguageModels.Registry;
 using Jarvis.Server.LanguageModels.Spending;
 using Jarvis.Server.Platform.Editing;
@@ -29,18 +30,11 @@ internal sealed class ModelConfigService(
 )
 {
     private const int MaxModels = 16;
-
-    [Limit("Default context size of Claude, in tokens")]
-    private const int ClaudeContextTokens = 200_000;
-    private const int ClaudeOutputTokens = 8_192;
-    private const int DefaultContextTokens = 8_192;
-    private const string ClaudeName = "Claude";
     private const decimal MicrosPerDollar = 1_000_000;
     private readonly EditLock _lock = new();
 
     public async Task<ModelsView> GetViewAsync(CancellationToken cancellationToken)
     {
-        var stored = await store.ReadAsync(cancellationToken);
         var state = await spendLedger.GetStateAsync(cancellationToken);
         var providers = (await providerList.GetAllAsync(cancellationToken)).ToDictionary(
             p => p.Name,
@@ -50,13 +44,7 @@ internal sealed class ModelConfigService(
             [
                 .. (await chain.GetOrderedAsync([], "", cancellationToken))
                     .Where(c => providers.ContainsKey(c.Name))
-                    .Select(c =>
-                        ToView(
-                            c,
-                            providers[c.Name],
-                            providerList.IsConfigured(c.Name) ? null : stored.FirstOrDefault(s => s.Name == c.Name)
-                        )
-                    ),
+                    .Select(c => ToView(c, providers[c.Name])),
             ],
             new(
                 state.DailyCap / MicrosPerDollar,
@@ -64,7 +52,7 @@ internal sealed class ModelConfigService(
                 state.Fixed.Daily,
                 state.Fixed.Monthly
             ),
-            [.. ClaudeModels.Current.Select(model => new KnownModel(model.Id, model.Price.Input, model.Price.Output))]
+            [.. ProviderPreset.All.Select(ToView)]
         );
     }
 
@@ -76,7 +64,7 @@ internal sealed class ModelConfigService(
     {
         using var editing = await _lock.AcquireAsync(cancellationToken);
         var stored = await store.ReadAsync(cancellationToken);
-        var name = request.Kind is ModelKind.Claude ? ClaudeName : request.Name;
+        var name = GetName(request);
         if (name is null)
         {
             return ApiError.BadRequest("MODEL_NAME", "Enter a name for the model.");
@@ -89,7 +77,7 @@ internal sealed class ModelConfigService(
 
         if (
             name.Equals(RuleBasedChatClient.Name, StringComparison.OrdinalIgnoreCase)
-            || request.Kind is not ModelKind.Claude && name.Equals(ClaudeName, StringComparison.OrdinalIgnoreCase)
+            || request.Kind is not ModelKind.Claude && name.Equals(ClaudeOptions.Name, StringComparison.OrdinalIgnoreCase)
         )
         {
             return ApiError.Conflict("MODEL_EXISTS", $"The name {name} is reserved. Choose another name.");
@@ -192,28 +180,18 @@ internal sealed class ModelConfigService(
         CancellationToken cancellationToken
     )
     {
-        var isClaude = request.Kind is ModelKind.Claude;
-        var name = isClaude ? ClaudeName : request.Name;
+        var name = GetName(request);
         var before = (await store.ReadAsync(cancellationToken)).FirstOrDefault(saved =>
             saved.Kind == request.Kind && saved.Name.Equals(name, StringComparison.OrdinalIgnoreCase)
         );
         var key = request.Key?.Trim();
-        var model = new StoredModel
-        {
-            Name = before?.Name ?? "The server",
-            Kind = request.Kind!.Value,
-            Address = isClaude ? null : ParseAddress(request.Address),
-            Model = isClaude ? ClaudeModels.Default : "",
-            ContextTokens = DefaultContextTokens,
-            MaxOutputTokens = OpenAiCompatibleOptions.DefaultOutputTokens(DefaultContextTokens),
-            HasKey = key is null ? before?.HasKey is true : key.Length > 0,
-        };
+        var model = CreateSettings(before?.Name ?? name ?? "The server", request, before).WithSizes(null, null);
         if (Validate(model, before, key) is { } error)
         {
             return error;
         }
 
-        var provider = providerList.Create(model, key is { Length: > 0 } ? key : null);
+        using var provider = CreateProvider(model, key);
         try
         {
             return new AvailableModels(await provider.ListModelsAsync(cancellationToken));
@@ -221,10 +199,6 @@ internal sealed class ModelConfigService(
         catch (ProviderException e)
         {
             return ApiError.Unprocessable("MODEL_LIST", e.Message);
-        }
-        finally
-        {
-            (provider as IDisposable)?.Dispose();
         }
     }
 
@@ -264,26 +238,19 @@ internal sealed class ModelConfigService(
     private async Task<Result<ModelsView, ApiError>> SaveAsync(
         string name,
         ModelRequest request,
-        StoredModel? before,
+        ModelSettings? before,
         string actor,
         CancellationToken cancellationToken
     )
     {
         var key = request.Key?.Trim();
-        var isClaude = request.Kind is ModelKind.Claude;
-        var model = new StoredModel
+        var model = CreateSettings(name, request, before).WithSizes(request.ContextTokens, request.MaxOutputTokens) with
         {
-            Name = name,
-            Kind = request.Kind!.Value,
             Model = request.Model,
-            Address = isClaude ? null : ParseAddress(request.Address),
-            ContextTokens = request.ContextTokens ?? (isClaude ? ClaudeContextTokens : DefaultContextTokens),
-            MaxOutputTokens = request.MaxOutputTokens
-                ?? DefaultOutputTokens(isClaude, request.ContextTokens ?? DefaultContextTokens),
-            CallsTools = isClaude || request.CallsTools,
+            CallsTools = request.Kind is ModelKind.Claude || request.CallsTools,
             InputPerMillion = request.InputPerMillion,
             OutputPerMillion = request.OutputPerMillion,
-            HasKey = key is null ? before?.HasKey is true : key.Length > 0,
+            CacheReadPerMillion = request.CacheReadPerMillion,
             HideNames = request.HideNames,
             AllowBackground = request.AllowBackground,
             Thinking = request.Thinking,
@@ -294,12 +261,14 @@ internal sealed class ModelConfigService(
             return error;
         }
 
-        // Changes to prices and token limits need no test, and must remain possible when the budget is used up.
         int? reportedContext = null;
-        if (
-            !request.SkipTest
-            && (before is null || key is not null || before.Model != model.Model || before.Address != model.Address)
-        )
+        if (!request.SkipTest)
+        {
+            model = await WithListedValuesAsync(model, request, key, cancellationToken);
+        }
+
+        // Changes to prices and token limits need no test, and must remain possible when the budget is used up.
+        if (!request.SkipTest && (key is not null || GetTarget(before) != GetTarget(model)))
         {
             (var testError, reportedContext) = await TestUnsavedAsync(model, key, cancellationToken);
             if (testError is not null)
@@ -308,11 +277,10 @@ internal sealed class ModelConfigService(
             }
         }
 
-        // Claude keeps its default: a larger context only makes long conversations cost more.
-        if (!isClaude && request.ContextTokens is null && reportedContext is { } context)
+        // Ollama reports the context size only after the test has loaded the model.
+        if (reportedContext is not null)
         {
-            var output = request.MaxOutputTokens ?? DefaultOutputTokens(isClaude, context);
-            model = model with { ContextTokens = context, MaxOutputTokens = Math.Min(output, context / 2) };
+            model = model.WithSizes(request.ContextTokens, request.MaxOutputTokens, reportedContext);
         }
 
         using (var change = await SecretChange.BeginAsync(keys))
@@ -345,19 +313,64 @@ internal sealed class ModelConfigService(
         return await GetViewAsync(CancellationToken.None);
     }
 
-    private static Uri? ParseAddress(string? address) =>
-        Uri.TryCreate(address?.Trim(), UriKind.Absolute, out var parsed) ? parsed : null;
+    private static string? GetName(AvailableModelsRequest request)
+    {
+        var preset = ProviderPreset.Resolve(request.Kind!.Value, request.Provider, null);
+        return request.Kind is ModelKind.Claude ? preset.Name : request.Name ?? preset.Name;
+    }
 
-    private static int DefaultOutputTokens(bool isClaude, int contextTokens) =>
-        isClaude ? ClaudeOutputTokens : OpenAiCompatibleOptions.DefaultOutputTokens(contextTokens);
+    private static (string?, Uri?, string?, string?) GetTarget(ModelSettings? model) =>
+        (model?.Model, model?.Address, model?.Preset.Id, model?.WorkspaceId);
 
-    private async Task<(ApiError? Refusal, int? ReportedContext)> TestUnsavedAsync(
-        StoredModel model,
+    private static ModelSettings CreateSettings(string name, AvailableModelsRequest request, ModelSettings? before)
+    {
+        var kind = request.Kind!.Value;
+        var address = request.Address?.Trim() ?? ProviderPreset.Resolve(kind, request.Provider, null).Address?.AbsoluteUri;
+        var isClaude = kind is ModelKind.Claude;
+        return new()
+        {
+            Name = name,
+            Kind = kind,
+            Provider = request.Provider,
+            Address = !isClaude && Uri.TryCreate(address, UriKind.Absolute, out var parsed) ? parsed : null,
+            WorkspaceId = isClaude ? request.WorkspaceId : null,
+            Model = "",
+            HasKey = request.Key is null ? before?.HasKey is true : request.Key.Trim().Length > 0,
+        };
+    }
+
+    private ModelProvider CreateProvider(ModelSettings model, string? key) =>
+        providerList.Create(model, key is { Length: > 0 } ? key : null);
+
+    /// <summary>Takes the context size and the price from the provider's model list, unless they were entered or are built in.</summary>
+    private async Task<ModelSettings> WithListedValuesAsync(
+        ModelSettings model,
+        ModelRequest request,
         string? key,
         CancellationToken cancellationToken
     )
     {
-        var provider = providerList.Create(model, key is { Length: > 0 } ? key : null);
+        using var provider = CreateProvider(model, key);
+        var listed = await provider.FindListingAsync(cancellationToken);
+        model = model.WithSizes(request.ContextTokens, request.MaxOutputTokens, listed?.ContextTokens);
+        var hasPrice = model.InputPerMillion is not null || model.Preset.FindModel(model.Model) is not null;
+        return !hasPrice && listed?.InputPerMillion + listed?.OutputPerMillion > 0
+            ? model with
+            {
+                InputPerMillion = listed!.InputPerMillion,
+                OutputPerMillion = listed.OutputPerMillion,
+                CacheReadPerMillion = listed.CacheReadPerMillion,
+            }
+            : model;
+    }
+
+    private async Task<(ApiError? Refusal, int? ReportedContext)> TestUnsavedAsync(
+        ModelSettings model,
+        string? key,
+        CancellationToken cancellationToken
+    )
+    {
+        using var provider = CreateProvider(model, key);
         try
         {
             await tester.TestAsync(provider, cancellationToken);
@@ -367,13 +380,9 @@ internal sealed class ModelConfigService(
         {
             return (e.Kind is ProviderErrorKind.Budget ? null : TestFailed(e), null);
         }
-        finally
-        {
-            (provider as IDisposable)?.Dispose();
-        }
     }
 
-    private static ApiError? Validate(StoredModel model, StoredModel? before, string? key)
+    private static ApiError? Validate(ModelSettings model, ModelSettings? before, string? key)
     {
         if (key is { Length: > 0 } && !new ApiKeySource("", "typed", _ => key).TryRead(out _, out _))
         {
@@ -390,23 +399,19 @@ internal sealed class ModelConfigService(
             return ApiError.BadRequest("MODEL_PRICE", "Enter both the input price and the output price, or neither.");
         }
 
+        if (ProviderPreset.Validate(model.Kind, model.Provider) is { } providerError)
+        {
+            return ApiError.BadRequest("MODEL_KIND", $"The provider is not known for this kind: {providerError}");
+        }
+
+        if (!model.HasKey && model.Preset.KeyPage is { } keyPage)
+        {
+            return ApiError.BadRequest("MODEL_KEY", $"{model.Preset.Name} needs an API key. Create one at {keyPage}.");
+        }
+
         if (model.Kind is ModelKind.Claude)
         {
-            if (!model.HasKey)
-            {
-                return ApiError.BadRequest(
-                    "MODEL_KEY",
-                    "Claude needs an API key. Create one in the Anthropic Console."
-                );
-            }
-
-            return model is { InputPerMillion: null, DailyTokens: null } && ClaudeModels.Find(model.Model) is null
-                ? ApiError.BadRequest(
-                    "MODEL_PRICE",
-                    $"The price of {PlainText.Shown(model.Model, 100)} is not known. "
-                        + $"Enter its price or a daily token cap, or choose one of {ClaudeModels.CurrentIds}."
-                )
-                : null;
+            return null;
         }
 
         if (NumericHost.GetError(model.Address?.OriginalString) is { } hostError)
@@ -445,30 +450,50 @@ internal sealed class ModelConfigService(
             : null;
     }
 
-    private static ModelView ToView(ProviderChainEntry chainEntry, ModelProvider provider, StoredModel? stored) =>
-        new(
-            chainEntry.Name,
-            provider is ClaudeProvider ? ModelKind.Claude : ModelKind.OpenAi,
-            stored is null,
+    private ModelView ToView(ProviderChainEntry chainEntry, ModelProvider provider)
+    {
+        var settings = provider.Settings;
+        var isConfigured = providerList.IsConfigured(settings.Name);
+        var card = provider.Card;
+        return new(
+            settings.Name,
+            settings.Kind,
+            isConfigured,
             provider.Address.GetLeftPart(UriPartial.Path),
-            stored?.Model ?? chainEntry.Card?.Id,
-            stored?.ContextTokens ?? chainEntry.Card?.ContextTokens,
-            stored?.MaxOutputTokens ?? chainEntry.Card?.MaxOutputTokens,
-            chainEntry.Card?.CallsTools is not false,
-            chainEntry.Card is { Price.IsKnown: true } ? chainEntry.Card.Price.Input : null,
-            chainEntry.Card is { Price.IsKnown: true } ? chainEntry.Card.Price.Output : null,
-            stored?.HasKey is true,
+            settings.Model,
+            settings.ContextTokens,
+            settings.MaxOutputTokens,
+            settings.CallsTools,
+            card.Price.IsKnown ? card.Price.Input : null,
+            card.Price.IsKnown ? card.Price.Output : null,
+            settings.HasKey && !isConfigured,
             provider.HidesNames,
             chainEntry.SkipReason,
-            stored?.Thinking ?? chainEntry.Card?.Thinking ?? ThinkingMode.Auto,
-            stored?.DailyTokens ?? chainEntry.Card?.DailyTokens,
+            settings.Thinking,
+            card.DailyTokens,
             provider.ReportedContextTokens,
-            provider.HideNamesChoice is null,
+            settings.HideNames is null,
             provider.IsHosted,
-            provider.HasBackgroundConsent
+            settings.AllowBackground,
+            provider.Preset.Id,
+            settings.WorkspaceId,
+            settings.InputPerMillion is not null,
+            settings.CacheReadPerMillion
+        );
+    }
+
+    private static ProviderPresetView ToView(ProviderPreset preset) =>
+        new(
+            preset.Id,
+            preset.Label,
+            preset.Kind,
+            preset.Name,
+            preset.Address?.AbsoluteUri,
+            preset.KeyPage?.AbsoluteUri,
+            [.. preset.CurrentModels.Select(model => new AvailableModel(model.Id, null, null, null, null).WithPrice(model.Price))]
         );
 
-    private Result<StoredModel, ApiError> Find(IReadOnlyList<StoredModel> stored, string name)
+    private Result<ModelSettings, ApiError> Find(IReadOnlyList<ModelSettings> stored, string name)
     {
         if (providerList.IsConfigured(name))
         {

@@ -8,13 +8,14 @@ namespace Jarvis.Server.Assistant.Models;
 /// <summary>The configured models in fallback order, and the spending caps.</summary>
 /// <param name="Models">The models. The built-in assistant is the last fallback and is not listed.</param>
 /// <param name="Caps">The spending caps.</param>
-/// <param name="Known">The current Claude models with their prices, the default first.</param>
-public sealed record ModelsView(IReadOnlyList<ModelView> Models, CapsView Caps, IReadOnlyList<KnownModel> Known);
+/// <param name="Providers">The providers to choose from.</param>
+public sealed record ModelsView(IReadOnlyList<ModelView> Models, CapsView Caps, IReadOnlyList<ProviderPresetView> Providers);
 
 /// <summary>
 /// A configured model. The API key is never returned. <c>error</c> is the reason why the model is unavailable, or
 /// null if it is available. <c>hideNamesByAddress</c> says that <c>hideNames</c> is the default for the address. A
-/// <c>hosted</c> model does background work only with <c>allowBackground</c>.
+/// <c>hosted</c> model does background work only with <c>allowBackground</c>. <c>hasCustomPrice</c> says that the price is saved with the
+/// model instead of built in.
 /// </summary>
 public sealed record ModelView(
     string Name,
@@ -35,11 +36,18 @@ public sealed record ModelView(
     int? ReportedContextTokens,
     bool HideNamesByAddress,
     bool Hosted,
-    bool AllowBackground
+    bool AllowBackground,
+    string Provider,
+    string? WorkspaceId,
+    bool HasCustomPrice,
+    decimal? CacheReadPerMillion
 );
 
-/// <summary>A model with its prices in US dollars per million tokens.</summary>
-public sealed record KnownModel(string Id, decimal InputPerMillion, decimal OutputPerMillion);
+/// <summary>
+/// A provider with its defaults. Only a hosted one has a <c>keyPage</c>, where a user creates an API key. <c>models</c> are its current
+/// models with a built-in price, the default first.
+/// </summary>
+public sealed record ProviderPresetView(string Id, string Label, ModelKind Kind, string? Name, string? Address, string? KeyPage, IReadOnlyList<AvailableModel> Models);
 
 /// <summary>
 /// Spending caps in US dollars. A fixed cap is set in the configuration and can only be changed there.
@@ -53,28 +61,14 @@ public sealed record ModelTestResult(string Name, string Model, long Millisecond
 public sealed record AvailableModels(IReadOnlyList<AvailableModel> Models);
 
 /// <summary>The provider to list. Without a key, the key of the saved model with this name is used if its host is the same.</summary>
-public sealed record AvailableModelsRequest
+public record AvailableModelsRequest
 {
     [Required]
     public required ModelKind? Kind { get; init; }
 
+    /// <summary>The ID of one of the <c>providers</c>, which supplies the default name and address.</summary>
     [MaxLength(32)]
-    public string? Name { get; init; }
-
-    [MaxLength(300)]
-    public string? Address { get; init; }
-
-    [MaxLength(1_000)]
-    public string? Key { get; init; }
-}
-
-/// <summary>
-/// The settings of a model. In an update, a null key keeps the saved key and an empty key removes it.
-/// </summary>
-public sealed record ModelRequest
-{
-    [Required]
-    public required ModelKind? Kind { get; init; }
+    public string? Provider { get; init; }
 
     /// <summary>The display name. Claude is always named Claude.</summary>
     [Pattern(
@@ -87,6 +81,19 @@ public sealed record ModelRequest
     [MaxLength(300)]
     public string? Address { get; init; }
 
+    [MaxLength(1_000)]
+    public string? Key { get; init; }
+
+    /// <summary>The Anthropic workspace to use, if the key can reach several.</summary>
+    [Pattern(ClaudeOptions.WorkspacePattern, ErrorMessage = "The workspace ID must look like wrkspc_01AbC.")]
+    public string? WorkspaceId { get; init; }
+}
+
+/// <summary>
+/// The settings of a model. In an update, a null key keeps the saved key and an empty key removes it.
+/// </summary>
+public sealed record ModelRequest : AvailableModelsRequest
+{
     [
         Required,
         Pattern(
@@ -105,13 +112,18 @@ public sealed record ModelRequest
     public bool CallsTools { get; init; } = true;
 
     /// <summary>
-    /// US dollars per million input tokens. Omit for a free model, or for a Claude model with a known price.
+    /// US dollars per million input tokens. Omit to use the built-in or listed price. Without one, a hosted model gets a daily
+    /// token cap.
     /// </summary>
     [Range(0.0, 10_000.0)]
     public decimal? InputPerMillion { get; init; }
 
     [Range(0.0, 10_000.0)]
     public decimal? OutputPerMillion { get; init; }
+
+    /// <summary>US dollars per million input tokens that the provider reads from its cache.</summary>
+    [Range(0.0, 10_000.0)]
+    public decimal? CacheReadPerMillion { get; init; }
 
     /// <summary>
     /// Replaces resource names and network addresses with aliases in everything sent to the model. By default, names are
@@ -131,9 +143,6 @@ public sealed record ModelRequest
     /// </summary>
     [Range(1_000, 1_000_000_000)]
     public int? DailyTokens { get; init; }
-
-    [MaxLength(1_000)]
-    public string? Key { get; init; }
 
     /// <summary>Saves the model without testing it.</summary>
     public bool SkipTest { get; init; }

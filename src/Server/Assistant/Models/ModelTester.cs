@@ -1,6 +1,6 @@
 using Jarvis.Server.Assistant.Prompting;
 using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Registry;
+using Jarvis.Server.LanguageModels.Requests;
 using Jarvis.Server.Platform.Formatting;
 using Microsoft.Extensions.AI;
 
@@ -8,7 +8,7 @@ namespace Jarvis.Server.Assistant.Models;
 
 /// <summary>
 /// Holds a short conversation in the shape of a real one: the system prompt, the real tool declarations, a tool result and a
-/// follow-up question. No tool runs and no cluster data is sent.
+/// follow-up question. Then sends a request as background work does. No tool runs and no cluster data is sent.
 /// </summary>
 internal sealed class ModelTester(ProviderChain chain, ToolDeclarations declarations, TimeProvider time)
 {
@@ -17,6 +17,7 @@ internal sealed class ModelTester(ProviderChain chain, ToolDeclarations declarat
     private const string FollowUp = "Without a tool, answer with the word OK again.";
     private const string ToolResult = "This is a connection test, so the tool was not run. Answer with the word OK.";
     private const string Context = "# Current state\nThis is a connection test.";
+    private const int BackgroundAnswerTokens = 64;
 
     /// <summary>Runs the test conversation.</summary>
     /// <exception cref="ProviderException">A request failed.</exception>
@@ -28,7 +29,7 @@ internal sealed class ModelTester(ProviderChain chain, ToolDeclarations declarat
         }
 
         var started = time.GetTimestamp();
-        var card = provider.Models[0];
+        var card = provider.Card;
         var client = chain.CreateTestClient(provider, card);
         var systemPrompt = SystemPromptBuilder.Build([], time.GetUtcNow(), null, null) with { CurrentState = Context };
         var options = new ChatOptions { Tools = [.. declarations.GetForModel(card)] };
@@ -42,7 +43,15 @@ internal sealed class ModelTester(ProviderChain chain, ToolDeclarations declarat
         }
 
         history.Add(new(ChatRole.User, FollowUp));
+        // As in the last round of a spoken request, and in the report of an investigation.
+        options.ToolMode = ChatToolMode.None;
+        options.Reasoning = new() { Effort = ReasoningEffort.None };
         await SendAsync();
+        await client.GetResponseAsync(
+            [new(ChatRole.System, Context), new(ChatRole.User, PlainQuestion)],
+            BackgroundJobOptions.Create(card, BackgroundAnswerTokens),
+            cancellationToken
+        );
         var elapsed = (long)time.GetElapsedTime(started).TotalMilliseconds;
 
         List<string> warnings = [];
@@ -53,7 +62,7 @@ internal sealed class ModelTester(ProviderChain chain, ToolDeclarations declarat
             );
         }
 
-        if ((await FindListingAsync(provider, card, cancellationToken))?.RetiresAt is { } retirement)
+        if ((await provider.FindListingAsync(cancellationToken))?.RetiresAt is { } retirement)
         {
             warnings.Add($"The provider retires {card.Id} on {Timestamps.FormatDate(retirement)}.");
         }
@@ -83,23 +92,6 @@ internal sealed class ModelTester(ProviderChain chain, ToolDeclarations declarat
             }
 
             return results.Count > 0;
-        }
-    }
-
-    private static async Task<AvailableModel?> FindListingAsync(
-        ModelProvider provider,
-        ModelCard card,
-        CancellationToken cancellationToken
-    )
-    {
-        try
-        {
-            return (await provider.ListModelsAsync(cancellationToken)).FirstOrDefault(model => model.Matches(card.Id));
-        }
-        catch (ProviderException)
-        {
-            // The chat works without a model list.
-            return null;
         }
     }
 }

@@ -5,6 +5,19 @@ namespace Jarvis.Server.LanguageModels.Providers;
 /// <summary>Lenient readers for provider JSON: a missing field or one of another type yields the default.</summary>
 internal static class JsonFields
 {
+    /// <summary>Returns an undefined element if the text is not JSON.</summary>
+    public static JsonElement TryParse(string text)
+    {
+        try
+        {
+            return JsonElement.Parse(text);
+        }
+        catch (JsonException)
+        {
+            return default;
+        }
+    }
+
     public static JsonElement GetField(JsonElement parent, ReadOnlySpan<byte> name) =>
         parent.ValueKind is JsonValueKind.Object && parent.TryGetProperty(name, out var value) ? value : default;
 

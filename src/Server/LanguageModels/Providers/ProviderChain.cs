@@ -83,18 +83,17 @@ internal sealed class ProviderChain(
         string? spendError
     )
     {
-        var card = provider.Models is [var first, ..] ? first : null;
+        var card = provider.Card;
         var skipReason = provider.UnavailableReason
             ?? health.GetUnavailableReason(provider.Name)
             ?? (card, state) switch
             {
-                (null, _) => $"{provider.Name} has no model.",
                 ({ Price.IsFree: true }, _) => null,
                 (_, null) => $"{provider.Name} was skipped: cannot read the spending ledger ({spendError}).",
                 (_, { Remaining: 0 } spent) => SpendLedger.CreateCapError(provider.Name, spent).Message,
                 _ => null,
             };
-        var client = skipReason is null && card is not null ? CreateClient(provider, card, session) : null;
+        var client = skipReason is null ? CreateClient(provider, card, session) : null;
         return new(provider.Name, card, client, skipReason) { AllowsBackground = provider.AllowsBackground };
     }
 

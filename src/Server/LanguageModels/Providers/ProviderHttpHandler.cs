@@ -1,9 +1,8 @@
 using System.Net;
+using System.Text;
 using System.Text.Json;
-using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
 using Microsoft.Extensions.Options;
-using static Jarvis.Server.LanguageModels.Providers.JsonFields;
 
 namespace Jarvis.Server.LanguageModels.Providers;
 
@@ -17,7 +16,8 @@ internal sealed class ProviderHttpHandler(string provider, Func<string> getKeyLo
     [Limit("Size of a model server's response")]
     private const int MaxResponseBytes = 16 * 1024 * 1024;
     private const int MaxErrorBytes = 64 * 1024;
-    private const int MaxErrorTextLength = 300;
+
+    public ProviderErrors Errors { get; } = new(provider, getKeyLocation);
 
     /// <summary>Registers the connection pool that all providers share.</summary>
     public static void AddHttpClient(IServiceCollection services) =>
@@ -74,7 +74,8 @@ internal sealed class ProviderHttpHandler(string provider, Func<string> getKeyLo
         {
             using (response)
             {
-                throw await CreateErrorAsync(request, response, cancellationToken);
+                var body = await ReadErrorAsync(response, cancellationToken);
+                throw Errors.FromResponse(request, (int)response.StatusCode, body, GetRetryAfter(response));
             }
         }
 
@@ -90,54 +91,6 @@ internal sealed class ProviderHttpHandler(string provider, Func<string> getKeyLo
         return response;
     }
 
-    private async Task<ProviderException> CreateErrorAsync(
-        HttpRequestMessage request,
-        HttpResponseMessage response,
-        CancellationToken cancellationToken
-    )
-    {
-        var status = (int)response.StatusCode;
-        if (status is 401)
-        {
-            return new(
-                provider,
-                ProviderErrorKind.Key,
-                $"{provider} rejected the API key (HTTP {status}). "
-                    + $"Check that the key in {getKeyLocation()} is complete, still valid and allowed to use this model.",
-                status
-            );
-        }
-
-        var detail = await ReadErrorDetailAsync(request, response, cancellationToken);
-        var (kind, text) = status switch
-        {
-            402 => (ProviderErrorKind.Key, $"{provider} has no credit left for this key (HTTP 402){detail}"),
-            // OpenRouter also answers 403 when its moderation flags a message.
-            403 => (
-                ProviderErrorKind.Key,
-                $"{provider} denied access with the key in {getKeyLocation()} (HTTP 403){detail}"
-            ),
-            503 when detail.Contains("Loading model", StringComparison.OrdinalIgnoreCase) => (
-                ProviderErrorKind.Busy,
-                $"{provider} is still loading the model (HTTP 503). Try again in a minute."
-            ),
-            429 => (ProviderErrorKind.Busy, $"{provider} rate-limited the request (HTTP 429){detail}"),
-            529 or 503 => (ProviderErrorKind.Busy, $"{provider} is overloaded (HTTP {status}){detail}"),
-            408 or >= 500 => (ProviderErrorKind.Down, $"{provider} had a server error (HTTP {status}){detail}"),
-            >= 300 and < 400 => (
-                ProviderErrorKind.Refused,
-                $"{provider} responded with a redirect (HTTP {status}), which is not followed. "
-                    + $"Configure the redirect target as the address."
-            ),
-            404 => (
-                ProviderErrorKind.Refused,
-                $"{provider} did not find the model or the address, which for most servers ends in /v1 (HTTP 404){detail}"
-            ),
-            _ => (ProviderErrorKind.Refused, $"{provider} rejected the request (HTTP {status}){detail}"),
-        };
-        return new(provider, kind, text, status, GetRetryAfter(response));
-    }
-
     private static TimeSpan? GetRetryAfter(HttpResponseMessage response) =>
         response.Headers.RetryAfter switch
         {
@@ -146,11 +99,7 @@ internal sealed class ProviderHttpHandler(string provider, Func<string> getKeyLo
             _ => null,
         };
 
-    /// <summary>
-    /// Returns the provider's error text as a sentence ending: truncated, on one line and with the API key removed.
-    /// </summary>
-    private static async Task<string> ReadErrorDetailAsync(
-        HttpRequestMessage request,
+    private static async Task<JsonElement> ReadErrorAsync(
         HttpResponseMessage response,
         CancellationToken cancellationToken
     )
@@ -165,45 +114,12 @@ internal sealed class ProviderHttpHandler(string provider, Func<string> getKeyLo
                 throwOnEndOfStream: false,
                 cancellationToken
             );
-            using var document = JsonDocument.Parse(buffer.AsMemory(0, length));
-            var text = FindErrorText(document.RootElement);
-            if (string.IsNullOrWhiteSpace(text))
-            {
-                return ".";
-            }
-
-            if (request.Headers.Authorization?.Parameter is { Length: > 0 } secret)
-            {
-                text = text.Replace(secret, "…", StringComparison.Ordinal);
-            }
-
-            text = string.Concat(text.Select(c => char.IsControl(c) ? ' ' : c));
-            return $": {ShortText.Truncate(text, MaxErrorTextLength)}";
+            return JsonFields.TryParse(Encoding.UTF8.GetString(buffer, 0, length));
         }
-        catch (Exception e)
-            when (e is JsonException or IOException or HttpRequestException or InvalidOperationException)
+        catch (Exception e) when (e is IOException or HttpRequestException or InvalidOperationException)
         {
-            return ".";
+            return default;
         }
-    }
-
-    private static string? FindErrorText(JsonElement body)
-    {
-        // Gemini wraps its error in an array.
-        if (body.ValueKind is JsonValueKind.Array && body.GetArrayLength() > 0)
-        {
-            body = body[0];
-        }
-
-        var error = GetField(body, "error"u8);
-        JsonElement[] candidates =
-        [
-            GetField(error, "message"u8),
-            GetField(body, "message"u8),
-            GetField(body, "detail"u8),
-        ];
-        return GetText(body, "error"u8)
-            ?? candidates.Select(candidate => candidate.ToString()).FirstOrDefault(text => text.Length > 0);
     }
 
     /// <summary>Limits the response size, and names the provider in the error if the response is interrupted.</summary>

@@ -1,11 +1,11 @@
 using System.Data.Common;
 using Jarvis.Server.LanguageModels.Registry;
-using Jarvis.Server.LanguageModels.Spending;
-using Jarvis.Server.Platform.Outbound;
 using Jarvis.Server.Platform.Secrets;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.LanguageModels.Providers;
+
+internal delegate ModelProvider ModelProviderFactory(ModelSettings settings, ApiKeySource key);
 
 /// <summary>
 /// Lists the providers from the configuration and from Settings, Claude first. Changes take effect with the next
@@ -15,16 +15,12 @@ internal sealed class ProviderList(
     IReadOnlyList<ModelProvider> configured,
     ModelStore store,
     ModelKeyFiles keys,
-    PriceTable prices,
     IOptionsMonitor<ClaudeOptions> claude,
-    IOptions<AgentOptions> limits,
-    IHttpMessageHandlerFactory httpHandlers,
-    TimeProvider time,
-    OutboundTransport transport
+    ModelProviderFactory createProvider
 ) : IDisposable
 {
     private const string KeyLocation = "Settings → Models";
-    private volatile IReadOnlyList<(StoredModel Model, ModelProvider Provider)> _added = [];
+    private volatile IReadOnlyList<(ModelSettings Model, ModelProvider Provider)> _added = [];
 
     public IReadOnlyList<ModelProvider> Configured => configured;
 
@@ -57,7 +53,7 @@ internal sealed class ProviderList(
         [
             .. configured
                 .Concat(_added.Where(a => !IsConfigured(a.Model.Name)).Select(a => a.Provider))
-                .OrderBy(p => p is ClaudeProvider ? 0 : 1),
+                .OrderBy(p => p.Settings.Kind is ModelKind.Claude ? 0 : 1),
         ];
     }
 
@@ -68,7 +64,7 @@ internal sealed class ProviderList(
     /// <summary>Creates the provider for a stored model.</summary>
     /// <param name="model">The model's settings.</param>
     /// <param name="key">The API key to use, or null for the saved key.</param>
-    public ModelProvider Create(StoredModel model, string? key = null)
+    public ModelProvider Create(ModelSettings model, string? key = null)
     {
         var source = key is not null
             ? new ApiKeySource("", "typed", _ => key, "the API key field")
@@ -76,60 +72,12 @@ internal sealed class ProviderList(
             {
                 ReadFile = _ => keys.Read(model.Name),
             };
-        return model.Kind is ModelKind.Claude
-            ? new ClaudeProvider(
-                new()
-                {
-                    BaseUrl = claude.CurrentValue.BaseUrl,
-                    Model = model.Model,
-                    ContextTokens = model.ContextTokens,
-                    MaxOutputTokens = model.MaxOutputTokens,
-                    InputPerMillion = model.InputPerMillion,
-                    HideNames = model.HideNames,
-                    AllowBackground = model.AllowBackground,
-                    Thinking = model.Thinking,
-                    DailyTokens = model.DailyTokens,
-                    OutputPerMillion = model.OutputPerMillion,
-                },
-                source,
-                prices,
-                limits.Value,
-                httpHandlers,
-                time
-            )
-            {
-                TimeoutClock = transport.TimeoutClock,
-            }
-            : new OpenAiCompatibleProvider(
-                new()
-                {
-                    Name = model.Name,
-                    Endpoint = model.Address,
-                    Model = model.Model,
-                    ContextTokens = model.ContextTokens,
-                    MaxOutputTokens = model.MaxOutputTokens,
-                    CallsTools = model.CallsTools,
-                    InputPerMillion = model.InputPerMillion ?? 0,
-                    HideNames = model.HideNames,
-                    AllowBackground = model.AllowBackground,
-                    Thinking = model.Thinking,
-                    DailyTokens = model.DailyTokens,
-                    OutputPerMillion = model.OutputPerMillion ?? 0,
-                },
-                source,
-                prices,
-                limits.Value,
-                httpHandlers,
-                time
-            )
-            {
-                TimeoutClock = transport.TimeoutClock,
-            };
+        return createProvider(model with { Address = model.Address ?? claude.CurrentValue.BaseUrl }, source);
     }
 
     public void Dispose()
     {
-        foreach (var provider in configured.Concat(_added.Select(a => a.Provider)).OfType<IDisposable>())
+        foreach (var provider in configured.Concat(_added.Select(a => a.Provider)))
         {
             provider.Dispose();
         }

@@ -4,7 +4,6 @@ using Jarvis.Server.LanguageModels.Registry;
 using Jarvis.Server.LanguageModels.Requests;
 using Jarvis.Server.LanguageModels.Selection;
 using Jarvis.Server.LanguageModels.Spending;
-using Jarvis.Server.Platform.Outbound;
 using Jarvis.Server.Platform.Secrets;
 using Microsoft.Extensions.Options;
 
@@ -55,6 +54,9 @@ internal static class ProvidersSetup
             .AddSingleton<ModelTelemetry>()
             .AddSingleton<PseudonymStore>();
         services
+            .AddSingleton<ModelProviderFactory>(s =>
+                (settings, key) => ActivatorUtilities.CreateInstance<ModelProvider>(s, settings, key)
+            )
             .AddSingleton(s => ActivatorUtilities.CreateInstance<ProviderList>(s, CreateConfiguredProviders(s)))
             .AddSingleton<ProviderChain>()
             .AddSingleton<ModelSelector>()
@@ -66,35 +68,18 @@ internal static class ProvidersSetup
 
     private static IReadOnlyList<ModelProvider> CreateConfiguredProviders(IServiceProvider services)
     {
-        var httpHandlers = services.GetRequiredService<IHttpMessageHandlerFactory>();
-        var limits = services.GetRequiredService<IOptions<AgentOptions>>().Value;
-        var prices = services.GetRequiredService<PriceTable>();
-        var time = services.GetRequiredService<TimeProvider>();
-        var timeoutClock = services.GetRequiredService<OutboundTransport>().TimeoutClock;
+        var create = services.GetRequiredService<ModelProviderFactory>();
         // Use the options as validated at startup. If the key file has been deleted since, that is reported when the
         // key is needed.
         var claude = services.GetRequiredService<IOptionsMonitor<ClaudeOptions>>().CurrentValue;
-        var key = CreateKeySource(claude.KeyFile, claude.KeyVariable);
-        return
-        [
-            // Without a key, Claude counts as not configured and can be added in Settings.
-            .. claude.KeyFile.Length > 0 || key.TryRead(out _, out _)
-                ? [new ClaudeProvider(claude, key, prices, limits, httpHandlers, time) { TimeoutClock = timeoutClock }]
-                : Array.Empty<ModelProvider>(),
-            .. services
-                .GetRequiredService<IOptions<ConfiguredProviders>>()
-                .Value.OpenAiCompatible.Select(options => new OpenAiCompatibleProvider(
-                    options,
-                    CreateKeySource(options.KeyFile, options.KeyVariable),
-                    prices,
-                    limits,
-                    httpHandlers,
-                    time
-                )
-                {
-                    TimeoutClock = timeoutClock,
-                }),
-        ];
+        IEnumerable<ModelOptions> all = services.GetRequiredService<IOptions<ConfiguredProviders>>().Value.OpenAiCompatible;
+        // Without a key, Claude counts as not configured and can be added in Settings.
+        if (claude.KeyFile.Length > 0 || CreateKeySource(claude).TryRead(out _, out _))
+        {
+            all = all.Prepend(claude);
+        }
+
+        return [.. all.Select(options => create(options.ToSettings(), CreateKeySource(options)))];
     }
 
     private static FixedCaps GetFixedCaps(IConfiguration configuration) =>
@@ -103,6 +88,6 @@ internal static class ProvidersSetup
             configuration[$"{AgentOptions.Section}:{nameof(AgentOptions.MonthlyUsd)}"] is { Length: > 0 }
         );
 
-    private static ApiKeySource CreateKeySource(string file, string variable) =>
-        new(file, variable, Environment.GetEnvironmentVariable);
+    private static ApiKeySource CreateKeySource(ModelOptions options) =>
+        new(options.KeyFile, options.KeyVariable, Environment.GetEnvironmentVariable);
 }

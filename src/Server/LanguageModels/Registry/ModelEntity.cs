@@ -9,13 +9,16 @@ internal sealed class ModelEntity
 {
     public required string Name { get; set; }
     public required ModelKind Kind { get; set; }
+    public string? Provider { get; set; }
     public string? Address { get; set; }
+    public string? WorkspaceId { get; set; }
     public required string Model { get; set; }
     public required int ContextTokens { get; set; }
     public required int MaxOutputTokens { get; set; }
     public required bool CallsTools { get; set; }
     public decimal? InputPerMillion { get; set; }
     public decimal? OutputPerMillion { get; set; }
+    public decimal? CacheReadPerMillion { get; set; }
     public required bool HasKey { get; set; }
     public required bool HideNames { get; set; }
 
@@ -37,6 +40,7 @@ internal sealed class ModelEntity
             builder.Property(e => e.MaxOutputTokens).HasColumnName("output_tokens");
             builder.Property(e => e.InputPerMillion).HasColumnName("input_price").HasConversion<string>();
             builder.Property(e => e.OutputPerMillion).HasColumnName("output_price").HasConversion<string>();
+            builder.Property(e => e.CacheReadPerMillion).HasColumnName("cache_read_price").HasConversion<string>();
             builder.Property(e => e.AllowBackground).HasDefaultValue(false);
             builder.Property(e => e.ShowNames).HasDefaultValue(false);
             builder.Property(e => e.Thinking).HasConversion<string>().HasDefaultValue(ThinkingMode.Auto);

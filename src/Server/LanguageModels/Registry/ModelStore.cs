@@ -1,45 +1,9 @@
 using System.Data.Common;
-using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Secrets;
 using Microsoft.EntityFrameworkCore;
 
 namespace Jarvis.Server.LanguageModels.Registry;
-
-/// <summary>The API through which a model is called.</summary>
-public enum ModelKind
-{
-    Claude,
-    OpenAi,
-}
-
-/// <summary>The stored settings of a model that was added in Settings. Its API key is in a separate file.</summary>
-internal sealed record StoredModel
-{
-    public required string Name { get; init; }
-    public required ModelKind Kind { get; init; }
-
-    /// <summary>Null for Claude, whose address comes from the configuration.</summary>
-    public Uri? Address { get; init; }
-    public required string Model { get; init; }
-    public required int ContextTokens { get; init; }
-    public required int MaxOutputTokens { get; init; }
-    public bool CallsTools { get; init; } = true;
-
-    /// <summary>US dollars per million tokens. Null for a Claude model with a built-in price.</summary>
-    public decimal? InputPerMillion { get; init; }
-    public decimal? OutputPerMillion { get; init; }
-    public bool HasKey { get; init; }
-
-    /// <summary>Whether names are replaced with aliases in requests. Null decides by the address.</summary>
-    public bool? HideNames { get; init; }
-
-    public bool AllowBackground { get; init; }
-
-    public ThinkingMode Thinking { get; init; }
-
-    public int? DailyTokens { get; init; }
-}
 
 /// <summary>
 /// Stores the models that were added in Settings. Every method throws <see cref="DbException"/> if the database is
@@ -48,12 +12,12 @@ internal sealed record StoredModel
 internal sealed class ModelStore(AppDb db, TimeProvider time)
 {
     /// <summary>Cached, because every chat message reads the models and only this class changes them.</summary>
-    private volatile IReadOnlyList<StoredModel>? _cache;
+    private volatile IReadOnlyList<ModelSettings>? _cache;
     private readonly Lock _lock = new();
     private int _version;
 
     /// <summary>Returns the models, oldest first.</summary>
-    public async Task<IReadOnlyList<StoredModel>> ReadAsync(CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<ModelSettings>> ReadAsync(CancellationToken cancellationToken)
     {
         if (_cache is { } cached)
         {
@@ -75,7 +39,7 @@ internal sealed class ModelStore(AppDb db, TimeProvider time)
     }
 
     /// <summary>Adds the model, or updates the model with the same name.</summary>
-    public Task SaveAsync(StoredModel model, CancellationToken cancellationToken) =>
+    public Task SaveAsync(ModelSettings model, CancellationToken cancellationToken) =>
         WriteAsync(
             context =>
             {
@@ -93,6 +57,9 @@ internal sealed class ModelStore(AppDb db, TimeProvider time)
                         CallsTools = model.CallsTools,
                         InputPerMillion = model.InputPerMillion,
                         OutputPerMillion = model.OutputPerMillion,
+                        CacheReadPerMillion = model.CacheReadPerMillion,
+                        Provider = model.Provider,
+                        WorkspaceId = model.WorkspaceId,
                         HasKey = model.HasKey,
                         HideNames = model.HideNames is true,
                         ShowNames = model.HideNames is false,
@@ -124,14 +91,14 @@ internal sealed class ModelStore(AppDb db, TimeProvider time)
         }
     }
 
-    private Task<IReadOnlyList<StoredModel>> LoadAllAsync(CancellationToken cancellationToken) =>
-        db.ReadAsync<IReadOnlyList<StoredModel>>(
+    private Task<IReadOnlyList<ModelSettings>> LoadAllAsync(CancellationToken cancellationToken) =>
+        db.ReadAsync<IReadOnlyList<ModelSettings>>(
             context =>
                 context.Set<ModelEntity>().OrderBy(e => e.AddedAt).ThenBy(e => e.Name).ToList().ConvertAll(ToModel),
             cancellationToken
         );
 
-    private static StoredModel ToModel(ModelEntity row) =>
+    private static ModelSettings ToModel(ModelEntity row) =>
         new()
         {
             Name = row.Name,
@@ -143,6 +110,9 @@ internal sealed class ModelStore(AppDb db, TimeProvider time)
             CallsTools = row.CallsTools,
             InputPerMillion = row.InputPerMillion,
             OutputPerMillion = row.OutputPerMillion,
+            CacheReadPerMillion = row.CacheReadPerMillion,
+            Provider = row.Provider,
+            WorkspaceId = row.WorkspaceId,
             HasKey = row.HasKey,
             HideNames = row.HideNames || row.ShowNames ? row.HideNames : null,
             AllowBackground = row.AllowBackground,

@@ -1,4 +1,6 @@
 using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Server.LanguageModels.Providers.Presets;
+using Jarvis.Server.LanguageModels.Registry;
 using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.LanguageModels.Spending;
@@ -9,26 +11,35 @@ internal sealed class ConfiguredPrices
     public List<PriceOptions> Prices { get; } = [];
 }
 
-/// <summary>Looks up the configured model prices that apply today.</summary>
+/// <summary>Looks up the model prices that apply today.</summary>
 internal sealed class PriceTable(IOptions<ConfiguredPrices> rows, TimeProvider time)
 {
-    /// <summary>Returns the configured price that is in effect for a model, or null.</summary>
-    /// <param name="model">The model id.</param>
-    /// <param name="cacheReadFactor">Applied to the input price if the row has no cache read price.</param>
-    /// <param name="cacheWriteFactor">Applied to the input price if the row has no cache write price.</param>
-    public Price? Find(string model, decimal cacheReadFactor = 1, decimal cacheWriteFactor = 1)
+    /// <summary>Returns the price in <c>Agent:Prices</c>, or else the entered one, or else the built-in one, or null.</summary>
+    public Price? Find(ModelSettings model, ProviderPreset preset)
     {
         var today = DateOnly.FromDateTime(time.GetUtcNow().UtcDateTime);
         var row = rows
-            .Value.Prices.Where(p => p.Model == model && (p.From ?? DateOnly.MinValue) <= today)
+            .Value.Prices.Where(p => p.Model == model.Model && (p.From ?? DateOnly.MinValue) <= today)
             .MaxBy(p => p.From ?? DateOnly.MinValue);
-        return row is null
-            ? null
-            : new(
-                row.InputPerMillion,
-                row.OutputPerMillion,
-                row.CacheReadPerMillion ?? row.InputPerMillion * cacheReadFactor,
-                row.CacheWritePerMillion ?? row.InputPerMillion * cacheWriteFactor
-            );
+        if (row is not null)
+        {
+            return Create(row.InputPerMillion, row.OutputPerMillion, row.CacheReadPerMillion, row.CacheWritePerMillion);
+        }
+
+        var known = preset.FindModel(model.Model)?.Price;
+        if (model.InputPerMillion is null && model.OutputPerMillion is null)
+        {
+            return known;
+        }
+
+        return Create(
+            model.InputPerMillion ?? known?.Input ?? 0,
+            model.OutputPerMillion ?? known?.Output ?? 0,
+            model.CacheReadPerMillion,
+            null
+        );
+
+        Price Create(decimal input, decimal output, decimal? cacheRead, decimal? cacheWrite) =>
+            new(input, output, cacheRead ?? input * preset.CacheReadFactor, cacheWrite ?? input * preset.CacheWriteFactor);
     }
 }

@@ -61,7 +61,7 @@ internal static class SpendApi
                 state.DailyCap,
                 state.MonthlyCap,
                 state.Remaining,
-                (await providers.GetAllAsync(cancellationToken)).Any(p => p.Models is not [{ Price.IsFree: true }, ..]),
+                (await providers.GetAllAsync(cancellationToken)).Any(p => !p.Card.Price.IsFree),
                 await ledger.GetLinesAsync(first, last, cancellationToken)
             )
         );

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json;
 using Jarvis.Server.Tests.Assistant.Support;
 
@@ -38,7 +39,7 @@ public sealed class ModelSetupTests
         );
 
         llm.Requests.Clear();
-        llm.Add(new LlmReply(new LlmBlock.ToolCall("c1", "inspect", "{}")), Ok, Ok);
+        llm.Add(new LlmReply(new LlmBlock.ToolCall("c1", "inspect", "{}")), Ok, Ok, Ok);
         var saved = (await PostAsync(server, token, "/api/models", request, 200)).GetProperty("models")[0];
         Assert.Equal(
             (32_768, true, "off"),
@@ -48,12 +49,14 @@ public sealed class ModelSetupTests
                 saved.GetProperty("thinking").GetString()
             )
         );
-        Assert.All(llm.Requests, sent =>
+        Assert.Equal([true, true, true, false], llm.Requests.Select(sent => sent.Body["tools"] is not null));
+        Assert.Equal("none", llm.Requests.ElementAt(2).Body["tool_choice"]!.ToString());
+        Assert.All(llm.Requests.Take(3), sent =>
             Assert.Contains("read_more", sent.Body["tools"]!.ToJsonString(), StringComparison.Ordinal)
         );
         Assert.Equal(
             ["system", "user", "assistant", "tool", "assistant", "user"],
-            llm.Requests.Last().Body["messages"]!.AsArray().Select(message => message!["role"]!.ToString())
+            llm.Requests.ElementAt(2).Body["messages"]!.AsArray().Select(message => message!["role"]!.ToString())
         );
 
         // The saved key is used for its own host only.
@@ -113,6 +116,29 @@ public sealed class ModelSetupTests
             warning => Assert.StartsWith("The model did not call a tool", warning, StringComparison.Ordinal),
             warning => Assert.Equal("The provider retires claude-next-9 on 2027-01-22.", warning)
         );
+    }
+
+    [Theory]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    [InlineData("0.000002", "2 0.2 null")]
+    [InlineData("0", "null null 500000")]
+    public async Task A_listed_price_is_saved_but_does_not_make_a_model_free(string perToken, string expected)
+    {
+        await using var llm = await FakeLlm.StartAsync();
+        await using var server = await TestServer.StartAsync();
+        llm.Fallback = _ => Ok;
+        llm.ModelList = $$$"""
+            {"data":[{"id":"big","context_length":1000000,"pricing":{"prompt":"{{{perToken}}}","completion":"{{{perToken}}}","input_cache_read":"0.0000002"}}]}
+            """;
+        var request = new { kind = "openAi", provider = "openrouter", address = $"{llm.Address}v1", model = "big", key = FakeLlm.Key };
+
+        var saved = (await PostAsync(server, (await server.SignInAsync()).Access, "/api/models", request, 200)).GetProperty("models")[0];
+
+        Assert.Equal(("OpenRouter", "128000"), (saved.GetProperty("name").GetString(), GetNumber("contextTokens")));
+        Assert.Equal(expected, $"{GetNumber("inputPerMillion")} {GetNumber("cacheReadPerMillion")} {GetNumber("dailyTokens")}");
+
+        string GetNumber(string name) =>
+            saved.GetProperty(name).Deserialize<double?>()?.ToString(CultureInfo.InvariantCulture) ?? "null";
     }
 
     private static async Task<JsonElement> PostAsync<T>(

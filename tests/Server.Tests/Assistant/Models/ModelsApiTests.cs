@@ -24,7 +24,7 @@ public sealed class ModelsApiTests(SharedServers shared) : IClassFixture<SharedS
         {
             var admin = (await server.SignInAsync()).Access;
             Assert.Equal("built-in", (await AskAsync(server, admin)).GetProperty("provider").GetString());
-            llm.Add(Ok, Ok, new LlmReply(new LlmBlock.Output("Once upon a time.")));
+            llm.Add(Ok, Ok, Ok, new LlmReply(new LlmBlock.Output("Once upon a time.")));
 
             var models = await SendAsync(
                 server,
@@ -95,7 +95,7 @@ public sealed class ModelsApiTests(SharedServers shared) : IClassFixture<SharedS
                 .GetString(),
             StringComparison.Ordinal
         );
-        llm.Add(Ok, Ok, Ok, Ok);
+        llm.Add(Ok, Ok, Ok, Ok, Ok, Ok);
         await SendAsync(server, HttpMethod.Put, "/api/models/Claude", 200, claude with { key = FakeLlm.Key }, admin);
         Assert.Equal(
             "claude-sonnet-5-5",
@@ -120,7 +120,7 @@ public sealed class ModelsApiTests(SharedServers shared) : IClassFixture<SharedS
             model = "qwen2.5",
             key = (string?)FakeLlm.Key,
         };
-        llm.Add(Ok, Ok, new LlmReply(new LlmBlock.Output("Once.")));
+        llm.Add(Ok, Ok, Ok, new LlmReply(new LlmBlock.Output("Once.")));
         List<string> outputs =
         [
             $"{await SendAsync(server, HttpMethod.Post, "/api/models", 200, qwen, admin)}",
@@ -181,7 +181,9 @@ public sealed class ModelsApiTests(SharedServers shared) : IClassFixture<SharedS
 
     [Theory]
     [InlineData("""{"kind":"claude","model":"claude-sonnet-5-5"}""", "Claude needs an API key")]
-    [InlineData("""{"kind":"claude","model":"claude-9","key":"sk-1"}""", "or choose one of claude-sonnet-5-5")]
+    [InlineData("""{"kind":"claude","provider":"ollama","model":"m","key":"sk-1"}""", "must be one of anthropic")]
+    [InlineData("""{"kind":"claude","model":"m","key":"sk-1","workspaceId":"a b"}""", "The workspace ID must")]
+    [InlineData("""{"kind":"openAi","provider":"gemini","address":"http://127.0.0.1:1","model":"m"}""", "Gemini needs an API key")]
     [InlineData("""{"kind":"claude","model":"claude-sonnet-5-5","key":"two words"}""", "a single line without spaces")]
     [InlineData("""{"kind":"openAi","model":"m","address":"http://127.0.0.1:1/v1"}""", "Enter a name")]
     [InlineData(
@@ -256,7 +258,7 @@ public sealed class ModelsApiTests(SharedServers shared) : IClassFixture<SharedS
         using var data = new TestFolder();
         await using var server = await StartAsync(llm, data);
         var admin = (await server.SignInAsync()).Access;
-        llm.Add(Ok, Ok);
+        llm.Add(Ok, Ok, Ok);
         await SendAsync(
             server,
             HttpMethod.Post,

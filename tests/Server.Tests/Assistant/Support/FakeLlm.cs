@@ -4,6 +4,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Threading.Channels;
+using Jarvis.Server.LanguageModels.Providers.Presets;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -85,8 +86,7 @@ internal sealed record LlmRequest(string Path, string Text, JsonObject Body, Dat
 }
 
 /// <summary>
-/// A scripted fake of the Anthropic Messages API and the OpenAI chat API on loopback. It validates requests as strictly
-/// as the real APIs.
+/// A scripted fake of the APIs of Anthropic, OpenAI and Gemini on loopback. It validates requests as strictly as the real APIs.
 /// </summary>
 internal sealed class FakeLlm : IAsyncDisposable
 {
@@ -113,8 +113,12 @@ internal sealed class FakeLlm : IAsyncDisposable
         builder.WebHost.UseUrls("http://127.0.0.1:0");
         builder.WebHost.ConfigureKestrel(o => o.Limits.MaxRequestBodySize = null);
         _app = builder.Build();
-        _app.MapPost("/v1/messages", c => HandleAsync(c, anthropic: true));
-        _app.MapPost("/v1/chat/completions", c => HandleAsync(c, anthropic: false));
+        _app.MapPost("/v1/messages", c => HandleAsync(c, ModelApi.Messages));
+        _app.MapPost("/v1/chat/completions", c => HandleAsync(c, ModelApi.ChatCompletions));
+        _app.MapPost("/v1/responses", c => HandleAsync(c, ModelApi.Responses));
+        _app.MapPost("/v1beta/models/{model}:streamGenerateContent", c => HandleAsync(c, ModelApi.Gemini));
+        _app.MapGet("/v1beta/models", c => ListAsync(c, ModelList));
+        _app.MapPost("/api/show", c => ListAsync(c, ModelDetails));
         _app.MapGet("/v1/models", c => ListAsync(c, ModelList));
         _app.MapGet("/api/ps", c => ListAsync(c, LoadedModels));
     }
@@ -130,6 +134,12 @@ internal sealed class FakeLlm : IAsyncDisposable
 
     /// <summary>The body of Ollama's <c>GET /api/ps</c>; 404 while null.</summary>
     public string? LoadedModels { get; set; }
+
+    /// <summary>The body of Ollama's <c>POST /api/show</c>; 404 while null.</summary>
+    public string? ModelDetails { get; set; }
+
+    /// <summary>If set, the key can reach several Anthropic workspaces, and requests must name this one.</summary>
+    public string? Workspace { get; set; }
 
     /// <summary>Every chat request, including rejected ones.</summary>
     public ConcurrentQueue<LlmRequest> Requests { get; } = new();
@@ -181,7 +191,7 @@ internal sealed class FakeLlm : IAsyncDisposable
         }
     }
 
-    private async Task HandleAsync(HttpContext context, bool anthropic)
+    private async Task HandleAsync(HttpContext context, ModelApi api)
     {
         var (text, length) = await ReadAsync(context.Request);
         if (length > MaxRequestBytes)
@@ -207,7 +217,12 @@ internal sealed class FakeLlm : IAsyncDisposable
         };
         Requests.Enqueue(request);
         _arrived.Writer.TryWrite(request);
-        if (context.Request.Headers.Authorization != $"Bearer {Key}" && context.Request.Headers["x-api-key"] != Key)
+        if (api is ModelApi.Gemini && !HasKey(context.Request))
+        {
+            context.Response.StatusCode = 400;
+            await context.Response.WriteAsync(FakeGeminiApi.InvalidKey);
+        }
+        else if (!HasKey(context.Request))
         {
             await RefuseAsync(
                 context,
@@ -216,14 +231,7 @@ internal sealed class FakeLlm : IAsyncDisposable
                 $"invalid x-api-key {context.Request.Headers.Authorization}"
             );
         }
-        else if (
-            (
-                anthropic
-                    ? _rules.ValidateAnthropic(body, context.Request.Headers)
-                    : LlmRequestValidator.ValidateOpenAi(body)
-            ) is
-            { } error
-        )
+        else if (Validate(api, request, context.Request.Headers) is { } error)
         {
             await RefuseAsync(context, 400, "invalid_request_error", error);
         }
@@ -252,10 +260,30 @@ internal sealed class FakeLlm : IAsyncDisposable
         }
         else
         {
-            _rules.RecordReply(reply, body);
-            await StreamAsync(context, LlmStreamEncoder.Encode(reply, anthropic, $"{body["model"]}"), reply);
+            if (body["messages"] is not null)
+            {
+                _rules.RecordReply(reply, body);
+            }
+
+            await StreamAsync(context, LlmStreamEncoder.Encode(reply, api, $"{body["model"]}"), reply);
         }
     }
+
+    private string? Validate(ModelApi api, LlmRequest request, IHeaderDictionary headers) =>
+        api switch
+        {
+            ModelApi.Messages when headers["anthropic-workspace-id"].FirstOrDefault() != Workspace =>
+                "anthropic-workspace-id is required for this key.",
+            ModelApi.Messages => _rules.ValidateAnthropic(request.Body, headers),
+            ModelApi.Responses => FakeResponsesApi.Validate(request.Body),
+            ModelApi.Gemini => FakeGeminiApi.Validate(request),
+            _ => LlmRequestValidator.ValidateOpenAi(request.Body),
+        };
+
+    private static bool HasKey(HttpRequest request) =>
+        request.Path.StartsWithSegments("/v1beta", StringComparison.Ordinal)
+            ? request.Headers["x-goog-api-key"] == Key
+            : request.Headers.Authorization == $"Bearer {Key}" || request.Headers["x-api-key"] == Key;
 
     private static Task ListAsync(HttpContext context, string? body)
     {
@@ -264,7 +292,7 @@ internal sealed class FakeLlm : IAsyncDisposable
             return RefuseAsync(context, 404, "not_found_error", "Not found");
         }
 
-        if (context.Request.Headers.Authorization != $"Bearer {Key}")
+        if (!HasKey(context.Request))
         {
             return RefuseAsync(context, 401, "authentication_error", "invalid key");
         }

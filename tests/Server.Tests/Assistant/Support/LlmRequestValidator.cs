@@ -161,6 +161,18 @@ internal sealed partial class LlmRequestValidator
             return "you must provide a model parameter";
         }
 
+        if (FakeResponsesApi.AlwaysReasons(Text(body["model"])!) && body["tools"] is not null)
+        {
+            return Text(body["reasoning_effort"]) is "none"
+                ? "'none' is not supported with this model."
+                : "Function tools need reasoning_effort 'none' here. Use /v1/responses.";
+        }
+
+        if (Text(body["model"]) is "deepseek-flash" && Text(body["reasoning_effort"]) is "none")
+        {
+            return "reasoning_effort: unknown variant `none`";
+        }
+
         if (Number(body["max_tokens"] ?? body["max_completion_tokens"]) is not > 0)
         {
             return "max_tokens is missing";

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using Jarvis.Server.LanguageModels.Providers.Presets;
 
 namespace Jarvis.Server.Tests.Assistant.Support;
 
@@ -9,9 +10,19 @@ internal static class LlmStreamEncoder
     private const int ChunkLength = 7;
 
     public static byte[] Encode(LlmReply reply, bool anthropic, string model) =>
-        Encoding.UTF8.GetBytes(
-            reply.RawStream ?? string.Concat(anthropic ? Anthropic(reply, model) : OpenAi(reply, model))
-        );
+        Encode(reply, anthropic ? ModelApi.Messages : ModelApi.ChatCompletions, model);
+
+    public static byte[] Encode(LlmReply reply, ModelApi api, string model)
+    {
+        var events = api switch
+        {
+            ModelApi.Messages => Anthropic(reply, model),
+            ModelApi.Responses => FakeResponsesApi.Encode(reply).Select(Event),
+            ModelApi.Gemini => FakeGeminiApi.Encode(reply).Select(chunk => $"data: {chunk.ToJsonString()}\r\n\r\n"),
+            _ => OpenAi(reply, model),
+        };
+        return Encoding.UTF8.GetBytes(reply.RawStream ?? string.Concat(events));
+    }
 
     private static IEnumerable<string> Anthropic(LlmReply reply, string model)
     {

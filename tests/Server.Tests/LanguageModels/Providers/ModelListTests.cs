@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Server.LanguageModels.Providers.Presets;
 using Jarvis.Server.LanguageModels.Registry;
 using Jarvis.Server.LanguageModels.Spending;
 using Jarvis.Server.Tests.Assistant.Support;
@@ -18,11 +19,12 @@ public sealed class ModelListTests
         var sdkModels = Enum.GetValues<Anthropic.Models.Messages.Model>()
             .Select(model => JsonSerializer.SerializeToElement(model).GetString());
 
-        Assert.Equal(new ClaudeOptions().Model, ClaudeModels.Current.First().Id);
-        Assert.Contains(ClaudeModels.Default, sdkModels);
+        Assert.Equal(new ClaudeOptions().Model, ProviderPreset.Anthropic.CurrentModels.First().Id);
+        Assert.Contains(new ClaudeOptions().Model, sdkModels);
     }
 
     [Theory]
+    [InlineData("claude-sonnet-5-5", 10_000, 10_000, 1_000)]
     [InlineData("claude-opus-5-5", 10_000, 10_000, 2_000)]
     [InlineData("claude-haiku-5-5", 100_000, 0, 10_000)]
     [InlineData("claude-haiku-5-5", 200_000, 0, 100_000)]
@@ -31,7 +33,7 @@ public sealed class ModelListTests
         int input,
         int cached,
         long micros
-    ) => Assert.Equal(micros, ClaudeModels.Find(model)!.Price.GetCostMicros(new(input, cached, 0, 0)));
+    ) => Assert.Equal(micros, ProviderPreset.Anthropic.FindModel(model)!.Price.GetCostMicros(new(input, cached, 0, 0)));
 
     [Fact]
     public async Task Context_sizes_and_prices_are_read_from_each_kind_of_server()
@@ -44,6 +46,7 @@ public sealed class ModelListTests
               {"id":"routed","context_length":128000,"pricing":{"prompt":"0.0000025","completion":"-1"}},
               {"id":"qwen2.5:latest"},
               {"id":"two words"},
+              {"id":"old","shutdown_date":"2027-03-01"},
               {"id":"plain","meta":{"n_ctx_train":262144}}]}
             """;
         rig.Llm.LoadedModels = """{"models":[{"name":"qwen2.5:latest","context_length":4096}]}""";
@@ -56,6 +59,7 @@ public sealed class ModelListTests
                 new AvailableModel("vllm", 32_768, null, null, null),
                 new AvailableModel("routed", 128_000, 2.5m, null, null),
                 new AvailableModel("qwen2.5:latest", 4_096, null, null, null),
+                new AvailableModel("old", null, null, null, new(2027, 3, 1, 0, 0, 0, TimeSpan.Zero)),
                 new AvailableModel("plain", null, null, null, null),
             ],
             models
@@ -84,17 +88,13 @@ public sealed class ModelListTests
     {
         await using var rig = await ProviderRig.StartAsync();
 
-        using var claudeProvider = new ClaudeProvider(
-            new() { Model = "claude-sonnet-4-5" },
-            new("", "KEY", _ => FakeLlm.Key),
-            rig.Services.GetRequiredService<PriceTable>(),
-            new(),
-            rig.Services.GetRequiredService<IHttpMessageHandlerFactory>(),
-            rig.Time
+        using var claudeProvider = rig.Services.GetRequiredService<ModelProviderFactory>()(
+            new ClaudeOptions { Model = "claude-sonnet-4-5" }.ToSettings(),
+            new("", "KEY", _ => FakeLlm.Key)
         );
 
         Assert.StartsWith(
-            "Anthropic has retired claude-sonnet-4-5. Choose one of claude-sonnet-5-5",
+            "The provider has retired claude-sonnet-4-5. Choose one of claude-sonnet-5-5",
             claudeProvider.UnavailableReason,
             StringComparison.Ordinal
         );

@@ -110,6 +110,61 @@ public sealed class ServerDialectTests
         Assert.Contains($"within {seconds} s", failure.Message, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("""{"parameters":"top_k     20\ntemperature     0.6\ntop_p     0.95"}""", "0.6 0.95")]
+    [InlineData("{}", "0.8 0.9")]
+    public async Task Ollama_gets_the_sampling_of_the_model_and_no_tools_that_it_must_not_call(string details, string sampling)
+    {
+        await using var rig = await ProviderRig.StartAsync();
+        rig.Llm.LoadedModels = Loaded;
+        rig.Llm.ModelDetails = details;
+        rig.Llm.Add(Hello);
+        var options = ProviderRig.CreateToolOptions();
+        options.ToolMode = ChatToolMode.None;
+
+        await rig.AskAsync("Qwen", options: options);
+
+        var body = rig.Llm.Requests.Single().Body;
+        Assert.Equal(sampling, $"{body["temperature"]} {body["top_p"]}");
+        Assert.Null(body["tools"]);
+    }
+
+    [Theory]
+    [InlineData(0, "notice\n\nrestart 101\n\n# Current state")]
+    [InlineData(1, "restart 101\n\n# Current state")]
+    public async Task The_texts_of_a_question_are_sent_as_one_string(int skipped, string expected)
+    {
+        await using var rig = await ProviderRig.StartAsync();
+        rig.Llm.Add(Hello);
+        ChatMessage[] messages =
+        [
+            new(ChatRole.User, "notice"),
+            new(ChatRole.User, [new TextContent("restart 101"), new TextContent("# Current state")]),
+        ];
+
+        await (await rig.GetClientAsync("Qwen")).GetResponseAsync(messages.Skip(skipped), null, Token);
+
+        Assert.Equal(expected, (string?)Assert.Single(rig.Llm.Requests.Single().Body["messages"]!.AsArray())!["content"]);
+    }
+
+    [Theory]
+    [InlineData("\"total_tokens\":105", 0, 0, 96)]
+    [InlineData("\"prompt_cache_hit_tokens\":8", 8, 0, 3)]
+    [InlineData("\"prompt_tokens_details\":{\"cached_tokens\":2,\"cache_write_tokens\":5}", 2, 5, 3)]
+    public async Task Thinking_and_cached_tokens_are_counted(string field, int read, int written, int output)
+    {
+        await using var rig = await ProviderRig.StartAsync();
+        var chunk = $$"""{"choices":[{"delta":{"content":"Hi."},"finish_reason":"stop"}],"usage":{"prompt_tokens":9,"completion_tokens":3,{{field}} } }""";
+        rig.Llm.Add(new LlmReply { RawStream = $"data: {chunk}\n\n" });
+
+        var usage = (await rig.AskAsync("Qwen")).Usage!;
+
+        Assert.Equal(
+            (read, written, output),
+            (usage.CachedInputTokenCount, usage.AdditionalCounts!["cache_write_tokens"], usage.OutputTokenCount)
+        );
+    }
+
     /// <summary>Streams a tool call, stores it, and returns the assistant message of the request that carries its result.</summary>
     private static async Task<JsonNode> ReplayAsync(ProviderRig rig, string events)
     {

@@ -94,6 +94,26 @@ public sealed class ThinkingTests
         Assert.Equal([null, "none"], rig.Llm.Requests.Select(request => request.Body["reasoning_effort"]?.ToString()));
     }
 
+    [Fact]
+    public async Task A_rejection_that_names_no_parameter_also_leads_to_the_next_one()
+    {
+        await using var rig = await ProviderRig.StartAsync();
+        rig.Llm.Fallback = request =>
+            request.Body["reasoning_effort"]?.ToString() is "low"
+                ? Hello
+                : new() { Status = 400, ErrorMessage = "Request contains an invalid argument." };
+
+        Assert.Equal("Hello.", (await rig.AskAsync("Qwen", options: Background)).Text);
+    }
+
+    [Fact]
+    public async Task If_no_parameter_helps_the_error_is_that_of_the_plain_request()
+    {
+        await using var rig = await ProviderRig.StartAsync(("Agent:OpenAiCompatible:0:Model", "gpt-6.1-sol"));
+
+        Assert.Contains("Use /v1/responses", (await rig.AskExpectingFailureAsync("Qwen")).Message, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("<think>Is 1 < 2?</think>Yes.", "Is 1 < 2?", "Yes.")]
     [InlineData("\n<think></think>Yes.", "", "Yes.")]

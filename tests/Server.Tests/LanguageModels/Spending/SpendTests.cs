@@ -221,17 +221,11 @@ public sealed class SpendTests
     [InlineData("claude-haiku-4-5-20251001", true)]
     [InlineData("claude-next-9", false)]
     [InlineData("claude-haiku-4-55", false)]
-    public async Task A_model_without_a_price_is_skipped(string model, bool known)
+    public async Task A_model_without_a_price_gets_a_token_cap(string model, bool known)
     {
         await using var rig = await ProviderRig.StartAsync(("Agent:Claude:Model", model));
-        var skipped = (await rig.GetEntryAsync("Claude")).SkipReason;
-        Assert.Equal(
-            known
-                ? null
-                : $"Claude was skipped: the price of {model} is not known. "
-                    + $"Set it in Agent:Prices, or set a token cap in Agent:Claude:DailyTokens.",
-            skipped
-        );
+        var card = (await rig.GetEntryAsync("Claude")).Card!;
+        Assert.Equal((known, false, known ? null : 500_000), (card.Price.IsKnown, card.Price.IsFree, card.DailyTokens));
     }
 
     [Fact]

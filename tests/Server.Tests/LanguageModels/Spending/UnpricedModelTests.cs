@@ -15,12 +15,17 @@ public sealed class UnpricedModelTests
         var hosted = await AddAsync("Hosted", "https://api.models.example/v1", "a-key-for-tests");
         var keyless = await AddAsync("Keyless", "https://ollama.home.example/v1", null);
         var local = await AddAsync("Local", "http://127.0.0.1:9/v1", "a-key-for-tests");
+        var declaredFree = await AddAsync("Declared", "https://ollama.home.example/v1", null, 0);
+        var billable = await AddAsync("Billable", "https://api.models.example/v1", "a-key-for-tests", 0);
 
         Assert.Equal((500_000, null), Describe(hosted));
-        Assert.Equal((null, 0m), Describe(keyless));
+        Assert.Equal(128_000, (int?)hosted["contextTokens"]);
+        Assert.Equal((500_000, null), Describe(keyless));
+        Assert.Equal((500_000, null), Describe(billable));
+        Assert.Equal((null, 0m), Describe(declaredFree));
         Assert.Equal((null, 0m), Describe(local));
 
-        async Task<JsonNode> AddAsync(string name, string address, string? key)
+        async Task<JsonNode> AddAsync(string name, string address, string? key, decimal? price = null)
         {
             var request = new
             {
@@ -29,6 +34,8 @@ public sealed class UnpricedModelTests
                 address,
                 key,
                 model = "large",
+                inputPerMillion = price,
+                outputPerMillion = price,
                 skipTest = true,
             };
             var models = (await admin.PostAsync("/api/models", request))["models"]!.AsArray();

@@ -10,6 +10,7 @@ public sealed class IdleServerTests
         "Anthropic",
         "Cronos",
         "DnsClient",
+        "Google.GenAI",
         "Jarvis.Simulator",
         "Lib.Net.Http.WebPush",
         "MailKit",

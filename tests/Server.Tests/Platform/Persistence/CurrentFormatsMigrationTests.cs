@@ -73,6 +73,23 @@ public sealed class CurrentFormatsMigrationTests : IDisposable
             )
         );
 
+    [Theory]
+    [InlineData("https://api.openai.com/v1", 8_192, "128000 8192")]
+    [InlineData("https://api.deepseek.com/", 8_192, "128000 8192")]
+    [InlineData("https://api.openai.com/v1", 16_000, "16000 2048")]
+    [InlineData("http://localhost:11434/v1", 8_192, "8192 2048")]
+    public void A_hosted_model_loses_the_default_sizes_of_a_local_one(string address, int context, string sizes) =>
+        Assert.Equal(
+            sizes,
+            Upgrade(
+                $"""
+                INSERT INTO models (name, kind, address, model, context_tokens, output_tokens, calls_tools, has_key, hide_names, added_at)
+                VALUES ('a', 'OpenAi', '{address}', 'm', {context}, 2048, 1, 1, 0, 0)
+                """,
+                "SELECT context_tokens || ' ' || output_tokens FROM models"
+            )
+        );
+
     private string Upgrade(string insert, string query)
     {
         var time = new FakeTimeProvider();

@@ -7,6 +7,7 @@ import ModelSettings from './ModelSettings.tsx'
 const qwen = {
   name: 'Qwen',
   kind: 'openAi',
+  provider: 'other',
   configured: true,
   address: 'http://127.0.0.1:1/v1',
   model: 'qwen2.5',
@@ -26,14 +27,31 @@ const claude = {
   ...qwen,
   name: 'Claude',
   kind: 'claude',
+  provider: 'anthropic',
   configured: false,
   model: 'claude-sonnet-5-5',
   hasKey: true,
 }
+const unreported = { contextTokens: null, inputPerMillion: null, outputPerMillion: null, retiresAt: null }
+const hostedProvider = (id: string, name: string, models: unknown[]) => ({
+  id,
+  label: name,
+  name,
+  kind: id === 'anthropic' ? 'claude' : 'openAi',
+  address: `https://${id}.example/v1`,
+  keyPage: `https://${id}.example/keys`,
+  models,
+})
+const priced = (id: string) => ({ ...unreported, id, inputPerMillion: 2, outputPerMillion: 10 })
 const view = (...models: unknown[]) => ({
   models,
   caps: { dailyUsd: 2, monthlyUsd: 30, dailyFixed: true, monthlyFixed: false },
-  known: [{ id: 'claude-sonnet-5-5', inputPerMillion: 2, outputPerMillion: 10 }],
+  providers: [
+    hostedProvider('anthropic', 'Claude', [priced('claude-sonnet-5-5')]),
+    hostedProvider('openai', 'OpenAI', [priced('gpt-a'), priced('gpt-b')]),
+    hostedProvider('openrouter', 'OpenRouter', []),
+    { id: 'other', label: 'Other', kind: 'openAi', name: null, address: null, keyPage: null, models: [] },
+  ],
 })
 const clickButton = (name: string | RegExp) => fireEvent.click(screen.getByRole('button', { name }))
 const fill = (label: string | RegExp, value: string) =>
@@ -101,7 +119,7 @@ it('reports a rejected key and saves the model only after confirmation', async (
     ],
   })
   renderWithProviders(<ModelSettings />)
-  fireEvent.click(await screen.findByRole('button', { name: 'Add Claude' }))
+  fireEvent.click(await screen.findByRole('button', { name: 'Add model…' }))
   fill('API key', ' sk-ant-1 ')
   clickButton('Add model')
   expect((await screen.findByRole('alert')).textContent).toContain('refused the key')
@@ -110,7 +128,7 @@ it('reports a rejected key and saves the model only after confirmation', async (
   clickButton('Add model')
   expect(await screen.findByRole('button', { name: 'Edit Claude' })).toBeTruthy()
   const sent = requests.filter(({ method }) => method === 'POST').map(({ body }) => body)
-  const model = { kind: 'claude', model: 'claude-sonnet-5-5', key: 'sk-ant-1' }
+  const model = { kind: 'claude', provider: 'anthropic', model: 'claude-sonnet-5-5', key: 'sk-ant-1' }
   expect(sent).toEqual([model, { ...model, skipTest: true }])
 })
 
@@ -120,51 +138,76 @@ it('sends the context window and prices of an OpenAI-compatible model', async ()
     'POST /api/models': { status: 200, body: view(qwen) },
   })
   renderWithProviders(<ModelSettings />)
-  fireEvent.click(await screen.findByRole('button', { name: 'Add OpenAI-compatible model' }))
+  fireEvent.click(await screen.findByRole('button', { name: 'Add model…' }))
+  fill('Provider', 'other')
   fill('Name', 'Hosted')
   fill('Address', 'https://llm.example/v1')
-  fill('Model', 'big')
+  fill('Model ID', 'big')
   fill('Context window (tokens)', '32768')
-  fireEvent.click(screen.getByRole('checkbox', { name: /Free to use/ }))
   fill('Input price (USD per million tokens)', '0.5')
   fill('Output price (USD per million tokens)', '1.5')
   clickButton('Add model')
   await vi.waitFor(() => expect(screen.queryByLabelText('Address')).toBeNull())
   expect(requests.find(({ method }) => method === 'POST')?.body).toEqual({
     kind: 'openAi',
+    provider: 'other',
     name: 'Hosted',
     address: 'https://llm.example/v1',
     model: 'big',
-    callsTools: true,
     contextTokens: 32_768,
-    maxOutputTokens: 4_096,
     inputPerMillion: 0.5,
     outputPerMillion: 1.5,
   })
 })
 
-const unreported = { contextTokens: null, inputPerMillion: null, outputPerMillion: null, retiresAt: null }
-
-it('choosing a listed model fills in its context and prices', async () => {
-  const big = { ...unreported, id: 'big', contextTokens: 65_536, inputPerMillion: 1, outputPerMillion: 4 }
+it('a hosted provider needs only a key and a model, and gets no key of another provider', async () => {
+  const first = { ...qwen, name: 'OpenAI', provider: 'openai' }
   const requests = mockFetch({
-    'GET /api/models': { status: 200, body: view() },
-    'POST /api/models/available': { status: 200, body: { models: [big] } },
-    'POST /api/models': { status: 200, body: view(qwen) },
+    'GET /api/models': { status: 200, body: view(first) },
+    'POST /api/models': { status: 200, body: view(first) },
   })
   renderWithProviders(<ModelSettings />)
-  fireEvent.click(await screen.findByRole('button', { name: 'Add OpenAI-compatible model' }))
-  fill('Name', 'Hosted')
-  fill('Address', 'https://llm.example/v1')
-  clickButton('List models')
-  fireEvent.change(await screen.findByLabelText('Available models'), { target: { value: 'big' } })
-  fireEvent.click(screen.getByRole('checkbox', { name: /Allow thinking/ }))
+  fireEvent.click(await screen.findByRole('button', { name: 'Add model…' }))
+  fill('API key', 'sk-ant-1')
+  fill('Provider', 'openai')
+  expect(screen.getByLabelText<HTMLInputElement>('API key').value).toBe('')
+  fill('API key', 'sk-1')
+  fill('Model', 'gpt-b')
   clickButton('Add model')
-  await vi.waitFor(() => expect(screen.queryByLabelText('Address')).toBeNull())
-  expect(requests.filter(({ method }) => method === 'POST').map(({ body }) => body)).toMatchObject([
-    { kind: 'openAi', address: 'https://llm.example/v1' },
-    { model: 'big', contextTokens: 65_536, inputPerMillion: 1, outputPerMillion: 4, thinking: 'off' },
-  ])
+  await vi.waitFor(() => expect(screen.queryByLabelText('API key')).toBeNull())
+  expect(requests.find(({ method }) => method === 'POST')?.body).toEqual({
+    kind: 'openAi',
+    provider: 'openai',
+    name: 'OpenAI 2',
+    address: 'https://openai.example/v1',
+    key: 'sk-1',
+    model: 'gpt-b',
+  })
+})
+
+it('another listed model does not keep the prices and sizes of the previous one', async () => {
+  const saved = { ...qwen, provider: 'openrouter', configured: false, hasKey: true, hasCustomPrice: true }
+  const requests = mockFetch({
+    'GET /api/models': { status: 200, body: view({ ...saved, inputPerMillion: 1, outputPerMillion: 4 }) },
+    'POST /api/models/available': { status: 200, body: { models: [priced('big')] } },
+    'PUT /api/models/Qwen': { status: 200, body: view(saved) },
+  })
+  renderWithProviders(<ModelSettings />)
+  fireEvent.click(await screen.findByRole('button', { name: 'Edit Qwen' }))
+  expect(screen.getByLabelText<HTMLInputElement>('Input price (USD per million tokens)').value).toBe('1')
+  clickButton('List models')
+  fireEvent.change(await screen.findByLabelText('Model'), { target: { value: 'big' } })
+  fireEvent.click(screen.getByLabelText(/^Allow thinking/))
+  clickButton('Save')
+  await vi.waitFor(() => expect(screen.queryByLabelText('API key')).toBeNull())
+  expect(requests.find(({ method }) => method === 'PUT')?.body).toEqual({
+    kind: 'openAi',
+    provider: 'openrouter',
+    name: 'Qwen',
+    address: qwen.address,
+    model: 'big',
+    thinking: 'off',
+  })
 })
 
 it('a Claude model without a known price is saved with a token cap instead', async () => {
@@ -174,17 +217,20 @@ it('a Claude model without a known price is saved with a token cap instead', asy
     'POST /api/models': { status: 200, body: view(claude) },
   })
   renderWithProviders(<ModelSettings />)
-  fireEvent.click(await screen.findByRole('button', { name: 'Add Claude' }))
+  fireEvent.click(await screen.findByRole('button', { name: 'Add model…' }))
   fill('API key', 'sk-ant-1')
   clickButton('List models')
   await screen.findByRole('option', { name: 'claude-9' })
   fill('Model', 'claude-9')
-  expect(screen.getByLabelText<HTMLInputElement>('Input price (USD per million tokens)').required).toBe(true)
+  expect(screen.getByText(/a daily token cap limits this model/)).toBeTruthy()
+  fill('Workspace ID', 'wrkspc_1')
   fill('Daily token cap', '500000')
   clickButton('Add model')
   await vi.waitFor(() => expect(screen.queryByLabelText('API key')).toBeNull())
   expect(requests.filter(({ method }) => method === 'POST')[1]?.body).toEqual({
     kind: 'claude',
+    provider: 'anthropic',
+    workspaceId: 'wrkspc_1',
     model: 'claude-9',
     key: 'sk-ant-1',
     dailyTokens: 500_000,

@@ -4,7 +4,7 @@ import { RemoveDialog } from '../../components/overlays/RemoveDialog.tsx'
 import { TitledDialog } from '../../components/overlays/TitledDialog.tsx'
 import { QueryBoundary } from '../../components/status/QueryBoundary.tsx'
 import { StatusIcon } from '../../components/status/StatusIcon.tsx'
-import type { ModelKind, ModelView } from '../../contract/rest.gen.ts'
+import type { ModelView } from '../../contract/rest.gen.ts'
 import { useDraft } from '../auth/useDraft.ts'
 import { deleteModel, getModels } from './api.ts'
 import { ModelForm } from './ModelForm.tsx'
@@ -12,10 +12,8 @@ import { ModelRow } from './ModelRow.tsx'
 import { SpendingCapsForm } from './SpendingCapsForm.tsx'
 
 type ModelDialog =
-  | { readonly action: 'add'; readonly kind: ModelKind }
+  | { readonly action: 'add' }
   | { readonly action: 'edit' | 'remove'; readonly model: ModelView }
-
-const addLabels = { claude: 'Add Claude', openAi: 'Add OpenAI-compatible model' } as const
 
 export default function ModelSettings() {
   const query = useQuery({ queryKey: ['models'], queryFn: getModels })
@@ -28,12 +26,12 @@ export default function ModelSettings() {
   }
   return (
     <QueryBoundary subject="models" query={query}>
-      {({ models, caps, known }) => (
+      {(view) => (
         <>
           <Panel title="Language models">
             <p className="dim">The assistant tries the strongest model first.</p>
             <ul className="rows" aria-label="Models">
-              {models.map((model) => (
+              {view.models.map((model) => (
                 <ModelRow
                   key={model.name}
                   model={model}
@@ -54,37 +52,23 @@ export default function ModelSettings() {
               </li>
             </ul>
             <div className="inline">
-              {models.every(({ kind }) => kind !== 'claude') && (
-                <button
-                  type="button"
-                  className="btn btn-strong"
-                  onClick={() => setDialog({ action: 'add', kind: 'claude' })}
-                >
-                  {addLabels.claude}
-                </button>
-              )}
-              <button
-                type="button"
-                className="btn"
-                onClick={() => setDialog({ action: 'add', kind: 'openAi' })}
-              >
-                {addLabels.openAi}
+              <button type="button" className="btn btn-strong" onClick={() => setDialog({ action: 'add' })}>
+                Add model…
               </button>
             </div>
           </Panel>
           <Panel title="Spending caps" link={{ label: 'View spending', to: '/spend' }}>
-            <SpendingCapsForm key={`${caps.dailyUsd} ${caps.monthlyUsd}`} caps={caps} onDone={refresh} />
+            <SpendingCapsForm key={`${view.caps.dailyUsd} ${view.caps.monthlyUsd}`} caps={view.caps} onDone={refresh} />
           </Panel>
           {dialog?.action === 'add' && (
-            <TitledDialog title={addLabels[dialog.kind]} onClose={close}>
-              <ModelForm kind={dialog.kind} known={known} onDone={closeAndRefresh} onCancel={close} />
+            <TitledDialog title="Add model" onClose={close}>
+              <ModelForm view={view} onDone={closeAndRefresh} onCancel={close} />
             </TitledDialog>
           )}
           {dialog?.action === 'edit' && (
             <TitledDialog title={`Edit ${dialog.model.name}`} onClose={close}>
               <ModelForm
-                kind={dialog.model.kind}
-                known={known}
+                view={view}
                 existing={dialog.model}
                 onDone={closeAndRefresh}
                 onCancel={close}

@@ -7,19 +7,19 @@ import type {
 } from '../../contract/rest.gen.ts'
 import { api } from '../../lib/api/request.ts'
 
-/** Covers the server's default timeouts for loading a model and for three test requests. */
-const TEST_TIMEOUT_MS = 660_000
+/** Covers the server's default timeouts for loading a model and for four test requests. */
+const TEST_TIMEOUT_MS = 800_000
 const LIST_TIMEOUT_MS = 20_000
 
 type Optional<T> = { readonly [K in keyof T]?: NonNullable<T[K]> }
 
 export type ModelDraft = Optional<ModelRequest> & Pick<ModelRequest, 'kind' | 'model'>
 
+export type ModelConnection = Pick<ModelDraft, 'kind' | 'provider' | 'name' | 'address' | 'key' | 'workspaceId'>
+
 export const getModels = (): Promise<ModelsView> => api.get('/api/models')
 
-export const getAvailableModels = (
-  provider: Pick<ModelDraft, 'kind' | 'name' | 'address' | 'key'>,
-): Promise<AvailableModels> =>
+export const getAvailableModels = (provider: ModelConnection): Promise<AvailableModels> =>
   api.post('/api/models/available', { body: provider, timeoutMs: LIST_TIMEOUT_MS })
 
 export const addModel = (model: ModelDraft): Promise<ModelsView> =>

@@ -1,27 +1,38 @@
-import type { AvailableModel, ModelKind, ModelView } from '../../contract/rest.gen.ts'
-import type { ModelDraft } from './api.ts'
+import type { ModelView, ProviderPresetView } from '../../contract/rest.gen.ts'
+import type { ModelConnection, ModelDraft } from './api.ts'
 
 export type NameHiding = 'outside' | 'always' | 'never'
 
-/** The model form's raw input values. */
-export interface ModelFormValues {
-  readonly kind: ModelKind
+const NUMBER_FIELDS = [
+  'contextTokens',
+  'maxOutputTokens',
+  'dailyTokens',
+  'inputPerMillion',
+  'outputPerMillion',
+  'cacheReadPerMillion',
+] as const
+
+export type NumberField = (typeof NUMBER_FIELDS)[number]
+
+/** The model form's raw input values. The server supplies a number that is left empty. */
+export interface ModelFormValues extends Readonly<Record<NumberField, string>> {
+  readonly provider: ProviderPresetView
   readonly name: string
   readonly address: string
   readonly model: string
   readonly key: string
-  readonly context: string
+  readonly workspaceId: string
   readonly tools: boolean
   readonly hide: NameHiding
   readonly background: boolean
   readonly thinks: boolean
-  readonly outputLimit: string
-  readonly dailyTokens: string
-  readonly free: boolean
-  readonly input: string
-  readonly output: string
   /** Saves the model even if its test fails. */
   readonly skipTest: boolean
+}
+
+export interface ModelFieldsProps {
+  readonly draft: ModelFormValues
+  readonly update: (change: Partial<ModelFormValues>) => void
 }
 
 const toInput = (value: number | null | undefined) => (value == null ? '' : String(value))
@@ -33,67 +44,61 @@ function getNameHiding(existing: ModelView | null): NameHiding {
   return existing.hideNames ? 'always' : 'never'
 }
 
+function getUnusedName(name: string | null, models: readonly ModelView[]) {
+  let candidate = name ?? ''
+  for (let number = 2; models.some((model) => model.name === candidate); number++) {
+    candidate = `${name} ${number}`
+  }
+  return candidate
+}
+
 export const createModelFormValues = (
-  kind: ModelKind,
+  provider: ProviderPresetView,
   existing: ModelView | null,
-  defaultModel: string,
+  models: readonly ModelView[],
 ): ModelFormValues => ({
-  kind,
-  name: existing?.name ?? '',
-  address: existing?.address ?? '',
-  model: existing?.model ?? (kind === 'claude' ? defaultModel : ''),
+  provider,
+  name: existing?.name ?? getUnusedName(provider.name, models),
+  address: existing?.address ?? provider.address ?? '',
+  model: existing?.model ?? provider.models[0]?.id ?? '',
   key: '',
-  context: toInput(existing?.contextTokens ?? (kind === 'claude' ? null : 8_192)),
+  workspaceId: existing?.workspaceId ?? '',
   tools: existing?.callsTools ?? true,
   hide: getNameHiding(existing),
   background: existing?.allowBackground ?? false,
   thinks: existing?.thinking !== 'off',
-  outputLimit: toInput(existing?.maxOutputTokens),
+  contextTokens: toInput(existing?.contextTokens),
+  maxOutputTokens: toInput(existing?.maxOutputTokens),
   dailyTokens: toInput(existing?.dailyTokens),
-  free: !existing?.inputPerMillion && !existing?.outputPerMillion && !existing?.dailyTokens,
-  input: toInput(existing?.inputPerMillion),
-  output: toInput(existing?.outputPerMillion),
+  inputPerMillion: existing?.hasCustomPrice ? toInput(existing.inputPerMillion) : '',
+  outputPerMillion: existing?.hasCustomPrice ? toInput(existing.outputPerMillion) : '',
+  cacheReadPerMillion: toInput(existing?.cacheReadPerMillion),
   skipTest: false,
 })
 
-/** The fields that change when a listed model is chosen. A price entered for another model is cleared. */
-export const fromAvailableModel = (
-  draft: ModelFormValues,
-  model: AvailableModel,
-): Partial<ModelFormValues> => {
-  const priced = model.inputPerMillion !== null && model.outputPerMillion !== null
-  return {
-    model: model.id,
-    input: priced ? toInput(model.inputPerMillion) : '',
-    output: priced ? toInput(model.outputPerMillion) : '',
-    free: priced ? !model.inputPerMillion && !model.outputPerMillion : draft.free,
-    ...(model.contextTokens === null ? {} : { context: toInput(model.contextTokens), outputLimit: '' }),
-  }
+/** The prices and sizes of the previous model do not apply to another one. */
+export const withModel = (model: string): Partial<ModelFormValues> => ({
+  model,
+  contextTokens: '',
+  maxOutputTokens: '',
+  inputPerMillion: '',
+  outputPerMillion: '',
+  cacheReadPerMillion: '',
+})
+
+export function toConnection({ provider, ...draft }: ModelFormValues): ModelConnection {
+  const texts = provider.kind === 'claude' ? (['key', 'workspaceId'] as const) : (['key', 'name', 'address'] as const)
+  const entered = texts.map((field) => [field, draft[field].trim()]).filter(([, value]) => value !== '')
+  return { kind: provider.kind, provider: provider.id, ...Object.fromEntries(entered) }
 }
 
-/** Builds the request. With `hasKnownPrice`, the server supplies the price of a Claude model. */
-export function toModelRequest(draft: ModelFormValues, hasKnownPrice: boolean): ModelDraft {
-  const claude = draft.kind === 'claude'
-  const paid = claude || !draft.free
-  const priced = paid && !(claude && hasKnownPrice) && draft.input !== '' && draft.output !== ''
-  const context = Number(draft.context)
+export function toModelRequest(draft: ModelFormValues): ModelDraft {
+  const entered = NUMBER_FIELDS.filter((field) => draft[field] !== '')
   return {
-    kind: draft.kind,
+    ...toConnection(draft),
     model: draft.model.trim(),
-    ...(draft.key.trim() === '' ? {} : { key: draft.key.trim() }),
-    ...(claude
-      ? {}
-      : {
-          name: draft.name.trim(),
-          address: draft.address.trim(),
-          callsTools: draft.tools,
-          contextTokens: context,
-          // A quarter of the context window is enough for the response and leaves room for the prompt.
-          maxOutputTokens: Math.min(4_096, Math.max(64, Math.floor(context / 4))),
-        }),
-    ...(priced ? { inputPerMillion: Number(draft.input), outputPerMillion: Number(draft.output) } : {}),
-    ...(paid && draft.dailyTokens !== '' ? { dailyTokens: Number(draft.dailyTokens) } : {}),
-    ...(draft.outputLimit === '' ? {} : { maxOutputTokens: Number(draft.outputLimit) }),
+    ...Object.fromEntries(entered.map((field) => [field, Number(draft[field])])),
+    ...(draft.tools ? {} : { callsTools: false }),
     ...(draft.thinks ? {} : { thinking: 'off' as const }),
     ...(draft.hide === 'outside' ? {} : { hideNames: draft.hide === 'always' }),
     ...(draft.background ? { allowBackground: true } : {}),

@@ -3,13 +3,8 @@ using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.LanguageModels.Providers.Middleware;
 
-/// <summary>
-/// Asks Ollama whether the model is loaded. Ollama aborts a load when the client disconnects, so a model that loads more slowly
-/// than the first-token timeout would never answer. It also reports the real context size only for a loaded model.
-/// </summary>
-/// <param name="inner">The chat client.</param>
-/// <param name="needsLoading">Queries the server and records the context size. False if the server is not Ollama.</param>
-internal sealed class OllamaClient(IChatClient inner, Func<CancellationToken, Task<bool>> needsLoading)
+/// <summary>Adjusts requests to Ollama, and records the context size, which Ollama reports only for a loaded model.</summary>
+internal sealed class OllamaClient(IChatClient inner, OllamaServer server, ModelProvider provider)
     : StreamingClient(inner)
 {
     public override async IAsyncEnumerable<ChatResponseUpdate> GetStreamingResponseAsync(
@@ -18,11 +13,20 @@ internal sealed class OllamaClient(IChatClient inner, Func<CancellationToken, Ta
         [EnumeratorCancellation] CancellationToken cancellationToken = default
     )
     {
-        var isLoading = await needsLoading(cancellationToken);
-        if (isLoading)
+        var isLoading = false;
+        if (await server.GetLoadedModelsAsync(cancellationToken) is { } loaded)
         {
             options = options?.Clone() ?? new();
-            (options.AdditionalProperties ??= [])[TimeoutClient.ModelIsLoading] = true;
+            // Ollama sets missing values to 1.0, instead of the model's own.
+            (options.Temperature, options.TopP) = await server.GetSamplingAsync(cancellationToken);
+            // Ollama ignores tool_choice.
+            options.Tools = options.ToolMode is NoneChatToolMode ? null : options.Tools;
+            // Ollama aborts a load when the client disconnects, so a model that loads slowly would never answer.
+            isLoading = provider.RecordListing(loaded) is null;
+            if (isLoading)
+            {
+                (options.AdditionalProperties ??= [])[TimeoutClient.ModelIsLoading] = true;
+            }
         }
 
         await foreach (var update in base.GetStreamingResponseAsync(messages, options, cancellationToken))
@@ -30,7 +34,7 @@ internal sealed class OllamaClient(IChatClient inner, Func<CancellationToken, Ta
             if (isLoading)
             {
                 isLoading = false;
-                await needsLoading(cancellationToken);
+                provider.RecordListing(await server.GetLoadedModelsAsync(cancellationToken) ?? []);
             }
 
             yield return update;

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
+using Jarvis.Server.LanguageModels.Providers.Presets;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.LanguageModels.Providers.Middleware;
@@ -10,8 +11,11 @@ internal enum ThinkingControl
     /// <summary>No parameter.</summary>
     ModelDefault,
 
-    /// <summary>Anthropic: <c>thinking.type: disabled</c>. OpenAI: <c>reasoning_effort: none</c>.</summary>
+    /// <summary>Anthropic: <c>thinking.type: disabled</c>. OpenAI: <c>reasoning_effort: none</c>. Gemini: a budget of 0.</summary>
     Disabled,
+
+    /// <summary>DeepSeek: <c>thinking.type: disabled</c>.</summary>
+    TypeDisabled,
 
     /// <summary>Anthropic: <c>thinking.type: between_tools</c>.</summary>
     BetweenTools,
@@ -48,6 +52,19 @@ internal sealed record RequestParameters(ThinkingControl Thinking, bool UsesMaxC
         options?.AdditionalProperties?.GetValueOrDefault(nameof(RequestParameters)) as RequestParameters
         ?? new(ThinkingControl.ModelDefault, false);
 
+    /// <summary>The output limit and the thinking control, for an SDK that maps the standard options correctly.</summary>
+    public static ChatOptions ToStandardOptions(ChatOptions? options) =>
+        new()
+        {
+            MaxOutputTokens = options?.MaxOutputTokens,
+            Reasoning = From(options).Thinking switch
+            {
+                ThinkingControl.Disabled => new() { Effort = ReasoningEffort.None },
+                ThinkingControl.LowEffort => new() { Effort = ReasoningEffort.Low },
+                _ => null,
+            },
+        };
+
     public ChatOptions AddTo(ChatOptions? options)
     {
         var copy = options?.Clone() ?? new();
@@ -70,11 +87,23 @@ internal sealed record ParameterSupport(ThinkingControls Auto, ThinkingControls 
     public bool UsesMaxCompletionTokens { get; set; }
 
     public ReasoningReplay Replay { get; set; }
+
+    public static ParameterSupport Create(ProviderPreset preset, string model)
+    {
+        ThinkingControl[] off = [.. preset.ThinkingOff];
+        var first = preset.FindModel(model)?.ThinkingOff ?? off[0];
+        // Behind a gateway with this API, some OpenAI models accept tools only with thinking off.
+        ThinkingControls auto =
+            preset.Api is ModelApi.ChatCompletions
+                ? new(ThinkingControl.ModelDefault, ThinkingControl.Disabled)
+                : new(ThinkingControl.ModelDefault);
+        return new(auto, new(off) { Accepted = Array.IndexOf(off, first) });
+    }
 }
 
 /// <summary>
-/// No single parameter turns thinking off everywhere, and servers reject the ones they do not support. When an error names such a
-/// parameter, this client sends the request again with the next candidate and remembers the one that worked.
+/// No single parameter turns thinking off everywhere, and servers reject the ones they do not support. Not every error names the
+/// parameter, so this client sends a rejected request again with the next candidate, and remembers the one that worked.
 /// </summary>
 internal sealed partial class ParameterFallbackClient(IChatClient inner, ModelCard model, ParameterSupport support)
     : StreamingClient(inner)
@@ -93,6 +122,7 @@ internal sealed partial class ParameterFallbackClient(IChatClient inner, ModelCa
         var index = controls.Accepted;
         var usesMaxCompletionTokens = support.UsesMaxCompletionTokens;
         var replay = support.Replay;
+        ProviderException? plainError = null;
         while (true)
         {
             var parameters = new RequestParameters(controls.Candidates[index], usesMaxCompletionTokens)
@@ -118,10 +148,17 @@ internal sealed partial class ParameterFallbackClient(IChatClient inner, ModelCa
                 replay = mayBeMissing ? ReasoningReplay.Required : ReasoningReplay.Omitted;
                 continue;
             }
-            catch (ProviderException e) when (index + 1 < controls.Candidates.Count && Rejects(e, ThinkingTerms))
+            catch (ProviderException e) when (IsRejection(e))
             {
-                index++;
-                continue;
+                var isPlain = parameters.Thinking is ThinkingControl.ModelDefault;
+                if (++index < controls.Candidates.Count && (!isPlain || Rejects(e, ThinkingTerms)))
+                {
+                    plainError = isPlain ? e : plainError;
+                    continue;
+                }
+
+                // An error about a parameter that the user never chose would mislead.
+                throw plainError ?? e;
             }
 
             controls.Accepted = index;
@@ -137,12 +174,14 @@ internal sealed partial class ParameterFallbackClient(IChatClient inner, ModelCa
         }
     }
 
+    private static bool IsRejection(ProviderException e) => e is { Kind: ProviderErrorKind.Refused, Status: 400 or 422 };
+
     private static bool Rejects(ProviderException e, params string[] terms) =>
-        e.Status is 400 or 422 && terms.Any(term => e.Message.Contains(term, StringComparison.OrdinalIgnoreCase));
+        IsRejection(e) && terms.Any(term => e.Message.Contains(term, StringComparison.OrdinalIgnoreCase));
 
     private static bool RejectsReasoningField(ProviderException e) =>
-        e.Status is 400 or 422 && ReasoningField.IsMatch(e.Message);
+        IsRejection(e) && ReasoningField.IsMatch(e.Message);
 
-    [GeneratedRegex(@"\breasoning_content\b|\bmessages\b.*\breasoning\b")]
+    [GeneratedRegex(@"\breasoning_content\b|\bmessages\b.*\breasoning\b|Encrypted content is not supported")]
     private static partial Regex ReasoningField { get; }
 }

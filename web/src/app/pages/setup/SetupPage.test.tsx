@@ -95,7 +95,7 @@ it('can keep the demo and skip every optional step', async () => {
       body: {
         models: [],
         caps: { dailyUsd: 2, monthlyUsd: 30, dailyFixed: false, monthlyFixed: false },
-        known: [],
+        providers: [],
       },
     },
     'GET /api/notifications': { status: 200, body: { channels: [], kinds: [] } },

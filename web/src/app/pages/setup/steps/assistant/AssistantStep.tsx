@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { Field } from '../../../../../components/forms/Field.tsx'
 import { QueryBoundary } from '../../../../../components/status/QueryBoundary.tsx'
-import type { ModelKind, ModelsView } from '../../../../../contract/rest.gen.ts'
+import type { ModelsView } from '../../../../../contract/rest.gen.ts'
 import { useDraft } from '../../../../../features/auth/useDraft.ts'
 import { getModels, updateSpendingCaps } from '../../../../../features/models/api.ts'
 import { ModelForm } from '../../../../../features/models/ModelForm.tsx'
@@ -13,19 +13,19 @@ import type { StepProps } from '../../step.ts'
 /** Optionally adds a language model. */
 export default function AssistantStep({ onDone, onBack }: StepProps) {
   const query = useQuery({ queryKey: ['models'], queryFn: getModels })
-  const [kind, setKind] = useDraft<ModelKind | null>('setup assistant', null)
+  const [isAdding, setIsAdding] = useDraft('setup assistant', false)
   const onAdded = () => {
-    setKind(null)
+    setIsAdding(false)
     void query.refetch()
     onDone()
   }
   return (
     <QueryBoundary subject="models" query={query} lines={5}>
       {(view) =>
-        kind === null ? (
-          <ProviderOptions view={view} onSelect={setKind} onDone={onDone} onBack={onBack} />
+        !isAdding ? (
+          <ProviderOptions view={view} onSelect={() => setIsAdding(true)} onDone={onDone} onBack={onBack} />
         ) : (
-          <AddModelForm view={view} kind={kind} onDone={onAdded} onBack={() => setKind(null)} />
+          <AddModelForm view={view} onDone={onAdded} onBack={() => setIsAdding(false)} />
         )
       }
     </QueryBoundary>
@@ -34,7 +34,7 @@ export default function AssistantStep({ onDone, onBack }: StepProps) {
 
 interface ProviderOptionsProps extends StepProps {
   readonly view: ModelsView
-  readonly onSelect: (kind: ModelKind) => void
+  readonly onSelect: () => void
 }
 
 const ProviderOptions = ({ view: { models }, onSelect, onDone, onBack }: ProviderOptionsProps) => (
@@ -50,17 +50,10 @@ const ProviderOptions = ({ view: { models }, onSelect, onDone, onBack }: Provide
       description="You can add models later under Settings → Models."
       onClick={onDone}
     />
-    {models.every(({ kind }) => kind !== 'claude') && (
-      <OptionButton
-        title="Use Claude"
-        description="Requires an Anthropic API key. Typically a few cents a day; you set the limit."
-        onClick={() => onSelect('claude')}
-      />
-    )}
     <OptionButton
-      title="Use an OpenAI-compatible model"
-      description="Ollama, llama.cpp, vLLM or any other server with an OpenAI-compatible API."
-      onClick={() => onSelect('openAi')}
+      title="Add a language model"
+      description="Claude, OpenAI, Gemini or another service with an API key, or your own server, such as Ollama."
+      onClick={onSelect}
     />
     <StepButtons onBack={onBack} />
   </div>
@@ -68,12 +61,12 @@ const ProviderOptions = ({ view: { models }, onSelect, onDone, onBack }: Provide
 
 interface AddModelFormProps {
   readonly view: ModelsView
-  readonly kind: ModelKind
   readonly onDone: () => void
   readonly onBack: () => void
 }
 
-function AddModelForm({ view: { known, caps }, kind, onDone, onBack }: AddModelFormProps) {
+function AddModelForm({ view, onDone, onBack }: AddModelFormProps) {
+  const { caps } = view
   const [dailyCap, setDailyCap] = useState(String(caps.dailyUsd))
   const saveDailyCap = async () => {
     if (!caps.dailyFixed && Number(dailyCap) !== caps.dailyUsd) {
@@ -81,7 +74,7 @@ function AddModelForm({ view: { known, caps }, kind, onDone, onBack }: AddModelF
     }
   }
   return (
-    <ModelForm kind={kind} known={known} prepare={saveDailyCap} onDone={onDone} onBack={onBack}>
+    <ModelForm view={view} prepare={saveDailyCap} onDone={onDone} onBack={onBack}>
       <Field
         label="Daily cap (USD)"
         type="number"

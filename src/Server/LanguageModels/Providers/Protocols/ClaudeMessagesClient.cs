@@ -10,7 +10,7 @@ using Jarvis.Server.LanguageModels.Registry;
 using Microsoft.Extensions.AI;
 using static Jarvis.Server.LanguageModels.Providers.JsonFields;
 
-namespace Jarvis.Server.LanguageModels.Providers;
+namespace Jarvis.Server.LanguageModels.Providers.Protocols;
 
 /// <summary>
 /// Adapts Anthropic's SDK. Adds cache marks and thinking parameters to requests, and takes tool calls from the raw events, because

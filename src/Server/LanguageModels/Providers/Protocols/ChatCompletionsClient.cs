@@ -8,9 +8,10 @@ using Jarvis.Server.LanguageModels.Providers.Middleware;
 using Microsoft.Extensions.AI;
 using OpenAI;
 using OpenAI.Chat;
+using static Jarvis.Server.LanguageModels.Providers.JsonFields;
 using ChatMessage = Microsoft.Extensions.AI.ChatMessage;
 
-namespace Jarvis.Server.LanguageModels.Providers;
+namespace Jarvis.Server.LanguageModels.Providers.Protocols;
 
 /// <summary>
 /// Adapts OpenAI's SDK to every server with that API. Adds their parameters to requests, and takes tool calls from the raw updates,
@@ -21,6 +22,9 @@ internal sealed class ChatCompletionsClient(HttpClient http, Uri endpoint, strin
 {
     // Gemini's thought signature. The name includes the model, because no other model may get it.
     private readonly string _extraContent = $"extra_content:{model}";
+
+    /// <summary>Asks OpenRouter to cache the prompt.</summary>
+    public bool RequestsCaching { get; init; }
 
     public override async IAsyncEnumerable<ChatResponseUpdate> GetStreamingResponseAsync(
         IEnumerable<ChatMessage> messages,
@@ -74,9 +78,14 @@ internal sealed class ChatCompletionsClient(HttpClient http, Uri endpoint, strin
             }
         );
 
-    private static ChatCompletionOptions CreateRequest(ChatOptions? options)
+    private ChatCompletionOptions CreateRequest(ChatOptions? options)
     {
-        var request = new ChatCompletionOptions();
+        var request = new ChatCompletionOptions { Temperature = options?.Temperature, TopP = options?.TopP };
+        if (RequestsCaching)
+        {
+            request.Patch.Set("$.cache_control"u8, BinaryData.FromString("""{"type":"ephemeral"}"""));
+        }
+
         foreach (var tool in (options?.Tools ?? []).OfType<AIFunctionDeclaration>())
         {
             // The SDK's own conversion closes free-form objects.
@@ -114,6 +123,11 @@ internal sealed class ChatCompletionsClient(HttpClient http, Uri endpoint, strin
             request.Patch.Set("$.chat_template_kwargs"u8, BinaryData.FromString("""{"enable_thinking":false}"""));
         }
 
+        if (thinking is ThinkingControl.TypeDisabled)
+        {
+            request.Patch.Set("$.thinking"u8, BinaryData.FromString("""{"type":"disabled"}"""));
+        }
+
         return request;
     }
 
@@ -140,15 +154,22 @@ internal sealed class ChatCompletionsClient(HttpClient http, Uri endpoint, strin
             else if (message.Role == ChatRole.User && prepared is [.., var previous] && previous.Role == ChatRole.User)
             {
                 // Some chat templates reject two user messages in a row.
-                prepared[^1] = new(ChatRole.User, $"{previous.Text}\n\n{message.Text}");
+                prepared[^1] = JoinTexts([.. previous.Contents, .. message.Contents]);
             }
             else
             {
-                prepared.Add(message);
+                prepared.Add(message.Role == ChatRole.User ? JoinTexts(message.Contents) : message);
             }
         }
 
         return prepared;
+    }
+
+    // Ollama turns each text into a message of its own.
+    private static ChatMessage JoinTexts(IList<AIContent> contents)
+    {
+        var text = string.Join("\n\n", contents.OfType<TextContent>().Select(part => part.Text));
+        return new(ChatRole.User, [.. contents.Where(part => part is not TextContent), new TextContent(text)]);
     }
 
     private AssistantChatMessage CreateAssistantMessage(ChatMessage message)
@@ -210,17 +231,24 @@ internal sealed class ChatCompletionsClient(HttpClient http, Uri endpoint, strin
     {
         var reason = ReadField(ref raw.Patch, ChunkNormalizer.FinishReasonPath);
         var finish = reason.ValueKind is JsonValueKind.String ? reason.GetString() : null;
-        var tokenCounts = raw.Usage is { } usage
-            ? new TokenCounts(
-                usage.InputTokenCount,
-                usage.InputTokenDetails?.CachedTokenCount ?? 0,
-                0,
-                usage.OutputTokenCount
-            )
-            : null;
+        var tokenCounts = raw.Usage is { } usage ? ReadTokens(usage) : null;
         return raw.ToolCallUpdates.Count > 0 || finish is not null || tokenCounts is not null
             ? new([.. raw.ToolCallUpdates.Select(ReadCall)], finish, tokenCounts)
             : null;
+    }
+
+    private static TokenCounts ReadTokens(ChatTokenUsage usage)
+    {
+        var json = TryParse(ModelReaderWriter.Write(usage).ToString());
+        var details = GetField(json, "prompt_tokens_details"u8);
+        return new(
+            usage.InputTokenCount,
+            // DeepSeek has a field of its own.
+            Math.Max(GetNumber(details, "cached_tokens"u8), GetNumber(json, "prompt_cache_hit_tokens"u8)),
+            GetNumber(details, "cache_write_tokens"u8),
+            // Gemini counts thinking only in the total.
+            Math.Max(usage.OutputTokenCount, usage.TotalTokenCount - usage.InputTokenCount)
+        );
     }
 
     private ChatChunkCall ReadCall(StreamingChatToolCallUpdate call)

@@ -1,14 +1,12 @@
-using System.Net.ServerSentEvents;
-using System.Text;
 using System.Text.Json.Nodes;
 
-namespace Jarvis.Server.LanguageModels.Providers;
+namespace Jarvis.Server.LanguageModels.Providers.Protocols;
 
 /// <summary>
 /// Rewrites the stream chunks of OpenAI-compatible servers into what OpenAI's SDK can parse. The SDK throws on an empty or unknown
-/// finish reason, on null numbers and on arguments sent as an object, and it ignores errors within a stream.
+/// finish reason, on null numbers and on arguments sent as an object.
 /// </summary>
-internal sealed class ChunkNormalizer(HttpMessageHandler inner) : DelegatingHandler(inner)
+internal static class ChunkNormalizer
 {
     public static ReadOnlySpan<byte> FinishReasonPath => "$.finish_reason"u8;
 
@@ -17,31 +15,11 @@ internal sealed class ChunkNormalizer(HttpMessageHandler inner) : DelegatingHand
     /// <summary>The name of the field in which the server sent the chunk's reasoning.</summary>
     public static ReadOnlySpan<byte> ReasoningFieldPath => "$.reasoning_field"u8;
 
-    protected override async Task<HttpResponseMessage> SendAsync(
-        HttpRequestMessage request,
-        CancellationToken cancellationToken
-    )
-    {
-        var response = await base.SendAsync(request, cancellationToken);
-        response.Content = new StreamContent(
-            new NormalizedStream(await response.Content.ReadAsStreamAsync(cancellationToken))
-        );
-        return response;
-    }
-
-    private static string Normalize(string data)
+    public static string Normalize(string data)
     {
         if (data == "[DONE]" || JsonNode.Parse(data) is not JsonObject chunk)
         {
             return data;
-        }
-
-        // Some servers report an error and then end the stream as if the answer were complete.
-        if (chunk["error"] is not null)
-        {
-            throw new InvalidDataException(
-                "The model server reported an error in the response stream. Check that server's log."
-            );
         }
 
         var choice = chunk["choices"] is JsonArray and [JsonObject first, ..] ? first : [];
@@ -110,30 +88,6 @@ internal sealed class ChunkNormalizer(HttpMessageHandler inner) : DelegatingHand
 
                 RemoveNulls(value);
             }
-        }
-    }
-
-    private sealed class NormalizedStream(Stream inner) : AsyncReadOnlyStream(inner)
-    {
-        private IAsyncEnumerator<SseItem<string>>? _events;
-        private ReadOnlyMemory<byte> _pending;
-
-        public override async ValueTask<int> ReadAsync(
-            Memory<byte> buffer,
-            CancellationToken cancellationToken = default
-        )
-        {
-            // The SDK passes the same token to every read.
-            _events ??= SseParser.Create(Inner).EnumerateAsync(cancellationToken).GetAsyncEnumerator(cancellationToken);
-            if (_pending.IsEmpty && await _events.MoveNextAsync())
-            {
-                _pending = Encoding.UTF8.GetBytes($"data: {Normalize(_events.Current.Data)}\n\n");
-            }
-
-            var count = Math.Min(buffer.Length, _pending.Length);
-            _pending[..count].CopyTo(buffer);
-            _pending = _pending[count..];
-            return count;
         }
     }
 }

@@ -1,0 +1,78 @@
+using System.Globalization;
+using System.Net.Http.Json;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Jarvis.Server.LanguageModels.Registry;
+using Jarvis.Server.Platform.Inputs;
+
+namespace Jarvis.Server.LanguageModels.Providers;
+
+/// <summary>Reads what only Ollama's own API reports. A server that does not have that API is not asked again.</summary>
+internal sealed class OllamaServer(ModelSettings settings, Func<HttpClient> createClient, TimeProvider clock)
+{
+    private const int DefaultPort = 11434;
+    private const float DefaultTemperature = 0.8f;
+    private const float DefaultTopP = 0.9f;
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
+
+    private volatile bool _mayBeOllama =
+        !settings.Preset.IsHosted
+        && settings.Address is { } address
+        && address.AbsolutePath.TrimEnd('/').EndsWith("/v1", StringComparison.Ordinal)
+        && (settings.Provider is "ollama" || address.Port == DefaultPort || ExternalAddress.IsPrivateHost(address.Host));
+
+    private volatile string? _parameters;
+
+    /// <summary>Null if the server is not Ollama or does not respond.</summary>
+    public async Task<IReadOnlyList<AvailableModel>?> GetLoadedModelsAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            return _mayBeOllama
+                ? ModelListing.Parse(settings.Name, await SendAsync("ps", null, cancellationToken))
+                : null;
+        }
+        catch (ProviderException e)
+        {
+            _mayBeOllama = e.IsTransient || e.Kind is ProviderErrorKind.Key;
+            return null;
+        }
+    }
+
+    /// <summary>Returns the model's own sampling parameters, or those that Ollama uses for a model without any.</summary>
+    public async Task<(float Temperature, float TopP)> GetSamplingAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            _parameters ??= JsonFields.GetText(
+                await SendAsync("show", new() { ["model"] = settings.Model }, cancellationToken),
+                "parameters"u8
+            ) ?? "";
+        }
+        catch (ProviderException)
+        {
+            // The chat request reports the cause.
+        }
+
+        return (FindParameter("temperature") ?? DefaultTemperature, FindParameter("top_p") ?? DefaultTopP);
+    }
+
+    private float? FindParameter(string name)
+    {
+        var line = _parameters?.Split('\n').FirstOrDefault(l => l.StartsWith($"{name} ", StringComparison.Ordinal));
+        return float.TryParse(line?[name.Length..], CultureInfo.InvariantCulture, out var value) ? value : null;
+    }
+
+    private async Task<JsonElement> SendAsync(string path, JsonObject? body, CancellationToken cancellationToken)
+    {
+        using var http = createClient();
+        var url = new Uri(ModelListing.Resolve(settings.Address!, ""), $"../api/{path}");
+        return await ModelListing.ReadAsync(
+            settings.Name,
+            token => body is null ? http.GetAsync(url, token) : http.PostAsJsonAsync(url, body, token),
+            Timeout,
+            clock,
+            cancellationToken
+        );
+    }
+}

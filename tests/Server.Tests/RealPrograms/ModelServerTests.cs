@@ -1,0 +1,113 @@
+using System.Net.Http.Json;
+using System.Security.Cryptography;
+using Jarvis.Server.LanguageModels.Providers;
+using Jarvis.Server.Tests.Assistant.LlamaCpp;
+using Jarvis.Server.Tests.Assistant.Support;
+
+namespace Jarvis.Server.Tests.RealPrograms;
+
+/// <summary>Real model servers accept each kind of request. The untrained model cannot see images, and its answers are meaningless.</summary>
+[Trait(TestLevel.Name, TestLevel.Full)]
+public sealed class ModelServerTests
+{
+    /// <summary>Nothing listens there, so a program's update checks stay on this machine.</summary>
+    private const string NoInternet = "HTTPS_PROXY=http://127.0.0.1:9";
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Llama_cpp_accepts_each_kind_of_request()
+    {
+        await using var llama = await LlamaServer.StartAsync();
+        await using var server = await TestServer.StartAsync();
+
+        var model = await RequestKinds.AddModelAsync(server, "llama.cpp", $"{llama.Http.BaseAddress}v1", "qwen3.gguf", null);
+        await model.SendTextRequestsAsync();
+
+        Assert.Equal((40_960, Price.Free), (model.Card.ContextTokens, model.Card.Price));
+        var refusal = await Assert.ThrowsAsync<ProviderException>(model.SendImageAsync);
+        Assert.Contains("image input is not supported", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Ollama_accepts_each_kind_of_request()
+    {
+        var program = ExternalProgram.FindOrSkip("ollama", "ollama");
+        using var folder = new TestFolder();
+        UntrainedQwenModel.Save(folder.File("qwen3.gguf"));
+        var port = TestPorts.Next();
+        string[] environment = [$"HOME={folder.Path}", $"OLLAMA_HOST=127.0.0.1:{port}", "OLLAMA_CONTEXT_LENGTH=32768", "OLLAMA_NO_CLOUD=1", NoInternet];
+        await using var ollama = await ExternalProgram.StartServerAsync("/usr/bin/env", port, [.. environment, program, "serve"]);
+        await CreateOllamaModelAsync(port, folder.File("qwen3.gguf"));
+        await using var server = await TestServer.StartAsync();
+
+        var model = await RequestKinds.AddModelAsync(server, "ollama", $"http://127.0.0.1:{port}/v1", "untrained", null);
+        var inputTokens = await model.SendTextRequestsAsync();
+
+        Assert.Equal((32_768, Price.Free), (model.Card.ContextTokens, model.Card.Price));
+        Assert.True(inputTokens["last round"] < inputTokens["tool results"] / 2, "The last round has no tools.");
+    }
+
+    [Theory]
+    [InlineData("openai/qwen3", "v1")]
+    [InlineData("anthropic/claude-sonnet-4-6", "")]
+    public async Task LiteLLM_accepts_and_translates_each_kind_of_request(string upstream, string path)
+    {
+        var program = ExternalProgram.FindOrSkip("litellm", "litellm");
+        await using var llm = await FakeLlm.StartAsync();
+        llm.Add(new LlmReply(new LlmBlock.ToolCall("call_9", "inspect", """{"name":"jellyfin"}""")));
+        llm.Fallback = _ => new(new LlmBlock.Output("OK"));
+        using var folder = new TestFolder();
+        await File.WriteAllTextAsync(
+            folder.File("config.yaml"),
+            $"""
+            model_list:
+              - model_name: routed
+                litellm_params:
+                  model: {upstream}
+                  api_base: {llm.Address}{path}
+                  api_key: {FakeLlm.Key}
+            """,
+            Cancellation
+        );
+        var port = TestPorts.Next();
+        string[] environment = [$"HOME={folder.Path}", "LITELLM_LOCAL_MODEL_COST_MAP=True", "LITELLM_LOCAL_ANTHROPIC_BETA_HEADERS=True", NoInternet];
+        string[] command =
+        [
+            Path.Combine(Path.GetDirectoryName(program)!, "python3"),
+            Path.GetFullPath("../../../../tests/Server.Tests/RealPrograms/litellm-proxy.py", AppContext.BaseDirectory),
+        ];
+        await using var proxy = await ExternalProgram.StartServerAsync(
+            "/usr/bin/env",
+            port,
+            [.. environment, .. command, "--config", folder.File("config.yaml"), "--host", "127.0.0.1", "--port", $"{port}", "--telemetry", "False"]
+        );
+        await using var server = await TestServer.StartAsync();
+
+        var model = await RequestKinds.AddModelAsync(server, "other", $"http://127.0.0.1:{port}/v1", "routed", null);
+        await model.SendTextRequestsAsync();
+
+        Assert.Equal("OK", (await model.SendImageAsync()).Text);
+        Assert.Contains(llm.Requests, request => request.Text.Contains("call_9", StringComparison.Ordinal));
+    }
+
+    private static async Task CreateOllamaModelAsync(int port, string file)
+    {
+        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false }) { BaseAddress = new($"http://127.0.0.1:{port}") };
+        var bytes = await File.ReadAllBytesAsync(file, Cancellation);
+        var digest = $"sha256:{Convert.ToHexStringLower(SHA256.HashData(bytes))}";
+        using var content = new ByteArrayContent(bytes);
+        using var uploaded = await http.PostAsync($"/api/blobs/{digest}", content, Cancellation);
+        var request = new
+        {
+            model = "untrained",
+            stream = false,
+            files = new Dictionary<string, string> { ["qwen3.gguf"] = digest },
+            renderer = "qwen3-vl-instruct",
+            parser = "qwen3-vl-instruct",
+            parameters = new { temperature = 0.6, num_thread = 1, seed = 1 },
+        };
+        using var created = await http.PostAsJsonAsync("/api/create", request, Cancellation);
+        Assert.True(created.IsSuccessStatusCode, await created.Content.ReadAsStringAsync(Cancellation));
+    }
+}
