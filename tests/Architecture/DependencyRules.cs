@@ -174,7 +174,11 @@ internal static class DependencyRules
     {
         ["Anthropic"] = ["LanguageModels.Providers.Protocols.ClaudeMessagesClient"],
         ["Google.GenAI"] = ["LanguageModels.Providers.Protocols.GeminiClient"],
-        ["OpenAI"] = ["LanguageModels.Providers.Protocols.ChatCompletionsClient", "LanguageModels.Providers.Protocols.ResponsesApiClient"],
+        ["OpenAI"] =
+        [
+            "LanguageModels.Providers.Protocols.ChatCompletionsClient",
+            "LanguageModels.Providers.Protocols.ResponsesApiClient",
+        ],
         ["Telegram.Bot"] = ["Messaging.TelegramMessenger"],
         ["DnsClient"] = ["Monitoring.ServiceChecks.Probes.DnsProbe"],
         ["MailKit"] = ["Notifications.Channels.EmailChannel"],

@@ -21,7 +21,13 @@ public sealed class ModelServerTests
         await using var llama = await LlamaServer.StartAsync();
         await using var server = await TestServer.StartAsync();
 
-        var model = await RequestKinds.AddModelAsync(server, "llama.cpp", $"{llama.Http.BaseAddress}v1", "qwen3.gguf", null);
+        var model = await RequestKinds.AddModelAsync(
+            server,
+            "llama.cpp",
+            $"{llama.Http.BaseAddress}v1",
+            "qwen3.gguf",
+            null
+        );
         await model.SendTextRequestsAsync();
 
         Assert.Equal((40_960, Price.Free), (model.Card.ContextTokens, model.Card.Price));
@@ -36,12 +42,29 @@ public sealed class ModelServerTests
         using var folder = new TestFolder();
         UntrainedQwenModel.Save(folder.File("qwen3.gguf"));
         var port = TestPorts.Next();
-        string[] environment = [$"HOME={folder.Path}", $"OLLAMA_HOST=127.0.0.1:{port}", "OLLAMA_CONTEXT_LENGTH=32768", "OLLAMA_NO_CLOUD=1", NoInternet];
-        await using var ollama = await ExternalProgram.StartServerAsync("/usr/bin/env", port, [.. environment, program, "serve"]);
+        string[] environment =
+        [
+            $"HOME={folder.Path}",
+            $"OLLAMA_HOST=127.0.0.1:{port}",
+            "OLLAMA_CONTEXT_LENGTH=32768",
+            "OLLAMA_NO_CLOUD=1",
+            NoInternet,
+        ];
+        await using var ollama = await ExternalProgram.StartServerAsync(
+            "/usr/bin/env",
+            port,
+            [.. environment, program, "serve"]
+        );
         await CreateOllamaModelAsync(port, folder.File("qwen3.gguf"));
         await using var server = await TestServer.StartAsync();
 
-        var model = await RequestKinds.AddModelAsync(server, "ollama", $"http://127.0.0.1:{port}/v1", "untrained", null);
+        var model = await RequestKinds.AddModelAsync(
+            server,
+            "ollama",
+            $"http://127.0.0.1:{port}/v1",
+            "untrained",
+            null
+        );
         var inputTokens = await model.SendTextRequestsAsync();
 
         Assert.Equal((32_768, Price.Free), (model.Card.ContextTokens, model.Card.Price));
@@ -71,7 +94,13 @@ public sealed class ModelServerTests
             Cancellation
         );
         var port = TestPorts.Next();
-        string[] environment = [$"HOME={folder.Path}", "LITELLM_LOCAL_MODEL_COST_MAP=True", "LITELLM_LOCAL_ANTHROPIC_BETA_HEADERS=True", NoInternet];
+        string[] environment =
+        [
+            $"HOME={folder.Path}",
+            "LITELLM_LOCAL_MODEL_COST_MAP=True",
+            "LITELLM_LOCAL_ANTHROPIC_BETA_HEADERS=True",
+            NoInternet,
+        ];
         string[] command =
         [
             Path.Combine(Path.GetDirectoryName(program)!, "python3"),
@@ -80,7 +109,18 @@ public sealed class ModelServerTests
         await using var proxy = await ExternalProgram.StartServerAsync(
             "/usr/bin/env",
             port,
-            [.. environment, .. command, "--config", folder.File("config.yaml"), "--host", "127.0.0.1", "--port", $"{port}", "--telemetry", "False"]
+            [
+                .. environment,
+                .. command,
+                "--config",
+                folder.File("config.yaml"),
+                "--host",
+                "127.0.0.1",
+                "--port",
+                $"{port}",
+                "--telemetry",
+                "False",
+            ]
         );
         await using var server = await TestServer.StartAsync();
 
@@ -93,7 +133,10 @@ public sealed class ModelServerTests
 
     private static async Task CreateOllamaModelAsync(int port, string file)
     {
-        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false }) { BaseAddress = new($"http://127.0.0.1:{port}") };
+        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false })
+        {
+            BaseAddress = new($"http://127.0.0.1:{port}"),
+        };
         var bytes = await File.ReadAllBytesAsync(file, Cancellation);
         var digest = $"sha256:{Convert.ToHexStringLower(SHA256.HashData(bytes))}";
         using var content = new ByteArrayContent(bytes);
@@ -105,7 +148,12 @@ public sealed class ModelServerTests
             files = new Dictionary<string, string> { ["qwen3.gguf"] = digest },
             renderer = "qwen3-vl-instruct",
             parser = "qwen3-vl-instruct",
-            parameters = new { temperature = 0.6, num_thread = 1, seed = 1 },
+            parameters = new
+            {
+                temperature = 0.6,
+                num_thread = 1,
+                seed = 1,
+            },
         };
         using var created = await http.PostAsJsonAsync("/api/create", request, Cancellation);
         Assert.True(created.IsSuccessStatusCode, await created.Content.ReadAsStringAsync(Cancellation));

@@ -77,7 +77,8 @@ internal sealed class ModelConfigService(
 
         if (
             name.Equals(RuleBasedChatClient.Name, StringComparison.OrdinalIgnoreCase)
-            || request.Kind is not ModelKind.Claude && name.Equals(ClaudeOptions.Name, StringComparison.OrdinalIgnoreCase)
+            || request.Kind is not ModelKind.Claude
+                && name.Equals(ClaudeOptions.Name, StringComparison.OrdinalIgnoreCase)
         )
         {
             return ApiError.Conflict("MODEL_EXISTS", $"The name {name} is reserved. Choose another name.");
@@ -325,7 +326,8 @@ internal sealed class ModelConfigService(
     private static ModelSettings CreateSettings(string name, AvailableModelsRequest request, ModelSettings? before)
     {
         var kind = request.Kind!.Value;
-        var address = request.Address?.Trim() ?? ProviderPreset.Resolve(kind, request.Provider, null).Address?.AbsoluteUri;
+        var address = request.Address?.Trim()
+            ?? ProviderPreset.Resolve(kind, request.Provider, null).Address?.AbsoluteUri;
         var isClaude = kind is ModelKind.Claude;
         return new()
         {
@@ -490,7 +492,11 @@ internal sealed class ModelConfigService(
             preset.Name,
             preset.Address?.AbsoluteUri,
             preset.KeyPage?.AbsoluteUri,
-            [.. preset.CurrentModels.Select(model => new AvailableModel(model.Id, null, null, null, null).WithPrice(model.Price))]
+            [
+                .. preset.CurrentModels.Select(model =>
+                    new AvailableModel(model.Id, null, null, null, null).WithPrice(model.Price)
+                ),
+            ]
         );
 
     private Result<ModelSettings, ApiError> Find(IReadOnlyList<ModelSettings> stored, string name)

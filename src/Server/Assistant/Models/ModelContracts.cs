@@ -9,7 +9,11 @@ namespace Jarvis.Server.Assistant.Models;
 /// <param name="Models">The models. The built-in assistant is the last fallback and is not listed.</param>
 /// <param name="Caps">The spending caps.</param>
 /// <param name="Providers">The providers to choose from.</param>
-public sealed record ModelsView(IReadOnlyList<ModelView> Models, CapsView Caps, IReadOnlyList<ProviderPresetView> Providers);
+public sealed record ModelsView(
+    IReadOnlyList<ModelView> Models,
+    CapsView Caps,
+    IReadOnlyList<ProviderPresetView> Providers
+);
 
 /// <summary>
 /// A configured model. The API key is never returned. <c>error</c> is the reason why the model is unavailable, or
@@ -47,7 +51,15 @@ public sealed record ModelView(
 /// A provider with its defaults. Only a hosted one has a <c>keyPage</c>, where a user creates an API key. <c>models</c> are its current
 /// models with a built-in price, the default first.
 /// </summary>
-public sealed record ProviderPresetView(string Id, string Label, ModelKind Kind, string? Name, string? Address, string? KeyPage, IReadOnlyList<AvailableModel> Models);
+public sealed record ProviderPresetView(
+    string Id,
+    string Label,
+    ModelKind Kind,
+    string? Name,
+    string? Address,
+    string? KeyPage,
+    IReadOnlyList<AvailableModel> Models
+);
 
 /// <summary>
 /// Spending caps in US dollars. A fixed cap is set in the configuration and can only be changed there.

@@ -49,7 +49,9 @@ internal static class ModelsApi
         api.MapPost("/models/{name}/test", TestAsync)
             .ProducesProblem(404)
             .ProducesProblem(422)
-            .WithSummary("Tests a model with the real tool declarations, a question, a follow-up question and a background request.");
+            .WithSummary(
+                "Tests a model with the real tool declarations, a question, a follow-up question and a background request."
+            );
         api.MapPut("/spend/caps", SetCapsAsync)
             .ProducesProblem(400)
             .ProducesProblem(409)

@@ -28,7 +28,10 @@ public sealed class ClaudeOptions : ModelOptions
     public string WorkspaceId { get; set; } = "";
 
     internal override ModelSettings ToSettings() =>
-        CreateSettings(Name, ModelKind.Claude, null, BaseUrl) with { WorkspaceId = WorkspaceId };
+        CreateSettings(Name, ModelKind.Claude, null, BaseUrl) with
+        {
+            WorkspaceId = WorkspaceId,
+        };
 
     private protected override ValidationResult? ValidateProvider() =>
         BaseUrl.IsAbsoluteUri && ApiKeySource.IsSecureAddress(BaseUrl) && BaseUrl.UserInfo.Length == 0

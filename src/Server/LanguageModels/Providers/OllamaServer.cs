@@ -19,7 +19,9 @@ internal sealed class OllamaServer(ModelSettings settings, Func<HttpClient> crea
         !settings.Preset.IsHosted
         && settings.Address is { } address
         && address.AbsolutePath.TrimEnd('/').EndsWith("/v1", StringComparison.Ordinal)
-        && (settings.Provider is "ollama" || address.Port == DefaultPort || ExternalAddress.IsPrivateHost(address.Host));
+        && (
+            settings.Provider is "ollama" || address.Port == DefaultPort || ExternalAddress.IsPrivateHost(address.Host)
+        );
 
     private volatile string? _parameters;
 

@@ -48,7 +48,10 @@ public sealed class OpenAiCompatibleOptions : ModelOptions
     }
 
     internal override ModelSettings ToSettings() =>
-        CreateSettings(Name, ModelKind.OpenAi, Provider, Endpoint) with { CallsTools = CallsTools };
+        CreateSettings(Name, ModelKind.OpenAi, Provider, Endpoint) with
+        {
+            CallsTools = CallsTools,
+        };
 
     private protected override ValidationResult? ValidateProvider()
     {

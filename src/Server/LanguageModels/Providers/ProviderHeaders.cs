@@ -7,7 +7,8 @@ namespace Jarvis.Server.LanguageModels.Providers;
 /// Decides which headers a provider gets. The SDKs add details of this machine and headers from environment variables, and require
 /// a key even for servers that take none.
 /// </summary>
-internal sealed class ProviderHeaders(string key, ModelApi api, string? workspaceId, HttpMessageHandler inner) : DelegatingHandler(inner)
+internal sealed class ProviderHeaders(string key, ModelApi api, string? workspaceId, HttpMessageHandler inner)
+    : DelegatingHandler(inner)
 {
     /// <summary>What the SDKs are given instead of the key. It is never sent.</summary>
     public const string PlaceholderKey = "placeholder";
@@ -16,8 +17,12 @@ internal sealed class ProviderHeaders(string key, ModelApi api, string? workspac
     private static readonly string[] Allowed = ["Accept", "anthropic-version"];
 
     /// <summary>A client for one key, or for none if it is empty. The connection stays the provider's.</summary>
-    public static HttpClient CreateClient(HttpMessageHandler connection, string key, ModelApi api = ModelApi.ChatCompletions, string? workspaceId = null) =>
-        new HttpClient(new ProviderHeaders(key, api, workspaceId, connection), disposeHandler: false).WithoutTimeout();
+    public static HttpClient CreateClient(
+        HttpMessageHandler connection,
+        string key,
+        ModelApi api = ModelApi.ChatCompletions,
+        string? workspaceId = null
+    ) => new HttpClient(new ProviderHeaders(key, api, workspaceId, connection), disposeHandler: false).WithoutTimeout();
 
     /// <summary>Returns the key that a request was sent with, so that it can be removed from an error.</summary>
     public static string? GetKey(HttpRequestMessage request) =>

@@ -72,7 +72,9 @@ internal static class ProvidersSetup
         // Use the options as validated at startup. If the key file has been deleted since, that is reported when the
         // key is needed.
         var claude = services.GetRequiredService<IOptionsMonitor<ClaudeOptions>>().CurrentValue;
-        IEnumerable<ModelOptions> all = services.GetRequiredService<IOptions<ConfiguredProviders>>().Value.OpenAiCompatible;
+        IEnumerable<ModelOptions> all = services
+            .GetRequiredService<IOptions<ConfiguredProviders>>()
+            .Value.OpenAiCompatible;
         // Without a key, Claude counts as not configured and can be added in Settings.
         if (claude.KeyFile.Length > 0 || CreateKeySource(claude).TryRead(out _, out _))
         {

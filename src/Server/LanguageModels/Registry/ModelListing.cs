@@ -19,7 +19,12 @@ public sealed record AvailableModel(
     public decimal? CacheReadPerMillion { get; init; }
 
     internal AvailableModel WithPrice(Price price) =>
-        this with { InputPerMillion = price.Input, OutputPerMillion = price.Output, CacheReadPerMillion = price.CacheRead };
+        this with
+        {
+            InputPerMillion = price.Input,
+            OutputPerMillion = price.Output,
+            CacheReadPerMillion = price.CacheRead,
+        };
 
     /// <summary>Also matches the other forms that servers accept: an undated alias, no Ollama tag, Gemini's prefix.</summary>
     internal bool Matches(string id) =>
@@ -115,7 +120,14 @@ internal static class ModelListing
             context > 0 ? (int)Math.Clamp(context, MinContextTokens, MaxContextTokens) : null,
             PerMillion(GetText(pricing, "prompt"u8)),
             PerMillion(GetText(pricing, "completion"u8)),
-            DateTimeOffset.TryParse(retirement, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at) ? at : null
+            DateTimeOffset.TryParse(
+                retirement,
+                CultureInfo.InvariantCulture,
+                DateTimeStyles.AssumeUniversal,
+                out var at
+            )
+                ? at
+                : null
         )
         {
             CacheReadPerMillion = PerMillion(GetText(pricing, "input_cache_read"u8)),

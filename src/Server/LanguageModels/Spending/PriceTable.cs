@@ -40,6 +40,11 @@ internal sealed class PriceTable(IOptions<ConfiguredPrices> rows, TimeProvider t
         );
 
         Price Create(decimal input, decimal output, decimal? cacheRead, decimal? cacheWrite) =>
-            new(input, output, cacheRead ?? input * preset.CacheReadFactor, cacheWrite ?? input * preset.CacheWriteFactor);
+            new(
+                input,
+                output,
+                cacheRead ?? input * preset.CacheReadFactor,
+                cacheWrite ?? input * preset.CacheWriteFactor
+            );
     }
 }

@@ -130,12 +130,24 @@ public sealed class ModelSetupTests
         llm.ModelList = $$$"""
             {"data":[{"id":"big","context_length":1000000,"pricing":{"prompt":"{{{perToken}}}","completion":"{{{perToken}}}","input_cache_read":"0.0000002"}}]}
             """;
-        var request = new { kind = "openAi", provider = "openrouter", address = $"{llm.Address}v1", model = "big", key = FakeLlm.Key };
+        var request = new
+        {
+            kind = "openAi",
+            provider = "openrouter",
+            address = $"{llm.Address}v1",
+            model = "big",
+            key = FakeLlm.Key,
+        };
 
-        var saved = (await PostAsync(server, (await server.SignInAsync()).Access, "/api/models", request, 200)).GetProperty("models")[0];
+        var saved = (
+            await PostAsync(server, (await server.SignInAsync()).Access, "/api/models", request, 200)
+        ).GetProperty("models")[0];
 
         Assert.Equal(("OpenRouter", "128000"), (saved.GetProperty("name").GetString(), GetNumber("contextTokens")));
-        Assert.Equal(expected, $"{GetNumber("inputPerMillion")} {GetNumber("cacheReadPerMillion")} {GetNumber("dailyTokens")}");
+        Assert.Equal(
+            expected,
+            $"{GetNumber("inputPerMillion")} {GetNumber("cacheReadPerMillion")} {GetNumber("dailyTokens")}"
+        );
 
         string GetNumber(string name) =>
             saved.GetProperty(name).Deserialize<double?>()?.ToString(CultureInfo.InvariantCulture) ?? "null";

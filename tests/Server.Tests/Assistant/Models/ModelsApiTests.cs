@@ -183,7 +183,10 @@ public sealed class ModelsApiTests(SharedServers shared) : IClassFixture<SharedS
     [InlineData("""{"kind":"claude","model":"claude-sonnet-5-5"}""", "Claude needs an API key")]
     [InlineData("""{"kind":"claude","provider":"ollama","model":"m","key":"sk-1"}""", "must be one of anthropic")]
     [InlineData("""{"kind":"claude","model":"m","key":"sk-1","workspaceId":"a b"}""", "The workspace ID must")]
-    [InlineData("""{"kind":"openAi","provider":"gemini","address":"http://127.0.0.1:1","model":"m"}""", "Gemini needs an API key")]
+    [InlineData(
+        """{"kind":"openAi","provider":"gemini","address":"http://127.0.0.1:1","model":"m"}""",
+        "Gemini needs an API key"
+    )]
     [InlineData("""{"kind":"claude","model":"claude-sonnet-5-5","key":"two words"}""", "a single line without spaces")]
     [InlineData("""{"kind":"openAi","model":"m","address":"http://127.0.0.1:1/v1"}""", "Enter a name")]
     [InlineData(

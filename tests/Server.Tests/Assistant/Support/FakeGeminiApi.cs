@@ -14,7 +14,10 @@ internal static class FakeGeminiApi
     {
         var isGemini3 = request.Path.StartsWith("/v1beta/models/gemini-3", StringComparison.Ordinal);
         var thinking = request.Body["generationConfig"]?["thinkingConfig"];
-        var turns = request.Body["contents"]!.AsArray().Select(content => content!["parts"] as JsonArray ?? []).ToList();
+        var turns = request.Body["contents"]!
+            .AsArray()
+            .Select(content => content!["parts"] as JsonArray ?? [])
+            .ToList();
         var calls = turns.Select(parts => parts.Where(part => part!["functionCall"] is not null).ToList()).ToList();
         var responses = turns.Select(parts => parts.Count(part => part!["functionResponse"]?["name"] is not null));
         (bool IsBroken, string Error)[] rules =
@@ -70,6 +73,9 @@ internal static class FakeGeminiApi
     private static JsonObject CreateChunk(JsonObject part, string? finish)
     {
         var content = new JsonObject { ["role"] = "model", ["parts"] = new JsonArray(part) };
-        return new() { ["candidates"] = new JsonArray(new JsonObject { ["content"] = content, ["finishReason"] = finish }) };
+        return new()
+        {
+            ["candidates"] = new JsonArray(new JsonObject { ["content"] = content, ["finishReason"] = finish }),
+        };
     }
 }

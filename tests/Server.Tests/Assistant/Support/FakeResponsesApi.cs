@@ -18,7 +18,10 @@ internal static class FakeResponsesApi
             ((int?)body["max_output_tokens"] < 16, "max_output_tokens must be at least 16."),
             (effort is "none" && AlwaysReasons(model), "'none' is not supported with this model."),
             (effort.Length > 0 && !reasons, "'reasoning.effort' is not supported with this model."),
-            (body["include"] is JsonArray { Count: > 0 } && !reasons, "Encrypted content is not supported with this model."),
+            (
+                body["include"] is JsonArray { Count: > 0 } && !reasons,
+                "Encrypted content is not supported with this model."
+            ),
             (body["temperature"] is not null && reasons, "'temperature' is not supported with this model."),
             (tools.Any(tool => (bool?)tool["strict"] is not false), "A strict schema must require every property."),
             (
@@ -66,17 +69,45 @@ internal static class FakeResponsesApi
     }
 
     private static JsonObject CreateResponse(string status) =>
-        new() { ["id"] = "resp_1", ["object"] = "response", ["created_at"] = 1, ["status"] = status, ["output"] = new JsonArray() };
+        new()
+        {
+            ["id"] = "resp_1",
+            ["object"] = "response",
+            ["created_at"] = 1,
+            ["status"] = status,
+            ["output"] = new JsonArray(),
+        };
 
     private static JsonObject CreateItemEvent(string stage, int index, LlmBlock block)
     {
         JsonObject item = block switch
         {
-            LlmBlock.ToolCall call => new() { ["type"] = "function_call", ["call_id"] = call.Id, ["name"] = call.Name, ["arguments"] = call.Arguments },
-            LlmBlock.Thinking thinking => new() { ["type"] = "reasoning", ["summary"] = new JsonArray(), ["encrypted_content"] = thinking.Signature },
-            _ => new() { ["type"] = "message", ["role"] = "assistant", ["content"] = new JsonArray() },
+            LlmBlock.ToolCall call => new()
+            {
+                ["type"] = "function_call",
+                ["call_id"] = call.Id,
+                ["name"] = call.Name,
+                ["arguments"] = call.Arguments,
+            },
+            LlmBlock.Thinking thinking => new()
+            {
+                ["type"] = "reasoning",
+                ["summary"] = new JsonArray(),
+                ["encrypted_content"] = thinking.Signature,
+            },
+            _ => new()
+            {
+                ["type"] = "message",
+                ["role"] = "assistant",
+                ["content"] = new JsonArray(),
+            },
         };
         item["id"] = $"item_{index}";
-        return new() { ["type"] = $"response.output_item.{stage}", ["output_index"] = index, ["item"] = item };
+        return new()
+        {
+            ["type"] = $"response.output_item.{stage}",
+            ["output_index"] = index,
+            ["item"] = item,
+        };
     }
 }

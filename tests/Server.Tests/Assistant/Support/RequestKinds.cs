@@ -15,12 +15,32 @@ internal sealed class RequestKinds(IChatClient client, ModelCard card, IList<AIT
     public ModelCard Card => card;
 
     /// <summary>The server runs its model test first.</summary>
-    public static async Task<RequestKinds> AddModelAsync(TestServer server, string provider, string address, string model, string? key)
+    public static async Task<RequestKinds> AddModelAsync(
+        TestServer server,
+        string provider,
+        string address,
+        string model,
+        string? key
+    )
     {
         var admin = await new JsonClient(server.Http).SignInAsync("admin", TestServer.Password);
         var kind = provider is "anthropic" ? "claude" : "openAi";
-        await admin.PostAsync("/api/models", new { kind, provider, name = "Tested", address, model, key, maxOutputTokens = 64 });
-        var entry = Assert.Single(await server.Services.GetRequiredService<ProviderChain>().GetOrderedAsync([], "", Cancellation));
+        await admin.PostAsync(
+            "/api/models",
+            new
+            {
+                kind,
+                provider,
+                name = "Tested",
+                address,
+                model,
+                key,
+                maxOutputTokens = 64,
+            }
+        );
+        var entry = Assert.Single(
+            await server.Services.GetRequiredService<ProviderChain>().GetOrderedAsync([], "", Cancellation)
+        );
         var declarations = server.Services.GetRequiredService<ToolDeclarations>();
         return new(entry.Client!, entry.Card!, [.. declarations.GetForModel(entry.Card!)]);
     }
@@ -35,17 +55,28 @@ internal sealed class RequestKinds(IChatClient client, ModelCard card, IList<AIT
         [
             question,
             new(ChatRole.Assistant, [new TextContent("I will check."), CreateCall("call_1"), CreateCall("call_2")]),
-            new(ChatRole.Tool, [new FunctionResultContent("call_1", "cpu: 97 %"), new FunctionResultContent("call_2", "ok")]),
+            new(
+                ChatRole.Tool,
+                [new FunctionResultContent("call_1", "cpu: 97 %"), new FunctionResultContent("call_2", "ok")]
+            ),
         ];
         var background = BackgroundJobOptions.Create(card, 64);
         (string Name, ChatMessage[] History, ChatOptions Options)[] requests =
         [
             ("question", [question], WithTools(new(), ChatToolMode.Auto)),
-            ("after a notice", [question, new(ChatRole.Assistant, "It is busy."), notice, question], WithTools(new(), ChatToolMode.Auto)),
+            (
+                "after a notice",
+                [question, new(ChatRole.Assistant, "It is busy."), notice, question],
+                WithTools(new(), ChatToolMode.Auto)
+            ),
             ("tool results", round, WithTools(new(), ChatToolMode.Auto)),
             ("last round", round, WithTools(new(), ChatToolMode.None)),
             ("voice and investigation", round, WithTools(background.Clone(), ChatToolMode.Auto)),
-            ("report", [.. round, new(ChatRole.User, "Write the report.")], WithTools(background.Clone(), ChatToolMode.None)),
+            (
+                "report",
+                [.. round, new(ChatRole.User, "Write the report.")],
+                WithTools(background.Clone(), ChatToolMode.None)
+            ),
             ("summary", [question], background),
         ];
         var prompt = SystemPromptBuilder.Build([], DateTimeOffset.UnixEpoch, null, null);
@@ -70,13 +101,17 @@ internal sealed class RequestKinds(IChatClient client, ModelCard card, IList<AIT
         client.GetResponseAsync(
             [
                 new(ChatRole.System, "Describe the image."),
-                new(ChatRole.User, [new DataContent(new byte[] { 0xff, 0xd8, 0xff }, "image/jpeg"), new TextContent("Who is there?")]),
+                new(
+                    ChatRole.User,
+                    [new DataContent(new byte[] { 0xff, 0xd8, 0xff }, "image/jpeg"), new TextContent("Who is there?")]
+                ),
             ],
             BackgroundJobOptions.Create(card, 64),
             Cancellation
         );
 
-    private FunctionCallContent CreateCall(string id) => RawArguments.CreateCall(id, tools[0].Name, """{"name":"jellyfin"}""");
+    private FunctionCallContent CreateCall(string id) =>
+        RawArguments.CreateCall(id, tools[0].Name, """{"name":"jellyfin"}""");
 
     private ChatOptions WithTools(ChatOptions options, ChatToolMode mode)
     {

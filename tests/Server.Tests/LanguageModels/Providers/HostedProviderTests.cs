@@ -53,14 +53,21 @@ public sealed class HostedProviderTests
         foreach (var models in KnownModel.ByProvider)
         {
             var preset = ProviderPreset.All.Single(candidate => candidate.Id == models.Key);
-            Assert.All(models, model => Assert.Contains(model.ThinkingOff ?? preset.ThinkingOff[0], preset.ThinkingOff));
+            Assert.All(models, model =>
+                Assert.Contains(model.ThinkingOff ?? preset.ThinkingOff[0], preset.ThinkingOff)
+            );
         }
     }
 
     [Theory]
     [InlineData("openai", "gpt-6.1-sol", "\"encrypted_content\":\"signed\"", 20 * 2 + 100 + 250 + 500)]
     [InlineData("gemini", "gemini-3.8-flash", "\"thoughtSignature\":\"c2lnbmVk\"", 180 + 150 + 375)]
-    public async Task Signed_thinking_is_sent_back_and_charged(string provider, string model, string signature, long micros)
+    public async Task Signed_thinking_is_sent_back_and_charged(
+        string provider,
+        string model,
+        string signature,
+        long micros
+    )
     {
         await using var rig = await StartAsync(provider, model);
         rig.Llm.Add(SignedCall, Hello);
@@ -70,7 +77,11 @@ public sealed class HostedProviderTests
         var call = first.Messages.Single().Contents.OfType<FunctionCallContent>().Single();
         history.AddRange([.. first.Messages, new(ChatRole.Tool, [new FunctionResultContent(call.CallId, "ok")])]);
 
-        var answer = await client.GetResponseAsync(WireFormatTests.RoundTrip(history), ProviderRig.CreateToolOptions(), Token);
+        var answer = await client.GetResponseAsync(
+            WireFormatTests.RoundTrip(history),
+            ProviderRig.CreateToolOptions(),
+            Token
+        );
 
         Assert.Equal("Hello.", answer.Text);
         Assert.Equal("""{"vmid":101}""", Encoding.UTF8.GetString(RawArguments.GetBytes(call)!.Value.Span));
@@ -132,7 +143,11 @@ public sealed class HostedProviderTests
     [InlineData("gemini", "gemini-3.8-flash", "\"thinkingLevel\":\"LOW\"")]
     [InlineData("gemini", "gemini-2.5-flash", "\"thinkingBudget\":0")]
     [InlineData("deepseek", "deepseek-flash", "\"thinking\":{\"type\":\"disabled\"}")]
-    public async Task The_first_background_request_has_the_right_thinking_switch(string provider, string model, string expected)
+    public async Task The_first_background_request_has_the_right_thinking_switch(
+        string provider,
+        string model,
+        string expected
+    )
     {
         await using var rig = await StartAsync(provider, model);
         rig.Llm.Add(Hello);
@@ -156,17 +171,54 @@ public sealed class HostedProviderTests
     }
 
     [Theory]
-    [InlineData("openrouter", """{"error":{"code":429,"message":"Provider returned error","metadata":{"provider_name":"Acme","raw":"Try again soon."}}}""", ProviderErrorKind.Busy, "(HTTP 429): Acme reports: Try again soon.")]
-    [InlineData("openrouter", """{"error":{"code":400,"metadata":{"raw":"{\"error\":{\"message\":\"Bad KEY.\"}}"}}}""", ProviderErrorKind.Refused, "The provider reports: Bad ….")]
-    [InlineData("other", """{"error":{"message":"out of memory"}}""", ProviderErrorKind.Cut, "interrupted: out of memory")]
-    [InlineData("openai", """{"type":"error","error":{"code":"insufficient_quota","message":"No quota."}}""", ProviderErrorKind.Key, "No quota. Add credit")]
-    [InlineData("openai", """{"type":"error","code":"rate_limit_exceeded","message":"Slow down."}""", ProviderErrorKind.Busy, "Slow down.")]
-    [InlineData("openai", """{"type":"response.failed","response":{"error":{"code":"server_error","message":"Retry."}}}""", ProviderErrorKind.Down, "Retry.")]
+    [InlineData(
+        "openrouter",
+        """{"error":{"code":429,"message":"Provider returned error","metadata":{"provider_name":"Acme","raw":"Try again soon."}}}""",
+        ProviderErrorKind.Busy,
+        "(HTTP 429): Acme reports: Try again soon."
+    )]
+    [InlineData(
+        "openrouter",
+        """{"error":{"code":400,"metadata":{"raw":"{\"error\":{\"message\":\"Bad KEY.\"}}"}}}""",
+        ProviderErrorKind.Refused,
+        "The provider reports: Bad …."
+    )]
+    [InlineData(
+        "other",
+        """{"error":{"message":"out of memory"}}""",
+        ProviderErrorKind.Cut,
+        "interrupted: out of memory"
+    )]
+    [InlineData(
+        "openai",
+        """{"type":"error","error":{"code":"insufficient_quota","message":"No quota."}}""",
+        ProviderErrorKind.Key,
+        "No quota. Add credit"
+    )]
+    [InlineData(
+        "openai",
+        """{"type":"error","code":"rate_limit_exceeded","message":"Slow down."}""",
+        ProviderErrorKind.Busy,
+        "Slow down."
+    )]
+    [InlineData(
+        "openai",
+        """{"type":"response.failed","response":{"error":{"code":"server_error","message":"Retry."}}}""",
+        ProviderErrorKind.Down,
+        "Retry."
+    )]
     [InlineData("gemini", """{"error":{"code":503,"message":"Bad KEY."}}""", ProviderErrorKind.Busy, "Bad ….")]
-    internal async Task An_error_within_the_stream_names_its_cause(string provider, string data, ProviderErrorKind kind, string expected)
+    internal async Task An_error_within_the_stream_names_its_cause(
+        string provider,
+        string data,
+        ProviderErrorKind kind,
+        string expected
+    )
     {
         await using var rig = await StartAsync(provider, "model");
-        rig.Llm.Add(new LlmReply { RawStream = $"data: {data.Replace("KEY", FakeLlm.Key, StringComparison.Ordinal)}\n\n" });
+        rig.Llm.Add(
+            new LlmReply { RawStream = $"data: {data.Replace("KEY", FakeLlm.Key, StringComparison.Ordinal)}\n\n" }
+        );
 
         var failure = await rig.AskExpectingFailureAsync(Name);
 

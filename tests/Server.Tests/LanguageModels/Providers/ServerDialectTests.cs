@@ -113,7 +113,10 @@ public sealed class ServerDialectTests
     [Theory]
     [InlineData("""{"parameters":"top_k     20\ntemperature     0.6\ntop_p     0.95"}""", "0.6 0.95")]
     [InlineData("{}", "0.8 0.9")]
-    public async Task Ollama_gets_the_sampling_of_the_model_and_no_tools_that_it_must_not_call(string details, string sampling)
+    public async Task Ollama_gets_the_sampling_of_the_model_and_no_tools_that_it_must_not_call(
+        string details,
+        string sampling
+    )
     {
         await using var rig = await ProviderRig.StartAsync();
         rig.Llm.LoadedModels = Loaded;
@@ -144,7 +147,10 @@ public sealed class ServerDialectTests
 
         await (await rig.GetClientAsync("Qwen")).GetResponseAsync(messages.Skip(skipped), null, Token);
 
-        Assert.Equal(expected, (string?)Assert.Single(rig.Llm.Requests.Single().Body["messages"]!.AsArray())!["content"]);
+        Assert.Equal(
+            expected,
+            (string?)Assert.Single(rig.Llm.Requests.Single().Body["messages"]!.AsArray())!["content"]
+        );
     }
 
     [Theory]
@@ -154,7 +160,8 @@ public sealed class ServerDialectTests
     public async Task Thinking_and_cached_tokens_are_counted(string field, int read, int written, int output)
     {
         await using var rig = await ProviderRig.StartAsync();
-        var chunk = $$"""{"choices":[{"delta":{"content":"Hi."},"finish_reason":"stop"}],"usage":{"prompt_tokens":9,"completion_tokens":3,{{field}} } }""";
+        var chunk =
+            $$"""{"choices":[{"delta":{"content":"Hi."},"finish_reason":"stop"}],"usage":{"prompt_tokens":9,"completion_tokens":3,{{field}} } }""";
         rig.Llm.Add(new LlmReply { RawStream = $"data: {chunk}\n\n" });
 
         var usage = (await rig.AskAsync("Qwen")).Usage!;

@@ -111,7 +111,11 @@ public sealed class ThinkingTests
     {
         await using var rig = await ProviderRig.StartAsync(("Agent:OpenAiCompatible:0:Model", "gpt-6.1-sol"));
 
-        Assert.Contains("Use /v1/responses", (await rig.AskExpectingFailureAsync("Qwen")).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "Use /v1/responses",
+            (await rig.AskExpectingFailureAsync("Qwen")).Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]

@@ -97,13 +97,19 @@ export function ModelForm({ view, existing = null, children, prepare, onDone, ..
         {...textInput('key')}
         type="password"
         className="mono"
-        hint={existing?.hasKey ? 'Leave empty to keep the current key.' : isHosted && `Create a key at ${provider.keyPage}`}
+        hint={
+          existing?.hasKey
+            ? 'Leave empty to keep the current key.'
+            : isHosted && `Create a key at ${provider.keyPage}`
+        }
         required={isHosted && !existing?.hasKey}
       />
       <ModelPicker key={provider.id} draft={draft} update={update} />
       <Checkbox
         label="Allow background work"
-        hint={isHosted ? BACKGROUND_HINT : `${BACKGROUND_HINT} A free model on your private network always may.`}
+        hint={
+          isHosted ? BACKGROUND_HINT : `${BACKGROUND_HINT} A free model on your private network always may.`
+        }
         checked={draft.background}
         onChange={(background) => update({ background })}
       />

@@ -58,7 +58,11 @@ export default function ModelSettings() {
             </div>
           </Panel>
           <Panel title="Spending caps" link={{ label: 'View spending', to: '/spend' }}>
-            <SpendingCapsForm key={`${view.caps.dailyUsd} ${view.caps.monthlyUsd}`} caps={view.caps} onDone={refresh} />
+            <SpendingCapsForm
+              key={`${view.caps.dailyUsd} ${view.caps.monthlyUsd}`}
+              caps={view.caps}
+              onDone={refresh}
+            />
           </Panel>
           {dialog?.action === 'add' && (
             <TitledDialog title="Add model" onClose={close}>
@@ -67,12 +71,7 @@ export default function ModelSettings() {
           )}
           {dialog?.action === 'edit' && (
             <TitledDialog title={`Edit ${dialog.model.name}`} onClose={close}>
-              <ModelForm
-                view={view}
-                existing={dialog.model}
-                onDone={closeAndRefresh}
-                onCancel={close}
-              />
+              <ModelForm view={view} existing={dialog.model} onDone={closeAndRefresh} onCancel={close} />
             </TitledDialog>
           )}
           {dialog?.action === 'remove' && (

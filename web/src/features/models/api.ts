@@ -15,7 +15,10 @@ type Optional<T> = { readonly [K in keyof T]?: NonNullable<T[K]> }
 
 export type ModelDraft = Optional<ModelRequest> & Pick<ModelRequest, 'kind' | 'model'>
 
-export type ModelConnection = Pick<ModelDraft, 'kind' | 'provider' | 'name' | 'address' | 'key' | 'workspaceId'>
+export type ModelConnection = Pick<
+  ModelDraft,
+  'kind' | 'provider' | 'name' | 'address' | 'key' | 'workspaceId'
+>
 
 export const getModels = (): Promise<ModelsView> => api.get('/api/models')
 

@@ -87,7 +87,8 @@ export const withModel = (model: string): Partial<ModelFormValues> => ({
 })
 
 export function toConnection({ provider, ...draft }: ModelFormValues): ModelConnection {
-  const texts = provider.kind === 'claude' ? (['key', 'workspaceId'] as const) : (['key', 'name', 'address'] as const)
+  const texts =
+    provider.kind === 'claude' ? (['key', 'workspaceId'] as const) : (['key', 'name', 'address'] as const)
   const entered = texts.map((field) => [field, draft[field].trim()]).filter(([, value]) => value !== '')
   return { kind: provider.kind, provider: provider.id, ...Object.fromEntries(entered) }
 }

@@ -64,8 +64,10 @@ internal sealed partial class ChatChunkAccumulator
         {
             "end_turn" or "stop_sequence" or "stop" or "STOP" => ChatFinishReason.Stop,
             "tool_use" or "tool_calls" or "function_call" => ChatFinishReason.ToolCalls,
-            "max_tokens" or "max_output_tokens" or "MAX_TOKENS" or "length" or "model_context_window_exceeded" => ChatFinishReason.Length,
-            "refusal" or "content_filter" or "SAFETY" or "PROHIBITED_CONTENT" or "RECITATION" => ChatFinishReason.ContentFilter,
+            "max_tokens" or "max_output_tokens" or "MAX_TOKENS" or "length" or "model_context_window_exceeded" =>
+                ChatFinishReason.Length,
+            "refusal" or "content_filter" or "SAFETY" or "PROHIBITED_CONTENT" or "RECITATION" =>
+                ChatFinishReason.ContentFilter,
             _ => new(
                 reason.Length is > 0 and <= MaxIdLength && !InvalidIdCharacter.IsMatch(reason) ? reason : "unknown"
             ),

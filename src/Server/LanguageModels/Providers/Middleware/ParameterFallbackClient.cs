@@ -174,7 +174,8 @@ internal sealed partial class ParameterFallbackClient(IChatClient inner, ModelCa
         }
     }
 
-    private static bool IsRejection(ProviderException e) => e is { Kind: ProviderErrorKind.Refused, Status: 400 or 422 };
+    private static bool IsRejection(ProviderException e) =>
+        e is { Kind: ProviderErrorKind.Refused, Status: 400 or 422 };
 
     private static bool Rejects(ProviderException e, params string[] terms) =>
         IsRejection(e) && terms.Any(term => e.Message.Contains(term, StringComparison.OrdinalIgnoreCase));

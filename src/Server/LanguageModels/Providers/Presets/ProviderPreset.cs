@@ -40,7 +40,7 @@ internal sealed record ProviderPreset(
 )
 {
     public static IReadOnlyList<ProviderPreset> All { get; } =
-        [.. EmbeddedText.ReadTable(typeof(ProviderPreset), "provider-presets.tsv").Select(Parse)];
+    [.. EmbeddedText.ReadTable(typeof(ProviderPreset), "provider-presets.tsv").Select(Parse)];
 
     public static ProviderPreset Anthropic { get; } = All.Single(preset => preset.Kind is ModelKind.Claude);
 
@@ -73,7 +73,9 @@ internal sealed record ProviderPreset(
         KnownModel
             .ByProvider[Id]
             .FirstOrDefault(model =>
-                id == model.Id || id == $"models/{model.Id}" || id.StartsWith($"{model.Id}-20", StringComparison.Ordinal)
+                id == model.Id
+                || id == $"models/{model.Id}"
+                || id.StartsWith($"{model.Id}-20", StringComparison.Ordinal)
             );
 
     private static ProviderPreset Parse(string[] row) =>

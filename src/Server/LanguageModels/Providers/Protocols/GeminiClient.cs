@@ -31,7 +31,12 @@ internal sealed class GeminiClient(HttpClient http, Uri address, string model)
         var callCount = 0;
         await foreach (var update in base.GetStreamingResponseAsync(signed, sdkOptions, cancellationToken))
         {
-            var response = (GenerateContentResponse)update.RawRepresentation!;
+            // The last update only repeats the usage.
+            if (update.RawRepresentation is not GenerateContentResponse response)
+            {
+                continue;
+            }
+
             var candidate = response.Candidates?.FirstOrDefault();
             var calls = (candidate?.Content?.Parts ?? []).Where(part => part.FunctionCall is not null);
             var isBlocked = response.PromptFeedback?.BlockReason is not null;

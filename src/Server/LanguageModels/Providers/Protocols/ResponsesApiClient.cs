@@ -102,6 +102,11 @@ internal sealed class ResponsesApiClient(HttpClient http, Uri endpoint, string m
 
         var json = TryParse(ModelReaderWriter.Write(usage).ToString());
         var written = GetNumber(GetField(json, "input_tokens_details"u8), "cache_write_tokens"u8);
-        return new(usage.InputTokenCount, usage.InputTokenDetails?.CachedTokenCount ?? 0, written, usage.OutputTokenCount);
+        return new(
+            usage.InputTokenCount,
+            usage.InputTokenDetails?.CachedTokenCount ?? 0,
+            written,
+            usage.OutputTokenCount
+        );
     }
 }
