@@ -79,7 +79,7 @@ public record AvailableModelsRequest
     public required ModelKind? Kind { get; init; }
 
     /// <summary>The ID of one of the <c>providers</c>, which supplies the default name and address.</summary>
-    [MaxLength(32)]
+    [MaxLength(32, ErrorMessage = "The provider must be at most {1} characters.")]
     public string? Provider { get; init; }
 
     /// <summary>The display name. Claude is always named Claude.</summary>
@@ -90,10 +90,10 @@ public record AvailableModelsRequest
     public string? Name { get; init; }
 
     /// <summary>The base URL of the API, such as <c>http://127.0.0.1:11434/v1</c>. Omit for Claude.</summary>
-    [MaxLength(300)]
+    [MaxLength(300, ErrorMessage = "The address must be at most {1} characters.")]
     public string? Address { get; init; }
 
-    [MaxLength(1_000)]
+    [MaxLength(1_000, ErrorMessage = "The API key must be at most {1} characters.")]
     public string? Key { get; init; }
 
     /// <summary>The Anthropic workspace to use, if the key can reach several.</summary>
@@ -115,10 +115,10 @@ public sealed record ModelRequest : AvailableModelsRequest
     ]
     public required string Model { get; init; }
 
-    [Range(1_024, 2_000_000)]
+    [Range(1_024, 2_000_000, ErrorMessage = "The context window must be between {1} and {2} tokens.")]
     public int? ContextTokens { get; init; }
 
-    [Range(64, 128_000)]
+    [Range(64, 128_000, ErrorMessage = "The output limit must be between {1} and {2} tokens.")]
     public int? MaxOutputTokens { get; init; }
 
     public bool CallsTools { get; init; } = true;
@@ -127,14 +127,14 @@ public sealed record ModelRequest : AvailableModelsRequest
     /// US dollars per million input tokens. Omit to use the built-in or listed price. Without one, a hosted model gets a daily
     /// token cap.
     /// </summary>
-    [Range(0.0, 10_000.0)]
+    [Range(0.0, 10_000.0, ErrorMessage = "The input price must be between {1} and {2} US dollars.")]
     public decimal? InputPerMillion { get; init; }
 
-    [Range(0.0, 10_000.0)]
+    [Range(0.0, 10_000.0, ErrorMessage = "The output price must be between {1} and {2} US dollars.")]
     public decimal? OutputPerMillion { get; init; }
 
     /// <summary>US dollars per million input tokens that the provider reads from its cache.</summary>
-    [Range(0.0, 10_000.0)]
+    [Range(0.0, 10_000.0, ErrorMessage = "The price of cached input must be between {1} and {2} US dollars.")]
     public decimal? CacheReadPerMillion { get; init; }
 
     /// <summary>
@@ -153,7 +153,7 @@ public sealed record ModelRequest : AvailableModelsRequest
     /// <summary>
     /// The maximum input and output tokens per day (UTC). With this cap, a paid model needs no price.
     /// </summary>
-    [Range(1_000, 1_000_000_000)]
+    [Range(1_000, 1_000_000_000, ErrorMessage = "The daily token cap must be between {1} and {2}.")]
     public int? DailyTokens { get; init; }
 
     /// <summary>Saves the model without testing it.</summary>
@@ -163,9 +163,9 @@ public sealed record ModelRequest : AvailableModelsRequest
 /// <summary>New spending caps in US dollars. Null leaves a cap unchanged.</summary>
 public sealed record CapsRequest
 {
-    [Range(0.0, 10_000.0)]
+    [Range(0.0, 10_000.0, ErrorMessage = "The daily cap must be between {1} and {2} US dollars.")]
     public decimal? DailyUsd { get; init; }
 
-    [Range(0.0, 100_000.0)]
+    [Range(0.0, 100_000.0, ErrorMessage = "The monthly cap must be between {1} and {2} US dollars.")]
     public decimal? MonthlyUsd { get; init; }
 }
