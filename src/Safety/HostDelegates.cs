@@ -6,6 +6,9 @@ public sealed record HostDelegates
     /// <summary>Returns the current state of every target that matches the query, or an empty list.</summary>
     public required Func<TargetQuery, CancellationToken, ValueTask<IReadOnlyList<TargetState>>> Find { get; init; }
 
+    /// <summary>Lists the guests of the cluster with this key, or of all clusters, from the polled state.</summary>
+    public Func<string?, GuestListing> ListGuests { get; init; } = static _ => new([], []);
+
     /// <summary>Returns the user's current role, or null if the account was deleted or disabled.</summary>
     public required Func<string, CancellationToken, ValueTask<Role?>> RoleOf { get; init; }
 
@@ -25,6 +28,9 @@ public sealed record HostDelegates
 
     /// <summary>Whether a cluster is the simulator inside this process. By default, none is.</summary>
     public Func<string, bool> IsSimulatedCluster { get; init; } = static _ => false;
+
+    /// <summary>Returns the key of the only cluster in the <see cref="AmbientScope"/>, or null if there is not exactly one.</summary>
+    public Func<string?> FindOnlyCluster { get; init; } = static () => null;
 
     /// <summary>
     /// Whether the named ORANGE tool cannot affect anything real when its targets are simulated. Such a call needs an

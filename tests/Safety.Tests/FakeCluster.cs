@@ -60,6 +60,8 @@ internal sealed class FakeCluster
 
     public string? SimulatedCluster { get; set; }
 
+    public string? OnlyCluster { get; set; }
+
     /// <summary>The ORANGE tool that stays in the simulator.</summary>
     public string? SimulatedTool { get; set; }
 
@@ -76,6 +78,7 @@ internal sealed class FakeCluster
                 ValueTask.FromResult<Guid?>(AccountIds.TryGetValue(user, out var id) ? id : null),
             AllowsScoped = (tool, _) => tool is not "get_status",
             IsSimulatedCluster = cluster => cluster == SimulatedCluster,
+            FindOnlyCluster = () => OnlyCluster,
             StaysInSimulator = tool => tool == SimulatedTool,
             Foresee = (_, _) => ValueTask.FromResult<IReadOnlyList<Consequence>>(Consequences),
             Snapshot = (guest, name, _) =>

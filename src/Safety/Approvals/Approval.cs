@@ -65,6 +65,9 @@ public sealed record Approval
     /// <summary>Whether the requester took the request back. Its state is then <see cref="ApprovalState.Denied"/>.</summary>
     public bool IsWithdrawn { get; init; }
 
+    /// <summary>Whether it was a model that withdrew the request, and not its user.</summary>
+    public bool IsReplaced { get; init; }
+
     /// <summary>Whether a user approved the request, but the gate then refused the call.</summary>
     public bool IsRefusedByGate => State is ApprovalState.Denied && DecidedBy == GateName;
 

@@ -10,6 +10,7 @@ public sealed class Approvals
     /// <summary>The <see cref="Approval.Reason"/> of a request that <see cref="WithdrawOwn"/> closed.</summary>
     public const string WithdrawnReason = "the request was withdrawn";
 
+    private const string ReplacedReason = "the assistant withdrew its request";
     private const int MaxListed = 500;
     private readonly KernelContext _context;
     private readonly ApprovalReplanner _replanner;
@@ -209,50 +210,22 @@ public sealed class Approvals
 
     /// <summary>Withdraws a waiting request on behalf of the caller that made it. Unlike a denial, this does not block
     /// the same call afterwards. Returns false if the request is not waiting or belongs to another caller.</summary>
-    public bool WithdrawOwn(string id, Caller requester)
-    {
-        var withdrawn = _context.Store.Write(transaction =>
-        {
-            if (
-                _validator.CheckPending(transaction, id) is not null
-                || transaction.Approvals.Find(id) is not { } approval
-                || approval.Actor != requester.Actor
-            )
-            {
-                return false;
-            }
+    public bool WithdrawOwn(string id, Caller requester) =>
+        WithdrawPending(requester, approval => approval.Id == id, isReplaced: false).Count > 0;
 
-            transaction.Approvals.Decide(
-                id,
-                ApprovalState.Denied,
-                requester.Person ?? requester.Actor,
-                WithdrawnReason,
-                _context.Clock.Now
-            );
-            transaction.Approvals.MarkWithdrawn(id);
-            AppendAudit(
-                transaction,
-                _context.AuditEntries.NewId(),
-                requester,
-                id,
-                approval.Tool,
-                "DENIED",
-                WithdrawnReason
-            );
-            return true;
-        });
-        if (withdrawn)
+    /// <summary>
+    /// Withdraws the waiting requests that a model has made in the turn's conversation, so that it can make others. A later
+    /// call is evaluated like any other, and gets a request of its own. Returns the withdrawn requests, newest first.
+    /// </summary>
+    public IReadOnlyList<Approval> WithdrawForReplacement(Caller requester, Turn turn)
+    {
+        // A turn that only answers a question cannot request a replacement.
+        if (requester is not Caller.Model || turn.IsQuestion || turn.Conversation.Length == 0)
         {
-            _context.Host.Tell(
-                new Notice(NoticeKind.ApprovalDecided, id, $"Approval request withdrawn by {requester.Actor}")
-                {
-                    Actor = requester.Actor,
-                    Person = requester.Person,
-                }
-            );
+            return [];
         }
 
-        return withdrawn;
+        return WithdrawPending(requester, approval => approval.Conversation == turn.Conversation, isReplaced: true);
     }
 
     /// <summary>
@@ -308,6 +281,54 @@ public sealed class Approvals
                 new Notice(NoticeKind.ApprovalDecided, approval.Id, $"Approval request withdrawn: {reason}")
             );
         }
+    }
+
+    private List<Approval> WithdrawPending(Caller requester, Func<Approval, bool> isSelected, bool isReplaced)
+    {
+        var reason = isReplaced ? ReplacedReason : WithdrawnReason;
+        var withdrawn = _context.Store.Write(transaction =>
+        {
+            var approvals = transaction
+                .Approvals.List(openOnly: true, int.MaxValue)
+                .Where(isSelected)
+                .Where(approval => approval.Actor == requester.Actor)
+                .Where(approval => _validator.CheckPending(transaction, approval.Id) is null)
+                .ToList();
+            foreach (var approval in approvals)
+            {
+                transaction.Approvals.Decide(
+                    approval.Id,
+                    ApprovalState.Denied,
+                    requester.Person ?? requester.Actor,
+                    reason,
+                    _context.Clock.Now
+                );
+                transaction.Approvals.MarkWithdrawn(approval.Id, isReplaced);
+                AppendAudit(
+                    transaction,
+                    _context.AuditEntries.NewId(),
+                    requester,
+                    approval.Id,
+                    approval.Tool,
+                    "DENIED",
+                    reason
+                );
+            }
+
+            return approvals;
+        });
+        foreach (var approval in withdrawn)
+        {
+            _context.Host.Tell(
+                new Notice(NoticeKind.ApprovalDecided, approval.Id, $"Approval request withdrawn by {requester.Actor}")
+                {
+                    Actor = requester.Actor,
+                    Person = requester.Person,
+                }
+            );
+        }
+
+        return withdrawn;
     }
 
     private Approval? FindPending(string id) =>

@@ -154,17 +154,18 @@ internal sealed class ScheduleRequestPreparer(
     }
 
     // A selector without a cluster must not apply to a cluster that is added later.
-    private static string WithCluster(PreparedToolCall call)
+    private string WithCluster(PreparedToolCall call)
     {
+        var cluster = call.Cluster.Length > 0 ? call.Cluster : host.FindOnlyCluster();
         object?[] values = [.. call.Values];
         foreach (var (index, member) in call.Tool.Parameters.Members.Index())
         {
             if (member.Type == typeof(ClusterKey) && values[index] is null)
             {
-                values[index] = ClusterKey.TryParse(call.Cluster, out var key)
+                values[index] = ClusterKey.TryParse(cluster ?? "", out var key)
                     ? key
                     : throw new InvalidArgumentsException(
-                        $"Specify {member.Name} in the arguments, because the call has no target right now."
+                        $"Add {member.Name} to args, because the scheduled call has no target right now."
                     )
                     {
                         Argument = "args",

@@ -18,6 +18,9 @@ public sealed class ReadCommand
     public static string Legal =>
         "one read-only command, e.g. df -h, journalctl -u UNIT -n 50 or qm config 101; no pipes, variables or globs";
 
+    /// <summary>The allowed programs, with their subcommands. Each allows only some flags.</summary>
+    public static IEnumerable<string> AllowedCommands => ReadCommandAllowlist.Commands;
+
     public string Text { get; }
 
     /// <summary>The program, followed by its arguments.</summary>
@@ -59,7 +62,7 @@ public sealed class ReadCommand
         }
 
         throw new InvalidArgumentsException(
-            $"{parameter}: {words[0]} is allowed only as {string.Join(" or ", forms.Select(f => f.Text))}."
+            $"{parameter}: {words[0]} is allowed only as {string.Join(" or ", forms.Select(f => f.Usage))}"
         );
     }
 

@@ -52,6 +52,12 @@ internal sealed partial class CommandPattern
 
     public string Program => _operands[0];
 
+    /// <summary>The program with its subcommands, such as <c>docker logs</c>.</summary>
+    public string Command => string.Join(' ', _operands.TakeWhile(operand => !IsPlaceholder(operand)));
+
+    /// <summary>The pattern in the notation of a manual page, such as <c>head [-n NUMBER] PATH...</c>.</summary>
+    public string Usage => string.Join(' ', Text.Split(' ').Select(FormatWord));
+
     /// <summary>Returns the validated paths by word index, or null if the words do not match this pattern.</summary>
     public Dictionary<int, string>? Match(IReadOnlyList<string> words, PathPolicy pathPolicy)
     {
@@ -114,6 +120,25 @@ internal sealed partial class CommandPattern
     /// <summary>Returns the words with each path replaced by its validated form.</summary>
     public static IReadOnlyList<string> ReplacePaths(IReadOnlyList<string> words, Dictionary<int, string> paths) =>
         [.. words.Select((w, i) => paths.GetValueOrDefault(i, w))];
+
+    private static bool IsPlaceholder(string word) => char.IsAsciiLetterUpper(word[0]);
+
+    private static string FormatWord(string word)
+    {
+        if (word[0] == '-')
+        {
+            return word.Split(':') is [var flag, var kind] ? $"[{flag} {kind.ToUpperInvariant()}]" : $"[{word}]";
+        }
+
+        var name = word.TrimEnd('?', '*', '+').ToUpperInvariant();
+        return word[^1] switch
+        {
+            '?' => $"[{name}]",
+            '*' => $"[{name}...]",
+            '+' => $"{name}...",
+            _ => IsPlaceholder(word) ? name : word,
+        };
+    }
 
     private bool TryConsumeFlag(IReadOnlyList<string> words, ref int i)
     {
@@ -255,6 +280,8 @@ internal static class ReadCommandAllowlist
     ];
 
     public static IEnumerable<string> ProgramNames => Patterns.Select(f => f.Program).Distinct();
+
+    public static IEnumerable<string> Commands => Patterns.Select(pattern => pattern.Command).Distinct();
 
     public static IReadOnlyList<CommandPattern> GetPatterns(string program) =>
         [.. Patterns.Where(f => f.Program == program)];

@@ -87,10 +87,12 @@ internal sealed class ApprovalTable(StatementCache sql)
             (int)ApprovalState.Denied
         );
 
-    public void MarkWithdrawn(string id) =>
+    public void MarkWithdrawn(string id, bool isReplaced) =>
         sql.Execute(
-            $"UPDATE approvals SET plan = json_set(plan, '$.{StoredPlan.WithdrawnField}', json('true')) WHERE id = $0",
-            id
+            $"UPDATE approvals SET plan = json_set(plan, '$.{StoredPlan.WithdrawnField}', json('true'), "
+                + $"'$.{StoredPlan.ReplacedField}', json($1)) WHERE id = $0",
+            id,
+            isReplaced ? "true" : "false"
         );
 
     public void Extend(string id, DateTimeOffset until) =>
@@ -197,6 +199,7 @@ internal sealed class ApprovalTable(StatementCache sql)
             DecidedBy = row.IsDBNull(23) ? null : row.GetString(23),
             Reason = row.IsDBNull(24) ? null : row.GetString(24),
             IsWithdrawn = stored.IsWithdrawn,
+            IsReplaced = stored.IsReplaced,
             AuditId = row.GetString(25),
             Run = row.IsDBNull(26) ? null : row.GetString(26),
         };

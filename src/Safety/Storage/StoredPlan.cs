@@ -4,9 +4,10 @@ using System.Text.Json.Nodes;
 namespace Jarvis.Safety;
 
 /// <summary>The JSON in an approval's <c>plan</c> column: the plan, and the facts that have no column of their own.</summary>
-internal sealed record StoredPlan(ShownPlan Plan, string BareReason, bool IsWithdrawn = false)
+internal sealed record StoredPlan(ShownPlan Plan, string BareReason, bool IsWithdrawn = false, bool IsReplaced = false)
 {
     public const string WithdrawnField = "withdrawn";
+    public const string ReplacedField = "replaced";
     private const string BareReasonField = "bareReason";
 
     public static StoredPlan Read(string text)
@@ -15,7 +16,8 @@ internal sealed record StoredPlan(ShownPlan Plan, string BareReason, bool IsWith
         return new(
             json.Deserialize(SafetyJson.Default.ShownPlan)!,
             (string)json[BareReasonField]!,
-            (bool?)json[WithdrawnField] is true
+            (bool?)json[WithdrawnField] is true,
+            (bool?)json[ReplacedField] is true
         );
     }
 
@@ -24,6 +26,7 @@ internal sealed record StoredPlan(ShownPlan Plan, string BareReason, bool IsWith
         var json = JsonSerializer.SerializeToNode(Plan, SafetyJson.Default.ShownPlan)!;
         json[BareReasonField] = BareReason;
         json[WithdrawnField] = IsWithdrawn;
+        json[ReplacedField] = IsReplaced;
         return json.ToJsonString();
     }
 }

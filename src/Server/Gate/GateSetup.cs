@@ -1,5 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.LongRuns;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Demo;
 using Jarvis.Server.Gate.Endpoints;
 using Jarvis.Server.Gate.OAuth;
@@ -70,11 +71,13 @@ internal static class GateSetup
                 new()
                 {
                     Find = targets.FindAsync,
+                    ListGuests = targets.ListGuests,
                     RoleOf = callers.GetCurrentRoleAsync,
                     ScopeOf = callers.GetCurrentScopeAsync,
                     AccountIdOf = callers.GetAccountIdAsync,
                     AllowsScoped = (tool, scope) => catalog.Find(tool)?.Scope.Allows(scope) is true,
                     IsSimulatedCluster = services.GetRequiredService<DemoSimulator>().Simulates,
+                    FindOnlyCluster = () => services.GetRequiredService<LiveClusters>().Only?.Key,
                     StaysInSimulator = tool => ToolFacts.Get(tool).Has(ToolTraits.StaysInSimulator),
                     Foresee = services.GetRequiredService<ImpactAnalyzer>().AnalyzeAsync,
                     Survey = services.GetRequiredService<PlanSurveyor>().SurveyAsync,

@@ -32,6 +32,16 @@ public sealed class ScheduleTests : IDisposable
     }
 
     [Fact]
+    public async Task A_call_without_a_target_is_bound_to_the_only_cluster()
+    {
+        _rig.Cluster.OnlyCluster = "lab";
+
+        await _rig.Approve(await _rig.RequestApproval(Create, Request("tidy", "{}"), Rig.Model));
+
+        Assert.Equal("""{"cluster":"lab"}""", Assert.Single(_tools.Created).Approval.Arguments);
+    }
+
+    [Fact]
     public async Task An_orange_call_needs_the_passphrase_and_stops_when_it_is_removed()
     {
         await _rig.SetKeyword();

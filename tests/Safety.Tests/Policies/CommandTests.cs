@@ -28,6 +28,19 @@ public sealed class CommandTests
         Assert.Equal(words, ReadCommand.Parse(text, "command", PathPolicy.Usual).Arguments);
 
     [Theory]
+    [InlineData("du --all /var/log", "du is allowed only as du [-s] [-h] [-x] [-c] [-d NUMBER] PATH...")]
+    [InlineData("docker inspect web", "or docker images or docker logs [--tail NUMBER] NAME")]
+    [InlineData("id -z", "id [-u] [-g] [-n] [NAME]")]
+    public void A_refusal_shows_the_usage_of_the_program(string text, string expected) =>
+        Assert.EndsWith(
+            expected,
+            Assert
+                .Throws<InvalidArgumentsException>(() => ReadCommand.Parse(text, "command", PathPolicy.Usual))
+                .Message,
+            StringComparison.Ordinal
+        );
+
+    [Theory]
     [InlineData("")]
     [InlineData("df; reboot")]
     [InlineData("df -h | sh")]
