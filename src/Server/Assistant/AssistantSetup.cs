@@ -25,6 +25,7 @@ internal static class AssistantSetup
         builder
             .Services.AddSingleton<ConversationStore>()
             .AddSingleton<AgentLoop>()
+            .AddSingleton<LocalTools>()
             .AddSingleton<JobCombiner>()
             .AddSingleton<JobOutcomeReader>()
             .AddSingleton<OutcomeDescriber>()

@@ -25,7 +25,7 @@ internal sealed record ScenarioResult(string Id)
     /// <summary>The calls of a job that the gate refused, with their verdicts.</summary>
     public IReadOnlyList<string> RefusedCalls { get; init; } = [];
 
-    /// <summary>Why the request was not finished, such as the error code <c>TOO_MANY_ROUNDS</c>.</summary>
+    /// <summary>Why the request was not finished, such as the error code <c>TRUNCATED</c>.</summary>
     public string? Unfinished { get; init; }
 
     public IReadOnlyList<ChatLine> Transcript { get; init; } = [];

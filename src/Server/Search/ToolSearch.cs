@@ -15,6 +15,19 @@ internal static partial class ToolSearch
         int limit
     )
     {
+        var (named, matches) = await index.MatchToolsAsync(catalog, query, isVisible, limit);
+        return [.. named.Union(matches.Select(match => catalog.Find(match.Capability.Id)!)).Take(limit)];
+    }
+
+    /// <summary>Returns the tools that the query names, and the best matches for its other words.</summary>
+    public static async Task<(IReadOnlyList<Tool> Named, IReadOnlyList<CapabilityMatch> Matches)> MatchToolsAsync(
+        this CapabilityIndex index,
+        ToolCatalogue catalog,
+        string query,
+        Func<Tool, bool> isVisible,
+        int limit
+    )
+    {
         var named = new List<Tool>();
         var keywords = Identifier.Replace(query.ToLowerInvariant(), word =>
         {
@@ -31,7 +44,7 @@ internal static partial class ToolSearch
             entry => entry.Kind is CapabilityKind.Tool && isVisible(catalog.Find(entry.Id)!),
             limit
         );
-        return [.. named.Union(matches.Select(match => catalog.Find(match.Capability.Id)!)).Take(limit)];
+        return (named, matches);
     }
 
     [GeneratedRegex("[a-z0-9_]+")]

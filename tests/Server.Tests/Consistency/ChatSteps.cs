@@ -52,9 +52,7 @@ internal static class ChatSteps
         var chat = new LlmRig { Tools = world.Rig.Tools, Llm = llm };
         llm.Add(
             new LlmReply(new LlmBlock.ToolCall("c1", "stop_vm", """{"guest":104}""")),
-            new LlmReply(new LlmBlock.Output("Waiting.")),
             new LlmReply(new LlmBlock.ToolCall("c2", "start_vm", """{"guest":105}""")),
-            new LlmReply(new LlmBlock.Output("Waiting again.")),
             new LlmReply(new LlmBlock.Output("Both are verified."))
         );
 

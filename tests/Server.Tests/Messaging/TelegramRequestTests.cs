@@ -18,13 +18,7 @@ public sealed class TelegramRequestTests
     {
         await using var llm = await FakeLlm.StartAsync();
         await using var rig = await StartWithModelAsync(llm);
-        llm.Add(
-            new LlmReply(StopCi),
-            new LlmReply(StartSpare),
-            new LlmReply(StartSpare with { Id = "c3" }),
-            new LlmReply(new LlmBlock.Output("Waiting.")),
-            new LlmReply(Summary)
-        );
+        llm.Add(new LlmReply(StopCi), new LlmReply(StartSpare), new LlmReply(Summary));
 
         var first = await rig.AskAsync(Admin, "swap the build box for the reserve one", "Approval needed (RED)");
         await rig.PressAsync(first, "Approve", "Approval needed (YELLOW)");
@@ -40,7 +34,7 @@ public sealed class TelegramRequestTests
     {
         await using var llm = await FakeLlm.StartAsync();
         await using var rig = await StartWithModelAsync(llm);
-        llm.Add(new LlmReply(StopCi, StartSpare), new LlmReply(new LlmBlock.Output("Waiting.")), new LlmReply(Summary));
+        llm.Add(new LlmReply(StopCi, StartSpare), new LlmReply(Summary));
 
         var plan = await rig.AskAsync(Admin, "swap the build box for the reserve one", "Approval needed (RED)");
         await rig.PressAsync(plan, "Approve", "The job is complete.");

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Jarvis.Safety;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Platform.Tools;
@@ -30,8 +31,10 @@ internal sealed class ActionSequence(bool isOrdered, bool singleResponse, Action
 
     /// <summary>Whether a model can do nothing more until an action has ended.</summary>
     public bool MustWait =>
-        _steps.Exists(step => step.Answer.Status is ToolStatus.Running)
-        || _steps.Exists(IsOpen) && _steps.Exists(IsSkipped);
+        _steps.Exists(step => step.Answer.Status is ToolStatus.Running) || HasOpenStep && _steps.Exists(IsSkipped);
+
+    /// <summary>Whether an action is running or waits for approval.</summary>
+    public bool HasOpenStep => _steps.Exists(IsOpen);
 
     /// <summary>Forgets the finished calls. The model has seen them, so it may retry or work around a failure.</summary>
     public void BeginResponse()
@@ -41,6 +44,10 @@ internal sealed class ActionSequence(bool isOrdered, bool singleResponse, Action
     }
 
     public void Add(FunctionCallContent call, ToolAnswer answer) => _steps.Add(new(call, answer));
+
+    /// <summary>Forgets the calls whose approval requests were withdrawn, so that they hold up no replacement.</summary>
+    public void Remove(IReadOnlyList<Approval> withdrawn) =>
+        _steps.RemoveAll(step => withdrawn.Any(approval => approval.Id == step.Answer.Approval?.Id));
 
     /// <summary>Returns the result of a call that an earlier step prevents, or null if the call can start.</summary>
     public ToolAnswer? FindSkip(FunctionCallContent call) =>

@@ -108,6 +108,12 @@ internal sealed partial class BackgroundActionService(
             return;
         }
 
+        // The answer that withdrew the calls has taken the request over.
+        if (answers.TrueForAll(answer => answer?.Verdict is ChatOutcomeReporter.ReplacedVerdict))
+        {
+            return;
+        }
+
         // What a model does after a denial or a failure is no longer what the user's message asked for.
         if (answers.Exists(answer => answer?.Succeeded is not true))
         {

@@ -4,6 +4,7 @@ using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Prompting;
 using Jarvis.Server.LanguageModels.Requests;
 using Jarvis.Server.LanguageModels.Selection;
+using Jarvis.Server.Search;
 using Microsoft.Extensions.AI;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 
@@ -14,6 +15,7 @@ internal sealed class AgentTurnFactory(
     ConversationSummarizer summarizer,
     SystemPromptBuilder prompt,
     ToolDeclarations declarations,
+    CapabilityFilter capabilities,
     ToolCallResolver callResolver
 )
 {
@@ -42,7 +44,8 @@ internal sealed class AgentTurnFactory(
 
         // Built once for all rounds of the answer, so that providers can cache the prompt.
         var systemPrompt = prompt.Build(chat.Memory, summaryText);
-        foreach (var section in new[] { chat.PageDescription, chat.ModelHint }.OfType<string>())
+        var missing = MissingIntegrations.Read(capabilities);
+        foreach (var section in new[] { missing.Describe(), chat.PageDescription, chat.ModelHint }.OfType<string>())
         {
             systemPrompt = systemPrompt with { CurrentState = $"{systemPrompt.CurrentState}\n\n{section}" };
         }
@@ -79,14 +82,14 @@ internal sealed class AgentTurnFactory(
             Candidates = chat.Providers.Candidates,
             Reasons = chat.Providers.Reasons,
             ProviderErrors = chat.Providers.Errors,
-            GetTools = candidate => declarations.GetForModel(candidate.Card),
+            GetTools = candidate => declarations.GetForModel(candidate.Card, missing),
             ResolveCall = callResolver.Resolve,
             History = chat.History,
             IsOrdered = StatedOrder.IsIn(chat.Message),
             SingleResponse = chat.SingleResponse,
             OnWriteStarted = answerBuilder.SetActiveWrite,
             BuildMessages = (candidate, messages) =>
-                BuildMessages(candidate, messages, systemPrompt, summary?.MessageCount ?? 0),
+                BuildMessages(candidate, messages, systemPrompt, missing, summary?.MessageCount ?? 0),
         };
     }
 
@@ -94,6 +97,7 @@ internal sealed class AgentTurnFactory(
         ProviderCandidate candidate,
         IReadOnlyList<ChatMessage> messages,
         SystemPromptParts systemPrompt,
+        MissingIntegrations missing,
         int summarizedCount
     ) =>
         candidate.Card is { } card
@@ -101,7 +105,7 @@ internal sealed class AgentTurnFactory(
                 ContextBudget.Fit(
                     [.. messages.Skip(summarizedCount)],
                     card,
-                    ContextBudget.GetHistoryTokens(card, systemPrompt, declarations.GetForModel(card))
+                    ContextBudget.GetHistoryTokens(card, systemPrompt, declarations.GetForModel(card, missing))
                 )
             )
             : messages;

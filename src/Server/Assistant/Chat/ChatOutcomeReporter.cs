@@ -32,6 +32,9 @@ internal sealed partial class ChatOutcomeReporter(
     /// <summary>The verdict of a call whose approval request the user took back.</summary>
     public const string WithdrawnVerdict = "WITHDRAWN";
 
+    /// <summary>The verdict of a call whose approval request the model took back.</summary>
+    public const string ReplacedVerdict = "REPLACED";
+
     private const int MaxTracked = 1_000;
 
     [Limit("Characters that a model gets of an action that ends after its answer")]
@@ -208,10 +211,12 @@ internal sealed partial class ChatOutcomeReporter(
         {
             await PostOutcomeAsync(
                 destination,
-                $"Withdrawn and not run: {description}.",
+                approval.IsReplaced
+                    ? $"The assistant withdrew its earlier request: {description}."
+                    : $"Withdrawn and not run: {description}.",
                 call,
                 endsRequest: true,
-                answer: CreateRefusal(approval, WithdrawnVerdict)
+                answer: CreateRefusal(approval, approval.IsReplaced ? ReplacedVerdict : WithdrawnVerdict)
             );
         }
         else if (approval.IsRefusedByGate)

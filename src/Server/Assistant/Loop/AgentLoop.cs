@@ -1,40 +1,30 @@
-using System.Globalization;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Chat;
-using Jarvis.Server.Assistant.Prompting;
 using Jarvis.Server.Automation.Jobs;
 using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Requests;
 using Jarvis.Server.LanguageModels.Selection;
-using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Search;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Loop;
 
 /// <summary>
-/// The agent loop: calls a model, runs its tool calls through the safety gate, and repeats until the model answers. An
-/// action that needs approval is paused, while the conversation continues.
+/// The agent loop: calls a model, runs its tool calls through the safety gate, and repeats until the model answers. The
+/// server ends the answer itself if it only waits for an action or an approval, or has reached a limit.
 /// </summary>
 internal sealed class AgentLoop(
     SafetyKernel kernel,
     ICallerResolver callerResolver,
-    CapabilityIndex index,
+    LocalTools localTools,
     JobCombiner jobs,
     ActionWaits waits,
     OutcomeDescriber describer,
     TimeProvider time
 )
 {
-    [Limit("Model responses in one answer")]
-    private const int MaxRounds = 10;
-
-    [Limit("Tool calls in one answer")]
-    private const int MaxCalls = 32;
     private const int MaxSummaryLength = 300;
 
     [Limit("Time for which an answer waits for a read")]
@@ -46,7 +36,7 @@ internal sealed class AgentLoop(
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        var calls = 0;
+        var limits = new TurnLimits();
         var providerIndex = 0;
         var hasActed = false;
         var actions = new ActionSequence(turn.IsOrdered, turn.SingleResponse, waits, time);
@@ -56,11 +46,13 @@ internal sealed class AgentLoop(
             turn.Reasons,
             turn.ProviderErrors
         );
-        for (var round = 1; round <= MaxRounds; round++)
+        for (var round = 1; round <= TurnLimits.MaxRounds; round++)
         {
             var provider = turn.Candidates[providerIndex];
             turn.Turn.Provider = provider.Name;
-            var reply = new ModelReply(turn, provider, isLastRound: round == MaxRounds);
+            // No user is present to continue the answer to a standing question, so its last round must answer.
+            var canPause = provider.Card is not null && !turn.Turn.IsQuestion;
+            var reply = new ModelReply(turn, provider, isLastRound: round == TurnLimits.MaxRounds && !canPause);
             await foreach (var text in reply.ReadAsync(cancellationToken))
             {
                 yield return new TurnEvent.Token(text);
@@ -107,9 +99,13 @@ internal sealed class AgentLoop(
                 yield break;
             }
 
-            var requests = reply
-                .Calls.Select(c => new RequestedCall(turn.ResolveCall(c.Call), c.HasDuplicateId, ++calls > MaxCalls))
-                .ToList();
+            List<RequestedCall> requests = [];
+            foreach (var (written, hasDuplicateId) in reply.Calls)
+            {
+                var call = turn.ResolveCall(written);
+                requests.Add(new(call, hasDuplicateId, ExceedsLimit: !limits.TryAdd(CountsAsRead(call))));
+            }
+
             requests = await jobs.CombineAsync(requests, turn, provider.Card is not null, cancellationToken);
             List<(RequestedCall Request, ToolAnswer Answer)> answers = [];
             foreach (var request in requests.Where(request => !request.StartsAtOnce))
@@ -124,7 +120,14 @@ internal sealed class AgentLoop(
                     (
                         Request: request,
                         StartedAt: time.GetTimestamp(),
-                        Answer: await RunAsync(turn, provider, request, GetReadTimeout(request), cancellationToken)
+                        Answer: await RunAsync(
+                            turn,
+                            provider,
+                            actions,
+                            request,
+                            GetReadTimeout(request),
+                            cancellationToken
+                        )
                     )
                 )
                 .ToList();
@@ -143,7 +146,7 @@ internal sealed class AgentLoop(
                 // A call that is certain to be refused is not skipped, so that the gate records it and gives its reason.
                 var skip = IsInvalid(write) || turn.Turn.IsQuestion ? null : actions.FindSkip(write.Call);
                 var result = skip
-                    ?? await RunAsync(turn, provider, write, actions.GetWait(write.Call), cancellationToken);
+                    ?? await RunAsync(turn, provider, actions, write, actions.GetWait(write.Call), cancellationToken);
                 foreach (var (request, answer) in jobs.Split(write, result, turn.Caller))
                 {
                     answers.Add((request, answer));
@@ -196,13 +199,27 @@ internal sealed class AgentLoop(
                     ),
                 }
             );
-            // The built-in assistant reports running actions itself, without delay.
-            if (provider.Card is not null && actions.MustWait)
+            // The built-in assistant reports its actions itself, without delay.
+            if (provider.Card is null)
+            {
+                continue;
+            }
+
+            // A request continues by itself once its open actions have ended, so it needs no question.
+            var pause = canPause ? limits.FindPause(round) : null;
+            var mustWait =
+                actions.MustWait
+                || actions.HasOpenStep && (pause is not null || answers.TrueForAll(a => NeedsNoReply(a.Answer)));
+            if ((mustWait ? describer.DescribeStatus(actions.Steps) : pause) is { } closing)
             {
                 cancellationToken.ThrowIfCancellationRequested();
-                var status = describer.DescribeStatus(actions.Steps);
-                turn.History.Add(new(ChatRole.Assistant, status));
-                yield return new TurnEvent.Token(status);
+                turn.History.Add(new(ChatRole.Assistant, closing));
+                yield return new TurnEvent.Token(closing);
+                if (!mustWait)
+                {
+                    yield return new TurnEvent.Suggested([new(TurnLimits.ContinueMessage, null, null)]);
+                }
+
                 yield return new TurnEvent.Finished("stop");
                 yield break;
             }
@@ -210,7 +227,7 @@ internal sealed class AgentLoop(
 
         yield return new TurnEvent.Failed(
             "TOO_MANY_ROUNDS",
-            $"The model called tools for {MaxRounds} rounds without answering."
+            $"The model called tools for {TurnLimits.MaxRounds} rounds without answering."
         );
     }
 
@@ -238,7 +255,14 @@ internal sealed class AgentLoop(
 
     private bool IsRead(RequestedCall request) =>
         kernel.Invoker.Catalogue.Find(request.Call.Name) is { Tier: Tier.Green }
-        || request.Call.Name is ToolDeclarations.ReadMore or ToolFinder.Name;
+        || LocalTools.Contains(request.Call.Name);
+
+    private bool CountsAsRead(FunctionCallContent call) =>
+        kernel.Invoker.Catalogue.Find(call.Name) is { OnlyReads: true } || LocalTools.Contains(call.Name);
+
+    /// <summary>Whether a model could only repeat what the server's status and the approval request say.</summary>
+    private static bool NeedsNoReply(ToolAnswer answer) =>
+        answer.Status is ToolStatus.AwaitingApproval || answer.Tool is LocalTools.WithdrawRequest && !answer.IsError;
 
     private bool IsInvalid(RequestedCall request) =>
         request.IsRefused
@@ -290,6 +314,7 @@ internal sealed class AgentLoop(
     private async Task<ToolAnswer> RunAsync(
         AgentTurn turn,
         ProviderCandidate provider,
+        ActionSequence actions,
         RequestedCall request,
         TimeSpan timeout,
         CancellationToken cancellationToken
@@ -299,7 +324,7 @@ internal sealed class AgentLoop(
         var tier = kernel.Invoker.Catalogue.Find(request.Call.Name)?.Tier;
         var validationError = request switch
         {
-            { ExceedsLimit: true } => $"At most {MaxCalls} tool calls are allowed per turn.",
+            { ExceedsLimit: true } => TurnLimits.Refusal,
             { HasDuplicateId: true } => "Another call in this response has the same id.",
             _ => null,
         };
@@ -319,17 +344,12 @@ internal sealed class AgentLoop(
             );
         }
 
-        if (name == ToolDeclarations.ReadMore)
-        {
-            return ReadMore(turn, provider, bytes);
-        }
-
-        if (name == ToolFinder.Name)
-        {
-            return await ToolFinder.RunAsync(index, kernel.Invoker.Catalogue, bytes);
-        }
-
         cancellationToken.ThrowIfCancellationRequested();
+        if (LocalTools.Contains(name))
+        {
+            return await localTools.RunAsync(name, bytes, turn, provider, actions);
+        }
+
         // An answer can take a long time. The user's role may have changed, or the account may have been deleted, since
         // it started.
         if (await callerResolver.ResolveByNameAsync(turn.Caller.Person!, cancellationToken) is not { } caller)
@@ -376,66 +396,4 @@ internal sealed class AgentLoop(
 
         return ToolAnswer.FromOutcome(outcome, name, tier);
     }
-
-    /// <summary>
-    /// Reads more of a truncated result. It is treated as untrusted text, unless the history holds the result and shows
-    /// that it has none.
-    /// </summary>
-    private ToolAnswer ReadMore(AgentTurn turn, ProviderCandidate provider, ReadOnlyMemory<byte> arguments)
-    {
-        var failure = new ToolAnswer
-        {
-            Tool = ToolDeclarations.ReadMore,
-            Status = ToolStatus.Failed,
-            Verdict = "ALLOW",
-            AuditId = "",
-            Tier = Tier.Green,
-        };
-        using var document = JsonDocument.Parse(arguments);
-        // Models sometimes send numbers as strings.
-        if (
-            document.RootElement.ReadString("handle") is not { } handle
-            || !int.TryParse(
-                document.RootElement.ReadString("offset") ?? "0",
-                NumberStyles.None,
-                CultureInfo.InvariantCulture,
-                out var offset
-            )
-        )
-        {
-            return failure with
-            {
-                Text = "Pass the handle of a truncated result and an offset, which must be an integer of 0 or more.",
-            };
-        }
-
-        var maxLength = ContextBudget.GetChunkLength(provider.Card);
-        var cached = kernel.Invoker.More(handle, turn.Caller, offset, maxLength);
-        var stored = cached is null ? FindResult(turn, handle) : null;
-        var chunk = cached
-            ?? stored?.Substring(Math.Min(offset, stored.Length), Math.Clamp(stored.Length - offset, 0, maxLength));
-        if (chunk is null)
-        {
-            return failure with { Text = "The result has expired. Call the tool again." };
-        }
-
-        var continuationHint =
-            chunk.Length < maxLength
-                ? ""
-                : string.Create(CultureInfo.InvariantCulture, $"\n(continues at offset {offset + maxLength})");
-        var isUntrusted = stored is null || stored.Contains("<outside ", StringComparison.Ordinal);
-        return failure with
-        {
-            Status = ToolStatus.Completed,
-            Text = (isUntrusted ? turn.Turn.Wrap(ToolDeclarations.ReadMore, chunk) : chunk) + continuationHint,
-        };
-    }
-
-    /// <summary>Returns the whole text of a result in the history, of which a model may have been sent only a part.</summary>
-    private static string? FindResult(AgentTurn turn, string callId) =>
-        turn
-            .History.SelectMany(m => m.Contents)
-            .OfType<FunctionResultContent>()
-            .LastOrDefault(r => r.CallId == callId)
-            ?.Result?.ToString();
 }

@@ -173,7 +173,7 @@ internal sealed class JobCombiner(SafetyKernel kernel, ActionHistoryRecorder act
 
     /// <summary>Whether the answer needs the call's output, which a step cannot return before the approval.</summary>
     private bool RunsSeparately(RequestedCall request) =>
-        request.Call.Name is ToolDeclarations.ReadMore or ToolFinder.Name
+        LocalTools.Contains(request.Call.Name)
         || FindTool(request) is { OnlyReads: true, Waits: WaitKind.None }
         || ToolFacts.Get(request.Call.Name).Has(ToolTraits.Foreground);
 

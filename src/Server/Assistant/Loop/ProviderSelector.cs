@@ -45,7 +45,8 @@ internal sealed class ProviderSelector(ProviderList providerList, ProviderChain 
             return (new([builtInCandidate], ["You selected this provider."]), null);
         }
 
-        if (intent.BypassesModel)
+        var resumed = TurnLimits.IsContinue(request.Message) ? FindModelAnswer(history)?.Provider : null;
+        if (intent.BypassesModel && resumed is null)
         {
             return (
                 new([builtInCandidate], ["The message refers to an earlier proposal or action, which needs no model."]),
@@ -53,7 +54,7 @@ internal sealed class ProviderSelector(ProviderList providerList, ProviderChain 
             );
         }
 
-        var followed = FindFollowedModel(message, intent, history);
+        var followed = resumed ?? FindFollowedModel(message, intent, history);
         if (request.Provider is null && followed is null && options.Value.FastPath && IsExactMatch(message, intent))
         {
             return (
@@ -98,10 +99,16 @@ internal sealed class ProviderSelector(ProviderList providerList, ProviderChain 
             new(RuleBasedChatClient.Name, null, null),
         ];
 
-    private static string? FindFollowedModel(Utterance message, Intent intent, ConversationHistory history)
+    /// <summary>Returns the latest answer, unless the built-in assistant gave it.</summary>
+    private static ChatLine? FindModelAnswer(ConversationHistory history)
     {
         var answer = history.Lines.LastOrDefault(line => line.Role is "assistant");
-        if (answer?.Provider is null or RuleBasedChatClient.Name)
+        return answer?.Provider is null or RuleBasedChatClient.Name ? null : answer;
+    }
+
+    private static string? FindFollowedModel(Utterance message, Intent intent, ConversationHistory history)
+    {
+        if (FindModelAnswer(history) is not { } answer)
         {
             return null;
         }

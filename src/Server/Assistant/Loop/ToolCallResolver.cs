@@ -72,7 +72,7 @@ internal sealed class ToolCallResolver(SafetyKernel kernel, SmallToolProfile sma
             return RefuseEnvelope(call, argumentsName);
         }
 
-        if (catalog.Find(tool) is null)
+        if (catalog.Find(tool) is null && !LocalTools.Contains(tool))
         {
             return Refuse(call, $"There is no tool '{PlainText.Shown(tool, 60)}'. Search with {ToolFinder.Name}.");
         }

@@ -1,84 +1,102 @@
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Prompting;
-using Jarvis.Server.LanguageModels.Requests;
+using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Search;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Loop;
 
 /// <summary>Implements <c>find_tools</c>. It only reads the catalog, so it bypasses the gate and does not taint the turn.</summary>
-internal static class ToolFinder
+/// <param name="index">Ranks the tools.</param>
+/// <param name="catalog">The tools to search.</param>
+/// <param name="missing">Their tools are only named, with the reason.</param>
+/// <param name="declared">The model has their schemas, so they are only named too.</param>
+internal sealed class ToolFinder(
+    CapabilityIndex index,
+    ToolCatalogue catalog,
+    MissingIntegrations missing,
+    IReadOnlyList<AITool> declared
+)
 {
     public const string Name = "find_tools";
 
-    private const int MaxResults = 5;
-    private const int MaxQueryLength = CapabilityIndex.MaxQueryLength;
+    private const int MaxNamed = 10;
+    private const int MaxMatches = 7;
+    private const int MaxDescribedMatches = 3;
 
     public static AITool Declare(string usage) =>
         AIFunctionFactory.CreateDeclaration(
             Name,
-            $"[GREEN] Returns the descriptions and arguments of other tools. "
-                + $"Use it before you say that something cannot be done. {usage}",
+            $"[GREEN] Describes other tools and their arguments, or says that there is none. {usage}",
             JsonElement.Parse(
                 """{"type":"object","properties":{"query":"""
                     + """{"type":"string","description":"Tool names or keywords."}},"required":["query"],"additionalProperties":false}"""
             )
         );
 
-    /// <summary>Answers a <c>find_tools</c> call.</summary>
-    /// <param name="index">Ranks the tools.</param>
-    /// <param name="catalog">The tools to search.</param>
-    /// <param name="arguments">A valid JSON object.</param>
-    public static async Task<ToolAnswer> RunAsync(
-        CapabilityIndex index,
-        ToolCatalogue catalog,
-        ReadOnlyMemory<byte> arguments
-    )
+    public async Task<string> FindAsync(string query)
     {
-        if (ReadQuery(arguments) is not { Length: > 0 and <= MaxQueryLength } query)
+        var (named, matches) = await index.MatchToolsAsync(catalog, query, ToolDeclarations.IsOffered, MaxMatches);
+        // The words beside a tool's name rarely ask for another tool. A name such as "notify" can be just a keyword.
+        var hasNames = named.Any(tool => tool.Name.Contains('_'));
+        // An unavailable tool is mentioned only as the best match.
+        var likely = matches
+            .Where((match, rank) => rank == 0 || missing.FindNeededBy(GetTool(match)) is null)
+            .Where(match => hasNames ? match.IsConfident : match.IsRelevant)
+            .Take(MaxDescribedMatches);
+        var described = named.Take(MaxNamed).Union(likely.Select(GetTool)).ToList();
+        var others = named
+            .Union(matches.Where(match => !hasNames || match.IsRelevant).Select(GetTool))
+            .Except(described)
+            .Where(tool => missing.FindNeededBy(tool) is null)
+            .Select(tool => tool.Name)
+            .ToList();
+
+        var parts = described.ConvertAll(Describe);
+        if (described.Count == 0)
         {
-            return CreateAnswer(
-                ToolStatus.Failed,
-                $"query must be 1 to {MaxQueryLength} characters of tool names or keywords."
+            parts.Add("No tool matches.");
+        }
+
+        if (described.Exists(tool => TakesReadCommand(tool) && missing.FindNeededBy(tool) is null))
+        {
+            parts.Add($"Read-only commands, each with common flags: {string.Join(", ", ReadCommand.AllowedCommands)}.");
+        }
+
+        if (others.Count > 0)
+        {
+            parts.Add($"Less likely: {string.Join(", ", others)}.");
+        }
+
+        // Similar words are no proof: "add NFS storage" is close to add_disk.
+        if (!hasNames)
+        {
+            parts.Add("Unless a tool named here does what you need, there is none. Tell the user so.");
+        }
+
+        return string.Join("\n\n", parts);
+    }
+
+    private static bool TakesReadCommand(Tool tool) =>
+        tool
+            .Schema.GetProperty("properties")
+            .EnumerateObject()
+            .Any(argument =>
+                argument.Value.ReadString("description")?.Contains(ReadCommand.Legal, StringComparison.Ordinal) is true
             );
-        }
 
-        var found = await index.FindToolsAsync(catalog, query, ToolDeclarations.IsOffered, MaxResults);
-        if (found.Count == 0)
-        {
-            var names = catalog.Tools.Where(ToolDeclarations.IsOffered).Select(tool => tool.Name);
-            return CreateAnswer(ToolStatus.Completed, $"No tool matches. The tools are: {string.Join(", ", names)}.");
-        }
+    private Tool GetTool(CapabilityMatch match) => catalog.Find(match.Capability.Id)!;
 
-        var entries = found
-            .Select(ToolCalling.Declare)
-            .Select(tool => $"{tool.Name}: {tool.Description}\nArguments: {tool.JsonSchema.GetRawText()}");
-        return CreateAnswer(ToolStatus.Completed, string.Join("\n\n", entries));
-    }
-
-    private static string? ReadQuery(ReadOnlyMemory<byte> arguments)
+    private string Describe(Tool tool)
     {
-        try
+        if (missing.FindNeededBy(tool) is { } integration)
         {
-            using var document = JsonDocument.Parse(arguments);
-            return document.RootElement.TryGetProperty("query", out var query) ? query.GetString()?.Trim() : null;
+            return $"{tool.Name}: Unavailable, because this is not set up: {integration}.";
         }
-        catch (InvalidOperationException)
-        {
-            // The value is not a string, or not valid Unicode.
-            return null;
-        }
-    }
 
-    private static ToolAnswer CreateAnswer(ToolStatus status, string text) =>
-        new()
-        {
-            Tool = Name,
-            Status = status,
-            Verdict = "ALLOW",
-            AuditId = "",
-            Tier = Tier.Green,
-            Text = text,
-        };
+        return declared.Any(declaration => declaration.Name == tool.Name)
+            ? $"{tool.Name}: Already declared."
+            : ToolSignatures.Describe(tool);
+    }
 }

@@ -4,6 +4,7 @@ using Jarvis.Server.Assistant.Answers;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Prompting;
 using Jarvis.Server.LanguageModels.ToolResults;
+using Jarvis.Server.Platform.Tools;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Loop;
@@ -111,7 +112,9 @@ internal static class ToolResultFormatter
         var isTruncatedJson = answer.Text is ['{' or '[', ..] && tool is { ResultSchema: not null };
         var result = answer.Result ?? (isTruncatedJson ? ParseJson(wholeOutput) : null);
         var isRead = tool is { OnlyReads: true };
-        var text = result is { } json ? ResultShaper.Shape(json, keepsAllRows: !isRead) : new(answer.Text ?? "");
+        var text = result is { } json
+            ? ResultShaper.Shape(Clean(json, tool), keepsAllRows: !isRead)
+            : new(answer.Text ?? "");
         var isComplete = result is not null && text.Text.Length <= MaxStoredLength;
         text = text with { Text = text.GetHead(MaxStoredLength) };
         // A tool with several targets can leave its whole report to the summary.
@@ -153,6 +156,9 @@ internal static class ToolResultFormatter
             var verification => text.Append(DescribeVerification(verification, tool, turn)),
         };
     }
+
+    private static JsonElement Clean(JsonElement result, Tool? tool) =>
+        new ResultCleaner(ResultUnits.Get(tool?.ResultSchema is null ? null : tool.ResultType)).Clean(result);
 
     private static string DescribeIncomplete(ToolAnswer answer, Tool? tool, Turn turn)
     {

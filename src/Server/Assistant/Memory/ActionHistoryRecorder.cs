@@ -19,6 +19,8 @@ internal sealed partial class ActionHistoryRecorder(
     ILogger<ActionHistoryRecorder> log
 )
 {
+    internal const string Source = "Done in a conversation";
+
     /// <summary>Records the write calls that have finished.</summary>
     public async Task RecordAsync(string userName, IReadOnlyList<ChatToolLine> calls)
     {
@@ -76,7 +78,7 @@ internal sealed partial class ActionHistoryRecorder(
                         $"{DisplayFormat.Capitalize(Describe(tool, args))}: {statusText}.",
                         MemoryTier.Episodic
                     ),
-                    "Done in a conversation"
+                    Source
                 )
                 {
                     ReplacementKey = string.IsNullOrEmpty(auditId) ? null : $"run:{auditId}",

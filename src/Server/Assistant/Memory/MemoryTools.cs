@@ -38,7 +38,7 @@ internal sealed class MemoryTools(
     [Title("Save a memory")]
     [Phrase("{own}remember “{text:sentence}”", "save a memory")]
     [Traits(ToolTraits.Foreground | ToolTraits.NotSchedulable | ToolTraits.Personal)]
-    [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
+    [OfferedTo(Audiences.SmallChat)]
     public async Task<RememberResult> RememberAsync(
         [Length(1, MemoryStore.MaxTextLength)] string text,
         ToolRun run,

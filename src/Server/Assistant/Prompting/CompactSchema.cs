@@ -6,7 +6,7 @@ using Jarvis.Server.Platform.Tools;
 namespace Jarvis.Server.Assistant.Prompting;
 
 /// <summary>
-/// Shortens the schema of a tool that is declared in every request. It drops the spelling rules for names, which a model
+/// Shortens the schema of a tool for a chat model. It drops the spelling rules for names, which a model
 /// only copies, and the length limits. The safety gate still enforces them, and its refusal states the rule.
 /// </summary>
 internal static class CompactSchema
@@ -37,6 +37,12 @@ internal static class CompactSchema
         if (SpellingRules.Contains((string?)argument["description"] ?? ""))
         {
             argument.Remove("description");
+        }
+        else if ((string?)argument["description"] is { } description)
+        {
+            argument["description"] = SpellingRules.Aggregate(description, (text, rule) =>
+                text.Replace($" ({rule})", "", StringComparison.Ordinal)
+            );
         }
 
         // Only a guest has alternatives: its VMID or its name. A VMID is accepted with or without quotes.

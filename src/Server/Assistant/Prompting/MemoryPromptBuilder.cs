@@ -29,7 +29,9 @@ internal sealed class MemoryPromptBuilder(
         CancellationToken cancellationToken
     )
     {
+        // An action matches any question about its guest, and rarely helps. A model can read them with recall.
         var rows = await memoryStore.GetAcceptedAsync(userName, cancellationToken);
+        rows = [.. rows.Where(row => row.Memory.Source != ActionHistoryRecorder.Source)];
         if (rows.Count <= MaxRows && rows.All(row => IsTrustedFact(row.Memory)))
         {
             // Facts are included whatever the question is, so ranking only matters if they do not all fit.

@@ -11,7 +11,8 @@ namespace Jarvis.Server.Assistant.Prompting;
 /// </summary>
 internal static class PlanFormatter
 {
-    public const string Instruction = "A user approves or denies this outside the conversation. Do not call again.";
+    public const string Instruction =
+        "A user approves or denies this outside the conversation. Do not call again, unless you withdraw it first.";
 
     private const string ScheduleTool = "create_schedule";
 

@@ -17,8 +17,6 @@ namespace Jarvis.Server.Assistant.Prompting;
 /// and shown under that tool's name.</summary>
 internal sealed class SmallToolProfile(SafetyKernel kernel, LiveClusters clusters)
 {
-    private const int MaxOptionalArguments = 5;
-
     private static readonly FrozenDictionary<string, (string Guest, string Node, string Storage)> Aspects =
         new Dictionary<string, (string, string, string)>
         {
@@ -33,16 +31,16 @@ internal sealed class SmallToolProfile(SafetyKernel kernel, LiveClusters cluster
             ["tasks"] = ("get_recent_tasks", "get_recent_tasks", ""),
         }.ToFrozenDictionary(StringComparer.Ordinal);
 
-    private readonly Lazy<IReadOnlyList<AITool>> _all = new(() =>
+    public static IReadOnlyList<AITool> Create(ToolCatalogue catalog, MissingIntegrations missing) =>
         [
             new DispatchDeclaration(
                 "act",
-                DescribeTools(kernel.Invoker.Catalogue),
+                DescribeTools(catalog, missing),
                 JsonElement.Parse(
                     """{"type":"object","properties":{"tool":{"type":"string"},"args":"""
                         + """{"type":"object","additionalProperties":true}},"required":["tool","args"]}"""
                 ),
-                name => ToolDeclarations.IsOffered(kernel.Invoker.Catalogue.Find(name))
+                name => ToolDeclarations.IsReachable(catalog, name)
             ),
             Declare(
                 "find",
@@ -64,10 +62,7 @@ internal sealed class SmallToolProfile(SafetyKernel kernel, LiveClusters cluster
                     + """{"enum":["status","config","snapshots","backups","disks","updates","services","log","tasks"]}}}"""
             ),
             ToolDeclarations.ReadMoreDeclaration,
-        ]
-    );
-
-    public IReadOnlyList<AITool> All => _all.Value;
+        ];
 
     /// <summary>
     /// Translates a call of a generic tool into the catalog tool that it stands for. Other calls are returned
@@ -151,29 +146,15 @@ internal sealed class SmallToolProfile(SafetyKernel kernel, LiveClusters cluster
             );
     }
 
-    internal static string DescribeTools(ToolCatalogue catalog)
+    internal static string DescribeTools(ToolCatalogue catalog, MissingIntegrations missing)
     {
         var byIsRead = catalog
             .Tools.Where(tool => ToolFacts.Get(tool.Name).IsOfferedTo(Audiences.SmallChat))
-            .ToLookup(tool => tool.OnlyReads, tool => $"{tool.Name}({DescribeParameters(tool.Schema)})");
+            .Where(tool => missing.FindNeededBy(tool) is null)
+            .ToLookup(tool => tool.OnlyReads, ToolSignatures.ListNames);
         return $"Runs a tool (* is required). Reads: {string.Join("; ", byIsRead[true])}. "
-            + $"Changes: {string.Join("; ", byIsRead[false])}. {ToolFinder.Name} finds many more.";
-    }
-
-    /// <summary>Lists every required argument, and the first optional ones. A call can still use the others.</summary>
-    private static string DescribeParameters(JsonElement schema)
-    {
-        var required = schema.TryGetProperty("required", out var all)
-            ? all.EnumerateArray().Select(name => name.GetString()!).ToList()
-            : [];
-        var optional = schema
-            .GetProperty("properties")
-            .EnumerateObject()
-            .Select(property => property.Name)
-            .Where(name => name is not "cluster" && !required.Contains(name))
-            .ToList();
-        var shown = required.Select(name => $"{name}*").Concat(optional.Take(MaxOptionalArguments));
-        return string.Join(", ", optional.Count > MaxOptionalArguments ? shown.Append("…") : shown);
+            + $"Changes: {string.Join("; ", byIsRead[false])}. Also: {string.Join("; ", LocalTools.Signatures)}. "
+            + $"{ToolFinder.Name} finds many more.";
     }
 
     private static AIFunctionDeclaration Declare(string name, string description, string schema) =>

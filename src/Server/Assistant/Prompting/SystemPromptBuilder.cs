@@ -1,7 +1,10 @@
 using System.Globalization;
-using System.Runtime.CompilerServices;
 using System.Text;
+using Jarvis.Safety;
+using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Server.Investigation.Lab;
 using Jarvis.Server.LanguageModels.Requests;
 using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Monitoring.HealthChecks;
@@ -13,7 +16,13 @@ namespace Jarvis.Server.Assistant.Prompting;
 /// <summary>
 /// Builds the system prompt from the rules, the cluster state, memories and the conversation summary.
 /// </summary>
-internal sealed class SystemPromptBuilder(LiveClusters clusters, HealthSource health, TimeProvider time)
+internal sealed class SystemPromptBuilder(
+    LiveClusters clusters,
+    HealthSource health,
+    LabOutline outline,
+    SshHostResolver sshHosts,
+    TimeProvider time
+)
 {
     /// <summary>Extra instructions for an answer that is read aloud.</summary>
     public const string VoiceInstructions =
@@ -24,29 +33,57 @@ internal sealed class SystemPromptBuilder(LiveClusters clusters, HealthSource he
     public const string MessengerInstructions =
         "# This answer is read on a phone\nWrite short plain text, without Markdown or tables. "
         + "The user also gets a chart of each metric history that you read. Never ask for the approval passphrase.";
-    private const int MaxStateLength = 2_100;
-    private const int MaxProblems = 8;
-    private const int MaxGuestNames = 60;
+    private const int MaxStateLength = 1_200;
 
-    /// <summary>Cached, because a view is described many times before it changes.</summary>
-    private readonly ConditionalWeakTable<ClusterView, string> _descriptions = [];
+    [Limit("Characters about nodes, storages and guests in a model's prompt")]
+    private const int MaxOutlineLength = 2_000;
+    private const int MaxProblems = 8;
+    private const int MaxNodeNames = 10;
 
     private static readonly Lazy<string> Rules = new(() =>
-        EmbeddedText.Read(typeof(SystemPromptBuilder), "SystemPrompt.md").ReplaceLineEndings("\n").TrimEnd()
+        EmbeddedText
+            .Read(typeof(SystemPromptBuilder), "SystemPrompt.md")
+            .ReplaceLineEndings("\n")
+            .TrimEnd()
+            .Replace("{MaxRounds}", $"{TurnLimits.MaxRounds}", StringComparison.Ordinal)
+            .Replace("{MaxCalls}", $"{TurnLimits.MaxCalls}", StringComparison.Ordinal)
+            .Replace("{MaxSteps}", $"{JobLimits.MaxSteps}", StringComparison.Ordinal)
     );
 
     /// <summary>Builds the prompt for the current cluster state.</summary>
     /// <param name="memory">Relevant memories, one per line.</param>
     /// <param name="summary">The summary of the turns that are no longer sent.</param>
-    public SystemPromptParts Build(string? memory, string? summary) =>
-        Build(
-            [.. clusters.All.Select(c => c.Current.View)],
-            time.GetUtcNow(),
-            memory,
-            summary,
-            view => _descriptions.GetValue(view, DescribeCluster),
-            DescribeHealth
-        );
+    public SystemPromptParts Build(string? memory, string? summary)
+    {
+        List<ClusterView> views = [.. clusters.All.Select(c => c.Current.View)];
+        return Build(views, time.GetUtcNow(), memory, summary, DescribeDetails);
+
+        string DescribeDetails(ClusterView view)
+        {
+            var resources = view.Header.ObservedAt is null
+                ? ""
+                : $"\n{outline.Describe(view, MaxOutlineLength / views.Count)}";
+            return resources + DescribeHealth(view) + DescribeSsh(view, node => HasSsh(view.Key, node));
+        }
+    }
+
+    /// <summary>Says where commands can run, which a model would otherwise learn only from a refusal.</summary>
+    internal static string DescribeSsh(ClusterView view, Func<string, bool> hasSsh)
+    {
+        const string Consequence = "so no commands, file tools or upgrades run on";
+        var without = view.Nodes.Select(node => node.Name).Where(node => !hasSsh(node)).ToList();
+        if (without.Count == 0)
+        {
+            return view.Nodes.Count == 0 ? "" : "\nSSH is set up for all nodes.";
+        }
+
+        return without.Count == view.Nodes.Count
+            ? $"\nSSH is not set up, {Consequence} nodes or in containers. VMs need only the guest agent."
+            : $"\nSSH is not set up for {DisplayFormat.List(without, MaxNodeNames)}, {Consequence} these nodes or in their containers.";
+    }
+
+    private bool HasSsh(string cluster, string node) =>
+        sshHosts.Find(cluster, node) is { } host && host.Demo?.TerminalOnlyReason is null;
 
     private string DescribeHealth(ClusterView view)
     {
@@ -67,11 +104,10 @@ internal sealed class SystemPromptBuilder(LiveClusters clusters, HealthSource he
         DateTimeOffset now,
         string? memory,
         string? summary,
-        Func<ClusterView, string>? describeCluster = null,
-        Func<ClusterView, string>? describeHealth = null
+        Func<ClusterView, string>? describeDetails = null
     )
     {
-        var currentState = BuildCurrentState(views, now, describeCluster ?? DescribeCluster, describeHealth);
+        var currentState = BuildCurrentState(views, now, describeDetails);
         if (memory is not null)
         {
             currentState += $"\n\n# What you remember\n{memory}";
@@ -88,8 +124,7 @@ internal sealed class SystemPromptBuilder(LiveClusters clusters, HealthSource he
     private static string BuildCurrentState(
         IReadOnlyList<ClusterView> views,
         DateTimeOffset now,
-        Func<ClusterView, string> describeCluster,
-        Func<ClusterView, string>? describeHealth
+        Func<ClusterView, string>? describeDetails
     )
     {
         var header =
@@ -99,7 +134,7 @@ internal sealed class SystemPromptBuilder(LiveClusters clusters, HealthSource he
             : string.Concat([
                 header,
                 .. views.Select(v =>
-                    Truncate(describeCluster(v), MaxStateLength / views.Count) + describeHealth?.Invoke(v)
+                    Truncate(DescribeCluster(v), MaxStateLength / views.Count) + describeDetails?.Invoke(v)
                 ),
             ]);
     }
@@ -135,7 +170,6 @@ internal sealed class SystemPromptBuilder(LiveClusters clusters, HealthSource he
             CultureInfo.InvariantCulture,
             $"{Plural.Format(guests.Count, "guest")}, {guests.Count(g => g.Status is GuestStatus.Running)} running. Proxmox VE {header.Version}.\n"
         );
-        // Problems come before the lists, which may be truncated.
         var problems = FindProblems(view).ToList();
         if (problems.Count > 0)
         {
@@ -145,49 +179,7 @@ internal sealed class SystemPromptBuilder(LiveClusters clusters, HealthSource he
                 .Append(".\n");
         }
 
-        text.Append("Nodes: ");
-        text.AppendJoin(
-                "; ",
-                view.Nodes.Select(n =>
-                    n.Status is NodeStatus.Online
-                        ? string.Create(
-                            CultureInfo.InvariantCulture,
-                            $"{n.Name} online, cpu {FormatPercent(n.Cpu)}, memory {FormatPercent(n.Memory, n.MaxMemory)}"
-                        )
-                        : $"{n.Name} {n.Status.ToString().ToUpperInvariant()}"
-                )
-            )
-            .Append(".\n");
-        text.Append("Storages: ")
-            .AppendJoin(
-                "; ",
-                view.Storages.Where(s => !s.Missing)
-                    .Select(s =>
-                        $"{s.Id} {(s.Status is StorageStatus.Available ? FormatPercent(s.Used, s.Total) + " used" : s.Status.ToString().ToUpperInvariant())}"
-                    )
-            )
-            .Append(".\n");
-        text.Append("Guests: ")
-            .AppendJoin(
-                ", ",
-                guests
-                    .OrderBy(g => g.Vmid)
-                    .Take(MaxGuestNames)
-                    .Select(g =>
-                        g.Status switch
-                        {
-                            GuestStatus.Running => $"{g.Vmid} {g.Name}",
-                            GuestStatus.Paused => $"{g.Vmid} {g.Name} ({HaltReasons.Describe(g.Halt)})",
-                            _ => $"{g.Vmid} {g.Name} ({g.Status.ToString().ToLowerInvariant()})",
-                        }
-                    )
-            );
-        if (guests.Count > MaxGuestNames)
-        {
-            text.Append(CultureInfo.InvariantCulture, $", and {guests.Count - MaxGuestNames} more (use find_resource)");
-        }
-
-        return text.Append('.').ToString();
+        return text.ToString().TrimEnd();
     }
 
     private static IEnumerable<string> FindProblems(ClusterView view)
@@ -210,7 +202,7 @@ internal sealed class SystemPromptBuilder(LiveClusters clusters, HealthSource he
             )
         )
         {
-            yield return $"storage {storage.Id} is {FormatPercent(storage.Used, storage.Total)} full";
+            yield return $"storage {storage.Id} is {DisplayFormat.Percent((double)storage.Used!.Value / storage.Total!.Value)} full";
         }
 
         foreach (var guest in view.Guests.Where(g => HaltReasons.IsFault(g.Halt)))
@@ -233,12 +225,6 @@ internal sealed class SystemPromptBuilder(LiveClusters clusters, HealthSource he
             );
         }
     }
-
-    private static string FormatPercent(double? value) =>
-        value is { } share ? string.Create(CultureInfo.InvariantCulture, $"{share * 100:0}%") : "unknown";
-
-    private static string FormatPercent(long? used, long? value) =>
-        used is { } u && value is > 0 and var all ? FormatPercent((double)u / all) : "unknown";
 
     private static string Truncate(string text, int maxLength) =>
         text.Length <= maxLength ? text : $"{ShortText.Cut(text, maxLength)}… (truncated)";

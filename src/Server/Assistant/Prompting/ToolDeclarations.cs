@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Loop;
@@ -5,32 +6,27 @@ using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.LanguageModels.Requests;
 using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Platform.Tools;
+using Jarvis.Server.Search;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Assistant.Prompting;
 
 /// <summary>
-/// The tools that are declared to a model: the common ones, plus <c>find_tools</c> and <c>call_tool</c> for the rest. The list
-/// never changes within a conversation, because providers cache it and bind thinking blocks to it.
+/// The tools that a model is told about. Every request repeats them, so only a few are declared with a schema. Common
+/// ones are listed with their arguments, and the rest by name. The list changes only when an integration is added or
+/// removed, because providers cache it and bind thinking blocks to it.
 /// </summary>
-internal sealed class ToolDeclarations(SafetyKernel kernel, SmallToolProfile smallProfile)
+internal sealed class ToolDeclarations(SafetyKernel kernel, CapabilityFilter filter)
 {
     /// <summary>Continues a truncated result. It is not in the catalog because it only returns text that was already read.</summary>
     public const string ReadMore = ResultText.ReadMoreTool;
 
     public const string CallTool = "call_tool";
 
-    private const double MaxContextShare = 0.35;
+    [Limit("Context below which a chat model gets the reduced set of tools, in tokens")]
+    public const int MinStandardContext = 12_000;
 
-    private readonly Lazy<Profile> _standard = new(() => new(Create(kernel.Invoker.Catalogue)));
-    private readonly Lazy<Profile> _extended = new(() => new(Create(kernel.Invoker.Catalogue, withJobTools: true)));
-
-    private sealed record Profile(IReadOnlyList<AITool> Tools)
-    {
-        private readonly int _tokens = ContextBudget.EstimateTokens(Tools);
-
-        public bool Fits(ModelCard card) => _tokens <= card.ContextTokens * MaxContextShare;
-    }
+    private readonly ConcurrentDictionary<(string Missing, bool IsSmall), IReadOnlyList<AITool>> _profiles = new();
 
     internal static AITool ReadMoreDeclaration { get; } =
         AIFunctionFactory.CreateDeclaration(
@@ -42,20 +38,21 @@ internal sealed class ToolDeclarations(SafetyKernel kernel, SmallToolProfile sma
             )
         );
 
-    /// <summary>The largest profile that does not crowd the model's context, sorted by name.</summary>
-    public IReadOnlyList<AITool> GetForModel(ModelCard? card)
+    /// <summary>Returns the profile for the model's context, sorted by name.</summary>
+    /// <param name="card">The model.</param>
+    /// <param name="missing">By default, the integrations that are missing now.</param>
+    public IReadOnlyList<AITool> GetForModel(ModelCard? card, MissingIntegrations? missing = null)
     {
         if (card is not { CallsTools: true })
         {
             return [];
         }
 
-        if (_extended.Value.Fits(card))
-        {
-            return _extended.Value.Tools;
-        }
-
-        return _standard.Value.Fits(card) ? _standard.Value.Tools : smallProfile.All;
+        var catalog = kernel.Invoker.Catalogue;
+        var current = missing ?? MissingIntegrations.Read(filter);
+        return _profiles.GetOrAdd((current.Names, card.ContextTokens < MinStandardContext), key =>
+            key.IsSmall ? SmallToolProfile.Create(catalog, current) : Create(catalog, current)
+        );
     }
 
     /// <summary>Models are not told about tools that they can never run or do not need.</summary>
@@ -63,28 +60,49 @@ internal sealed class ToolDeclarations(SafetyKernel kernel, SmallToolProfile sma
         tool is { Tier: < Tier.Black, UserOnly: false, PowerPlanOnly: false }
         && !ToolFacts.Get(tool.Name).Has(ToolTraits.NotForModels);
 
-    internal static IReadOnlyList<AITool> Create(ToolCatalogue catalog, bool withJobTools = false)
+    /// <summary>Whether a model can call the tool without its declaration.</summary>
+    internal static bool IsReachable(ToolCatalogue catalog, string name) =>
+        IsOffered(catalog.Find(name)) || LocalTools.Contains(name);
+
+    internal static IReadOnlyList<AITool> Create(ToolCatalogue catalog, MissingIntegrations missing)
     {
-        var audiences = withJobTools ? Audiences.Chat | Audiences.LargeChat : Audiences.Chat;
         var isDeclared = catalog
-            .Tools.Where(IsOffered)
-            .ToLookup(tool => ToolFacts.Get(tool.Name).IsOfferedTo(audiences));
-        var otherNames = isDeclared[false].Select(tool => tool.Name).Order(StringComparer.Ordinal);
+            .Tools.Where(tool => IsOffered(tool) && missing.FindNeededBy(tool) is null)
+            .OrderBy(tool => tool.Name, StringComparer.Ordinal)
+            .ToLookup(tool => ToolFacts.Get(tool.Name).IsOfferedTo(Audiences.Chat));
+        var isListed = isDeclared[false]
+            .ToLookup(tool => ToolFacts.Get(tool.Name).IsOfferedTo(Audiences.LargeChat | Audiences.SmallChat));
+        var signatures = isListed[true].Select(ToolSignatures.ListShapes).Concat(LocalTools.Signatures);
+        // The group tells what a name such as get_lock_status is about.
+        var groups = isListed[false]
+            .GroupBy(GetGroup, tool => tool.Name)
+            .Select(group => $"\n{group.Key}: {string.Join(' ', group)}");
         List<AITool> declarations =
         [
             .. isDeclared[true].Select(tool => ToolCalling.Declare(tool, CompactSchema.Create(tool.Schema))),
-            ToolFinder.Declare($"Run them with {CallTool}. The other tools are: {string.Join(' ', otherNames)}."),
+            ToolFinder.Declare($"Look these up before you run them with {CallTool}.{string.Concat(groups)}"),
             new DispatchDeclaration(
                 CallTool,
-                $"Runs one of the other tools. Get its arguments from {ToolFinder.Name} first.",
+                $"Runs a tool from {ToolFinder.Name}, or one of these (* is required; most also take cluster):\n"
+                    + string.Join('\n', signatures),
                 JsonElement.Parse(
                     """{"type":"object","properties":{"tool":{"type":"string"},"arguments":"""
                         + """{"type":"object","additionalProperties":true}},"required":["tool","arguments"],"additionalProperties":false}"""
                 ),
-                name => IsOffered(catalog.Find(name))
+                name => IsReachable(catalog, name)
             ),
             ReadMoreDeclaration,
         ];
         return [.. declarations.OrderBy(tool => tool.Name, StringComparer.Ordinal)];
+    }
+
+    private static string GetGroup(Tool tool)
+    {
+        if (CapabilitySource.GetIntegration(tool) is { } integration)
+        {
+            return MissingIntegrations.GetName(integration);
+        }
+
+        return tool.OnlyReads ? "reads" : "changes";
     }
 }

@@ -69,7 +69,7 @@ internal sealed class BackupTools(
     [Title("Back up guest")]
     [Phrase("back up {guest}[ to {storage}]")]
     [Traits(ToolTraits.PublicPlan | ToolTraits.Slow | ToolTraits.SingleRequest | ToolTraits.EndsWithTask)]
-    [OfferedTo(Audiences.Chat | Audiences.SmallChat | Audiences.InvestigationFix)]
+    [OfferedTo(Audiences.SmallChat | Audiences.InvestigationFix)]
     [NeedsPrivileges(AclPaths.Guest, "VM.Backup")]
     [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace")]
     public async Task<TaskReport> BackupGuestAsync(

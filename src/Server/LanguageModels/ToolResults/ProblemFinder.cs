@@ -14,6 +14,12 @@ internal static partial class ProblemFinder
     [Limit("Error lines that a model gets at the top of a long log")]
     private const int MaxLogLines = 10;
 
+    private static readonly (string Used, string Total, string Subject)[] Capacities =
+    [
+        ("usedBytes", "totalBytes", ""),
+        ("rootUsedBytes", "rootTotalBytes", "root file system "),
+    ];
+
     private sealed record Finding(string Path, string Condition, string Label, bool IsProblem = true);
 
     public static bool HasProblem(JsonElement row) => Find(row, "", "", "").Any(finding => finding.IsProblem);
@@ -106,9 +112,12 @@ internal static partial class ProblemFinder
     private static string DescribeProblems(JsonElement value)
     {
         var conditions = value.EnumerateObject().Where(IsProblem).Select(DescribeField).ToList();
-        if (value.ReadNumber("totalBytes") is > 0 and var total && value.ReadNumber("usedBytes") is { } used)
+        foreach (var (usedField, totalField, subject) in Capacities)
         {
-            conditions.Add(used > FullShare * total ? $"{DisplayFormat.Percent(used / total)} full" : "");
+            if (value.ReadNumber(totalField) is > 0 and var total && value.ReadNumber(usedField) is { } used)
+            {
+                conditions.Add(used > FullShare * total ? $"{subject}{DisplayFormat.Percent(used / total)} full" : "");
+            }
         }
 
         return Join(", ", [.. conditions]);

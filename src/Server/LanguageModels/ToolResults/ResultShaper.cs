@@ -31,9 +31,12 @@ internal static class ResultShaper
         }
 
         var lines = ResultWriter.Write(result);
-        var byDetail = lines.ToLookup(line => !keepsAllRows && line.List is { } list && ResultFields.IsDetail(list.Name));
+        var byDetail = lines.ToLookup(line =>
+            !keepsAllRows && line.List is { } list && ResultFields.IsDetail(list.Name)
+        );
         var isShort = problems.Length + byDetail[false].Sum(GetLength) <= MaxWholeLength;
-        var leftOut = keepsAllRows || isShort ? [] : SelectLeftOut([.. byDetail[false]], OverviewLength - problems.Length);
+        var leftOut =
+            keepsAllRows || isShort ? [] : SelectLeftOut([.. byDetail[false]], OverviewLength - problems.Length);
         leftOut.AddRange(byDetail[true]);
         var byList = leftOut.ToLookup(line => line.List!);
         var rest = byList.SelectMany(rows =>
@@ -46,7 +49,7 @@ internal static class ResultShaper
     private static bool IsPlain(JsonElement result) =>
         result.ValueKind is JsonValueKind.Object
         && !ResultValues.IsEmpty(result)
-        && !result.EnumerateObject().Any(field => ResultValues.IsNested(field.Value))
+        && !result.EnumerateObject().Any(field => ResultValues.IsNested(field.Value) || ResultValues.IsSize(field.Name))
         && result.GetRawText() is { Length: <= MaxPlainLength } json
         && !json.Contains('\\');
 

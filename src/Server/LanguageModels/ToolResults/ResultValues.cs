@@ -25,6 +25,9 @@ internal static partial class ResultValues
 
     public static bool IsNested(JsonElement value) => value.ValueKind is JsonValueKind.Array or JsonValueKind.Object;
 
+    /// <summary>Whether a number with this field name counts bytes.</summary>
+    public static bool IsSize(string name) => name.Contains("bytes", StringComparison.OrdinalIgnoreCase);
+
     /// <summary>Returns the fields that say something. Zero and false do, except in a count of omitted rows.</summary>
     public static IEnumerable<JsonProperty> GetFields(JsonElement value) =>
         value.EnumerateObject().Where(field => !IsEmpty(field.Value) && !IsZeroOmitted(field));
@@ -82,10 +85,15 @@ internal static partial class ResultValues
         if (!value.TryGetInt64(out var integer))
         {
             var number = value.GetDouble();
+            if (number >= Mib && IsSize(name))
+            {
+                return Sizes.Format(number);
+            }
+
             return number.ToString(Math.Abs(number) < 1 ? "G3" : "0.##", CultureInfo.InvariantCulture);
         }
 
-        if (integer < Mib || !name.Contains("bytes", StringComparison.OrdinalIgnoreCase))
+        if (integer < Mib || !IsSize(name))
         {
             return value.GetRawText();
         }

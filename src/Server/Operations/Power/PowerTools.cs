@@ -29,7 +29,7 @@ internal sealed class PowerTools(TargetResolver resolver, GuestPowerService powe
     [ReadBack(StatusReadBack)]
     [Phrase("start {guest}")]
     [Traits(PowerTraits | ToolTraits.EndsWithTask)]
-    [OfferedTo(Audiences.Chat | Audiences.SmallChat | Audiences.InvestigationFix)]
+    [OfferedTo(Audiences.SmallChat | Audiences.InvestigationFix)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Vm)]
     public Task<UndoableTaskReport> StartVmAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
@@ -52,7 +52,7 @@ internal sealed class PowerTools(TargetResolver resolver, GuestPowerService powe
     [ReadBack(StatusReadBack)]
     [Phrase("start {guest}")]
     [Traits(PowerTraits | ToolTraits.EndsWithTask)]
-    [OfferedTo(Audiences.Chat | Audiences.SmallChat | Audiences.InvestigationFix)]
+    [OfferedTo(Audiences.SmallChat | Audiences.InvestigationFix)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Container)]
     public Task<UndoableTaskReport> StartContainerAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
@@ -75,7 +75,7 @@ internal sealed class PowerTools(TargetResolver resolver, GuestPowerService powe
     [Title("Shut down VM")]
     [Phrase("shut down {guest}")]
     [Traits(PowerTraits | ToolTraits.EndsWithTask)]
-    [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
+    [OfferedTo(Audiences.SmallChat)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Vm)]
     public Task<UndoableTaskReport> ShutdownVmAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
@@ -105,7 +105,7 @@ internal sealed class PowerTools(TargetResolver resolver, GuestPowerService powe
     [Title("Shut down container")]
     [Phrase("shut down {guest}")]
     [Traits(PowerTraits | ToolTraits.EndsWithTask)]
-    [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
+    [OfferedTo(Audiences.SmallChat)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Container)]
     public Task<UndoableTaskReport> ShutdownContainerAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
@@ -129,7 +129,7 @@ internal sealed class PowerTools(TargetResolver resolver, GuestPowerService powe
     [Destructive]
     [Phrase("stop {guest}")]
     [Traits(PowerTraits | ToolTraits.EndsWithTask)]
-    [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
+    [OfferedTo(Audiences.SmallChat)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Vm)]
     public Task<UndoableTaskReport> StopVmAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
@@ -151,7 +151,7 @@ internal sealed class PowerTools(TargetResolver resolver, GuestPowerService powe
     [Destructive]
     [Phrase("stop {guest}")]
     [Traits(PowerTraits | ToolTraits.EndsWithTask)]
-    [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
+    [OfferedTo(Audiences.SmallChat)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Container)]
     public Task<UndoableTaskReport> StopContainerAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
@@ -174,7 +174,7 @@ internal sealed class PowerTools(TargetResolver resolver, GuestPowerService powe
     [Title("Reboot VM")]
     [Phrase("reboot {guest}")]
     [Traits(PowerTraits)]
-    [OfferedTo(Audiences.Chat | Audiences.SmallChat | Audiences.InvestigationFix)]
+    [OfferedTo(Audiences.SmallChat | Audiences.InvestigationFix)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Vm)]
     public Task<TaskReport> RestartVmAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
@@ -197,7 +197,7 @@ internal sealed class PowerTools(TargetResolver resolver, GuestPowerService powe
     [Title("Reboot container")]
     [Phrase("reboot {guest}")]
     [Traits(PowerTraits | ToolTraits.EndsWithTask)]
-    [OfferedTo(Audiences.Chat | Audiences.SmallChat | Audiences.InvestigationFix)]
+    [OfferedTo(Audiences.SmallChat | Audiences.InvestigationFix)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Container)]
     public Task<TaskReport> RestartContainerAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,

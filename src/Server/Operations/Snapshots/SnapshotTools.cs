@@ -42,7 +42,7 @@ internal sealed class SnapshotTools(
     [ReadBack("the guest's snapshots")]
     [Phrase("create snapshot {name} of {guest}", "create a snapshot of {guest}")]
     [Traits(ToolTraits.PublicPlan)]
-    [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
+    [OfferedTo(Audiences.SmallChat)]
     [NeedsPrivileges(AclPaths.Guest, "VM.Snapshot")]
     public async Task<UndoableTaskReport> CreateSnapshotAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,

@@ -80,15 +80,15 @@ internal enum Audiences
     None = 0,
 
     /// <summary>
-    /// Declared to every chat model that has room for declarations. Each adds about 140 tokens to every request, and
-    /// tests keep the first request below 8,000.
+    /// Declared with its schema to every chat model that has room for declarations. Each adds about 140 tokens to every
+    /// request, so this is only for tools that most requests use or whose arguments need an explanation.
     /// </summary>
     Chat = 1 << 0,
 
-    /// <summary>Also declared if the context is large enough, because jobs of several steps often need it.</summary>
+    /// <summary>Listed for the same models with its arguments but no description, which takes about 12 tokens.</summary>
     LargeChat = 1 << 1,
 
-    /// <summary>Listed, with its arguments, for chat models with a small context.</summary>
+    /// <summary>Listed, with its arguments, for all chat models, also those with a small context.</summary>
     SmallChat = 1 << 2,
 
     /// <summary>

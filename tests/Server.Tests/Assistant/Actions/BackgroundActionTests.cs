@@ -152,8 +152,10 @@ public sealed class BackgroundActionTests
         await using var rig = await LlmRig.StartWithBackgroundActionsAsync();
         rig.Llm.Add(
             new LlmReply(BackUpCache),
-            new LlmReply(new LlmBlock.ToolCall("c2", "shutdown_container", """{"guest":103}""")),
-            new LlmReply(new LlmBlock.Output("I have backed up cache. The shutdown needs your approval."))
+            new LlmReply(
+                new LlmBlock.Output("I have backed up cache."),
+                new LlmBlock.ToolCall("c2", "shutdown_container", """{"guest":103}""")
+            )
         );
         var answer = await AskForLongActionAsync(rig, "please back up cache, then shut it down", "Claude");
         Assert.Single(rig.Llm.Requests);

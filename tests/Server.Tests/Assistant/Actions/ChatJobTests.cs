@@ -112,11 +112,15 @@ public sealed class ChatJobTests
     public async Task A_models_call_in_a_stated_order_does_not_ask_before_the_earlier_one_is_decided()
     {
         await using var rig = await LlmRig.StartAsync();
-        rig.Llm.Add(new LlmReply(StopCi), new LlmReply(new LlmBlock.ToolCall("c2", "stop_vm", """{"guest":102}""")));
+        var read = new LlmBlock.ToolCall("r1", "get_node_status", """{"node":"pve1"}""");
+        rig.Llm.Add(
+            new LlmReply(StopCi, read),
+            new LlmReply(new LlmBlock.ToolCall("c2", "stop_vm", """{"guest":102}"""))
+        );
 
         var answer = await rig.AskAsync("stop ci, then stop db", provider: "Claude");
 
-        Assert.Equal(["NEEDS_HUMAN", "SKIPPED"], GetToolValues(answer, "verdict"));
+        Assert.Equal(["NEEDS_HUMAN", "ALLOW", "SKIPPED"], GetToolValues(answer, "verdict"));
         Assert.Single(GetApprovals(rig));
     }
 
@@ -127,7 +131,7 @@ public sealed class ChatJobTests
     {
         await using var rig = await LlmRig.StartAsync();
         var read = new LlmBlock.ToolCall("c3", "get_snapshots", """{"guest":102}""");
-        rig.Llm.Add(new LlmReply(StopCi, read, StartSpare), Say("Waiting."), Say("I stopped ci and started spare."));
+        rig.Llm.Add(new LlmReply(StopCi, read, StartSpare), Say("Db has one."), Say("I stopped ci and started spare."));
 
         var answer = await rig.AskAsync(Request, provider: provider);
 
@@ -149,7 +153,7 @@ public sealed class ChatJobTests
     {
         await using var rig = await LlmRig.StartAsync();
         var startFiles = new LlmBlock.ToolCall("c1", "start_container", """{"guest":106}""");
-        rig.Llm.Add(new LlmReply(startFiles, StartSpare), Say("Waiting."), Say("Both are running."));
+        rig.Llm.Add(new LlmReply(startFiles, StartSpare), Say("Both are running."));
         var answer = await rig.AskAsync(Request, provider: "Claude");
 
         var confirmation = await rig.AskAsync("yes", answer);
@@ -166,7 +170,7 @@ public sealed class ChatJobTests
     public async Task Only_the_completed_steps_of_a_stopped_job_count_as_done(string claim, bool isUnproven)
     {
         await using var rig = await LlmRig.StartAsync();
-        rig.Llm.Add(new LlmReply(StopCi, BackUpCache, StartSpare), Say("Waiting."), Say(claim));
+        rig.Llm.Add(new LlmReply(StopCi, BackUpCache, StartSpare), Say(claim));
 
         var (_, lines) = await RunJobWhoseBackupFailsAsync(rig);
 
@@ -188,7 +192,7 @@ public sealed class ChatJobTests
     public async Task The_servers_summary_lists_the_steps_of_a_stopped_job()
     {
         await using var rig = await LlmRig.StartAsync();
-        rig.Llm.Add(new LlmReply(StopCi, BackUpCache, StartSpare), Say("Waiting."), new LlmReply { Status = 400 });
+        rig.Llm.Add(new LlmReply(StopCi, BackUpCache, StartSpare), new LlmReply { Status = 400 });
 
         var (_, lines) = await RunJobWhoseBackupFailsAsync(rig);
 
@@ -206,8 +210,7 @@ public sealed class ChatJobTests
         var misspelled = new LlmBlock.ToolCall("c2", "start_vm", """{"guest":"nobody"}""");
         rig.Llm.Add(
             new LlmReply(StopCi, misspelled),
-            new LlmReply(StopCi with { Id = "c3" }, StartSpare with { Id = "c4" }),
-            Say("Waiting.")
+            new LlmReply(StopCi with { Id = "c3" }, StartSpare with { Id = "c4" })
         );
 
         var answer = await rig.AskAsync(Request, provider: "Claude");
@@ -241,7 +244,7 @@ public sealed class ChatJobTests
         var calls = Enumerable
             .Range(1, count)
             .Select(i => new LlmBlock.ToolCall($"c{i}", "create_snapshot", $$"""{"guest":104,"name":"snap{{i}}"}"""));
-        rig.Llm.Add(new LlmReply([.. calls]), Say("Waiting."));
+        rig.Llm.Add(new LlmReply([.. calls]));
 
         await rig.AskAsync(Request, provider: "Claude");
 
@@ -266,7 +269,7 @@ public sealed class ChatJobTests
     public async Task A_retraction_cancels_a_running_job_but_a_plain_no_does_not(string retraction)
     {
         await using var rig = await LlmRig.StartAsync();
-        rig.Llm.Add(new LlmReply(BackUpCache, StartSpare), Say("Waiting."), Say("The job was cancelled."));
+        rig.Llm.Add(new LlmReply(BackUpCache, StartSpare), Say("The job was cancelled."));
         var answer = await rig.AskAsync(Request, provider: "Claude");
         await rig.AskAsync("yes", answer);
 
@@ -298,7 +301,7 @@ public sealed class ChatJobTests
     public async Task Undo_that_reverses_the_completed_steps_of_a_stopped_job_and_names_the_others()
     {
         await using var rig = await LlmRig.StartAsync();
-        rig.Llm.Add(new LlmReply(StopCi, BackUpCache, StartSpare), Say("Waiting."), Say("The backup failed."));
+        rig.Llm.Add(new LlmReply(StopCi, BackUpCache, StartSpare), Say("The backup failed."));
         var (answer, _) = await RunJobWhoseBackupFailsAsync(rig);
 
         var reply = await rig.AskAsync("undo that", answer);
@@ -311,11 +314,7 @@ public sealed class ChatJobTests
     public async Task A_job_that_continues_after_a_restart_is_reported_and_the_model_goes_on()
     {
         await using var rig = await LlmRig.StartAsync(("Auth:AccessMinutes", "60"));
-        rig.Llm.Add(
-            new LlmReply(BackUpCache, StartSpare),
-            Say("Waiting."),
-            Say("I backed up cache and started spare.")
-        );
+        rig.Llm.Add(new LlmReply(BackUpCache, StartSpare), Say("I backed up cache and started spare."));
         var answer = await rig.AskAsync(Request, provider: "Claude");
         await rig.AskAsync("yes", answer);
         await rig.Tools.Cluster.Server.Time.StepAsync(TimeSpan.FromSeconds(1));

@@ -23,17 +23,14 @@ public sealed class RequestContinuationTests
 
     private static LlmBlock.ToolCall StartSpare => new("c2", "start_vm", """{"guest":105}""");
 
+    /// <summary>A model gets another round for the result of a read, although an approval is pending.</summary>
+    private static LlmBlock.ToolCall ReadNode => new("r1", "get_node_status", """{"node":"pve1"}""");
+
     [Fact]
     public async Task Each_step_gets_one_confirmation_and_the_request_ends_with_the_models_summary()
     {
         await using var rig = await LlmRig.StartAsync();
-        rig.Llm.Add(
-            new LlmReply(StopCi),
-            Say("Waiting."),
-            new LlmReply(StartSpare),
-            Say("Waiting again."),
-            Say("Both are verified.")
-        );
+        rig.Llm.Add(new LlmReply(StopCi), new LlmReply(StartSpare), Say("Both are verified."));
         var answer = await rig.AskAsync(Job, provider: "Claude");
 
         await rig.DecideAsync(answer, "approve");
@@ -46,10 +43,59 @@ public sealed class RequestContinuationTests
         var states = await rig.Tools.GetGuestStatesAsync();
         Assert.Contains(" stopped ", states[104], StringComparison.Ordinal);
         Assert.Contains(" running ", states[105], StringComparison.Ordinal);
-        var resumed = rig.Llm.Requests.ElementAt(2).NewMessages;
+        var resumed = rig.Llm.Requests.ElementAt(1).NewMessages;
         Assert.Contains("UPID:", resumed, StringComparison.Ordinal);
         Assert.Contains(Job, resumed, StringComparison.Ordinal);
         Assert.DoesNotContain("written again", rig.Llm.Requests.Last().NewMessages, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_server_says_that_an_approval_is_pending_without_asking_the_model()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        rig.Llm.Add(new LlmReply(new LlmBlock.Output("ci uses the most."), StopCi));
+
+        var answer = await rig.AskAsync(Job, provider: "Claude");
+
+        Assert.Equal(
+            "ci uses the most.\n\nWaiting for approval: stop ci (104). I will report the result here.",
+            GetText(answer)
+        );
+        Assert.Single(rig.Llm.Requests);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_model_replaces_its_own_request_and_continues_after_the_new_one(bool isSameAnswer)
+    {
+        await using var rig = await LlmRig.StartAsync();
+        rig.Llm.Add(
+            new LlmReply(StopCi),
+            isSameAnswer ? new LlmReply(StopCi, ReadNode) : new LlmReply(StopCi),
+            new LlmReply(
+                new LlmBlock.ToolCall("c2", "withdraw_request", "{}"),
+                new LlmBlock.ToolCall("c3", "shutdown_vm", """{"guest":104}""")
+            ),
+            Say("That is all.")
+        );
+        var other = await rig.AskAsync(Job, provider: "Claude");
+        var answer = await rig.AskAsync(Job, provider: "Claude");
+        if (!isSameAnswer)
+        {
+            answer = await rig.AskAsync("be gentle with the build box", answer, "Claude");
+        }
+
+        var open = GetService<SafetyKernel>(rig).Approvals.List();
+        Assert.Equal(2, open.Count);
+        Assert.Contains(open, approval => approval.Id == other.GetProperty("approvals")[0].GetString());
+        await rig.DecideAsync(answer, "approve", Assert.Single(open, approval => approval.Tool is "shutdown_vm").Id);
+
+        var texts = (await rig.SettleAsync(answer)).ConvertAll(line => GetText(line)!);
+        Assert.Equal("That is all.", texts[^1]);
+        Assert.Contains(texts, text => text.StartsWith("The assistant withdrew", StringComparison.Ordinal));
+        Assert.DoesNotContain(texts, text => text.Contains("You cancelled", StringComparison.Ordinal));
+        Assert.Equal(4, rig.Llm.Requests.Count);
     }
 
     [Fact]
@@ -57,13 +103,13 @@ public sealed class RequestContinuationTests
     {
         await using var rig = await LlmRig.StartAsync();
         var stopDb = new LlmBlock.ToolCall("c2", "stop_vm", """{"guest":102}""");
-        rig.Llm.Add(new LlmReply(StopCi), new LlmReply(stopDb), Say("Waiting."), Say("One of two."));
+        rig.Llm.Add(new LlmReply(StopCi, ReadNode), new LlmReply(stopDb), Say("One of two."));
         var answer = await rig.AskAsync("get rid of the load from ci and db", provider: "Claude");
         var approvals = answer.GetProperty("approvals").EnumerateArray().Select(id => id.GetString()).ToList();
 
         await rig.DecideAsync(answer, "deny", approvals[1]);
         await rig.SettleAsync(answer);
-        Assert.Equal(3, rig.Llm.Requests.Count);
+        Assert.Equal(2, rig.Llm.Requests.Count);
         await rig.DecideAsync(answer, "approve", approvals[0]);
         var lines = await rig.SettleAsync(answer);
 
@@ -77,7 +123,7 @@ public sealed class RequestContinuationTests
     public async Task The_authority_of_the_message_lasts_until_a_denial(string decision, string verdict)
     {
         await using var rig = await LlmRig.StartAsync();
-        rig.Llm.Add(new LlmReply(StopCi), Say("Waiting."), new LlmReply(StartSpare), Say("That is all."));
+        rig.Llm.Add(new LlmReply(StopCi), new LlmReply(StartSpare), Say("That is all."));
         var answer = await rig.AskAsync("stop ci and start spare", provider: "Claude");
 
         await rig.DecideAsync(answer, decision);
@@ -90,13 +136,12 @@ public sealed class RequestContinuationTests
     {
         await using var rig = await LlmRig.StartAsync();
         rig.Llm.Add(
-            new LlmReply(StopCi),
+            new LlmReply(StopCi, ReadNode),
             new LlmReply(StartSpare),
-            new LlmReply(StartSpare with { Id = "c3" }),
-            Say("Waiting.")
+            new LlmReply(StartSpare with { Id = "c3" })
         );
         var answer = await rig.AskAsync("stop ci and start spare", provider: "Claude");
-        Assert.Equal(["NEEDS_HUMAN", ActionSequence.SkippedVerdict], GetVerdicts(answer));
+        Assert.Equal(["NEEDS_HUMAN", "ALLOW", ActionSequence.SkippedVerdict], GetVerdicts(answer));
         Assert.Equal(
             "Waiting for approval: stop ci (104). Not run yet: start spare (105). I will report the result here.",
             GetText(answer)
@@ -113,7 +158,7 @@ public sealed class RequestContinuationTests
     {
         await using var rig = await LlmRig.StartAsync();
         rig.Llm.Add(
-            new LlmReply(StopCi),
+            new LlmReply(StopCi, ReadNode),
             new LlmReply(StartSpare),
             new LlmReply(StartSpare with { Id = "c3" }),
             new LlmReply { Status = 400 }
@@ -134,13 +179,7 @@ public sealed class RequestContinuationTests
     {
         await using var rig = await LlmRig.StartAsync();
         var before = await rig.Tools.GetGuestStatesAsync();
-        rig.Llm.Add(
-            new LlmReply(StopCi),
-            Say("Waiting."),
-            new LlmReply(StartSpare),
-            Say("Waiting."),
-            Say("Once upon a time. More?")
-        );
+        rig.Llm.Add(new LlmReply(StopCi), new LlmReply(StartSpare), Say("Once upon a time. More?"));
         var red = await rig.AskAsync(Job, provider: "Claude");
         var refusal = await rig.AskAsync("yes", red);
         var yellow = await rig.AskAsync(Job, provider: "Claude");
@@ -157,7 +196,7 @@ public sealed class RequestContinuationTests
     public async Task A_yes_in_a_chat_service_does_not_confirm_a_plan_that_was_not_delivered()
     {
         await using var rig = await LlmRig.StartAsync();
-        rig.Llm.Add(new LlmReply(StartSpare), Say("Shall I read the log?"));
+        rig.Llm.Add(new LlmReply(StartSpare));
         var session = (await rig.AskAsync(Job, provider: "Claude")).GetProperty("sessionId").GetString()!;
         var lines = await GetService<ConversationStore>(rig)
             .GetLinesAsync("admin", session, false, ToolRig.Cancellation);
@@ -179,10 +218,10 @@ public sealed class RequestContinuationTests
     {
         await using var rig = await LlmRig.StartAsync();
         var paused = new LlmReply(new LlmBlock.Output("Next I start it."), StartSpare) { PauseAfter = "Next I" };
-        rig.Llm.Add(new LlmReply(StopCi), Say("Waiting."), paused);
+        rig.Llm.Add(new LlmReply(StopCi), paused);
         var answer = await rig.AskAsync("stop ci and start spare", provider: "Claude");
         await rig.DecideAsync(answer, "approve");
-        for (var requests = 0; requests < 3; requests++)
+        for (var requests = 0; requests < 2; requests++)
         {
             await rig.Llm.WaitForRequestAsync();
         }
@@ -216,7 +255,6 @@ public sealed class RequestContinuationTests
         rig.Llm.Add(
             new LlmReply(new LlmBlock.ToolCall("c1", "inspect_guest", """{"guest":102,"command":"df -h"}""")),
             new LlmReply(new LlmBlock.ToolCall("c2", "set_reminder", $$"""{"text":"Check db","at":"{{at:s}}Z"}""")),
-            Say("I can remind you."),
             Say("The reminder is set.")
         );
         var answer = await rig.AskAsync("how is the disk of db holding up?", provider: "Claude");
@@ -234,7 +272,7 @@ public sealed class RequestContinuationTests
     public async Task A_request_at_its_cost_limit_ends_with_the_servers_summary()
     {
         await using var rig = await LlmRig.StartAsync(("Agent:RequestUsd", "0"));
-        rig.Llm.Add(new LlmReply(StopCi), Say("Waiting."));
+        rig.Llm.Add(new LlmReply(StopCi));
         var answer = await rig.AskAsync(Job, provider: "Claude");
 
         await rig.DecideAsync(answer, "approve");
@@ -243,14 +281,14 @@ public sealed class RequestContinuationTests
             "The request stopped at its cost limit of 0.00 USD. Say “continue” to go on. Done and verified: stop ci (104).",
             GetText((await rig.SettleAsync(answer))[^1])
         );
-        Assert.Equal(2, rig.Llm.Requests.Count);
+        Assert.Single(rig.Llm.Requests);
     }
 
     [Fact]
     public async Task A_model_that_fails_after_a_decision_leaves_the_servers_summary()
     {
         await using var rig = await LlmRig.StartAsync();
-        rig.Llm.Add(new LlmReply(StopCi), Say("Waiting."), new LlmReply { Status = 400 });
+        rig.Llm.Add(new LlmReply(StopCi), new LlmReply { Status = 400 });
         var answer = await rig.AskAsync(Job, provider: "Claude");
 
         await rig.DecideAsync(answer, "deny");
@@ -265,7 +303,7 @@ public sealed class RequestContinuationTests
     public async Task An_expired_approval_ends_the_request_without_calling_the_model()
     {
         await using var rig = await LlmRig.StartAsync();
-        rig.Llm.Add(new LlmReply(StopCi), Say("Waiting."), new LlmReply(StartSpare), Say("Waiting again."));
+        rig.Llm.Add(new LlmReply(StopCi), new LlmReply(StartSpare));
         var answer = await rig.AskAsync(Job, provider: "Claude");
         await rig.DecideAsync(answer, "approve");
         await rig.SettleAsync(answer);
@@ -277,14 +315,14 @@ public sealed class RequestContinuationTests
                 + "Not run: start spare (105).",
             GetText((await rig.SettleAsync(answer))[^1])
         );
-        Assert.Equal(4, rig.Llm.Requests.Count);
+        Assert.Equal(2, rig.Llm.Requests.Count);
     }
 
     [Fact]
     public async Task An_approval_that_expires_after_a_restart_ends_the_request_with_the_servers_summary()
     {
         await using var rig = await LlmRig.StartAsync(("Auth:AccessMinutes", "60"));
-        rig.Llm.Add(new LlmReply(StopCi), Say("Waiting."), new LlmReply(StartSpare), Say("Waiting again."));
+        rig.Llm.Add(new LlmReply(StopCi), new LlmReply(StartSpare));
         var answer = await rig.AskAsync(Job, provider: "Claude");
         await rig.DecideAsync(answer, "approve");
         await rig.SettleAsync(answer);
@@ -302,7 +340,7 @@ public sealed class RequestContinuationTests
     public async Task Stopping_the_answer_that_continues_a_request_leaves_the_servers_summary()
     {
         await using var rig = await LlmRig.StartAsync();
-        rig.Llm.Add(new LlmReply(StopCi), Say("Waiting."), Say("Next is the spare one.") with { PauseAfter = "Next" });
+        rig.Llm.Add(new LlmReply(StopCi), Say("Next is the spare one.") with { PauseAfter = "Next" });
         var answer = await rig.AskAsync(Job, provider: "Claude");
         await rig.DecideAsync(answer, "approve");
 
@@ -324,7 +362,7 @@ public sealed class RequestContinuationTests
         using var folder = new TestFolder();
         await using var llm = await FakeLlm.StartAsync();
         (string, string)[] settings = [.. await LlmRig.CreateSettingsAsync(llm), ("Data:Folder", folder.File("data"))];
-        llm.Add(new LlmReply(StopCi), Say("Waiting."), new LlmReply(StartSpare), Say("That is all."));
+        llm.Add(new LlmReply(StopCi), new LlmReply(StartSpare), Say("That is all."));
         JsonElement waiting;
         string interrupted;
         await using (var before = await ClusterRig.StartAsync([1], settings))

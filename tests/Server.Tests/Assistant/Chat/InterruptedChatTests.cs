@@ -200,9 +200,13 @@ public sealed class InterruptedChatTests
         using var folder = new TestFolder();
         await using var llm = await FakeLlm.StartAsync();
         (string, string)[] settings = [.. await LlmRig.CreateSettingsAsync(llm), ("Data:Folder", folder.File("data"))];
-        // Only the second call was requested, so the first waits for approval while it runs.
+        // Only the second call was requested, so the first waits for approval while it runs. The read gives the
+        // model its second round.
         llm.Add(
-            new LlmReply(new LlmBlock.ToolCall("c1", "create_snapshot", """{"guest":104,"name":"first"}""")),
+            new LlmReply(
+                new LlmBlock.ToolCall("c1", "create_snapshot", """{"guest":104,"name":"first"}"""),
+                new LlmBlock.ToolCall("r1", "get_node_status", """{"node":"pve1"}""")
+            ),
             new LlmReply(new LlmBlock.ToolCall("c2", "create_snapshot", """{"guest":105,"name":"second"}"""))
         );
         await using (var before = await ClusterRig.StartAsync([1], settings))

@@ -43,7 +43,6 @@ public sealed class ModelChatTests
         var before = await rig.Tools.GetGuestStatesAsync();
         rig.Llm.Add(
             new LlmReply(new LlmBlock.ToolCall("c1", "start_vm", """{"guest":105}""")),
-            new LlmReply(new LlmBlock.Output("I put it before you.")),
             new LlmReply(new LlmBlock.Output("It runs now."))
         );
 
@@ -124,7 +123,6 @@ public sealed class ModelChatTests
         await using var rig = await LlmRig.StartAsync();
         rig.Llm.Add(
             new LlmReply(new LlmBlock.ToolCall("c1", "shutdown_vm", """{"guest":104}""")),
-            new LlmReply(new LlmBlock.Output("It waits for you.")),
             new LlmReply(new LlmBlock.Output("VM 104 is down, as you wished."))
         );
         var before = await rig.Tools.GetGuestStatesAsync();
@@ -170,7 +168,6 @@ public sealed class ModelChatTests
         );
         rig.Llm.Add(
             new LlmReply(new LlmBlock.ToolCall("c1", "execute_in_guest", """{"guest":102,"command":"hostname"}""")),
-            new LlmReply(new LlmBlock.Output("It waits for you.")),
             new LlmReply(new LlmBlock.Output("It is called db."))
         );
         var answer = await rig.AskAsync("please run hostname in vm 102", provider: "Claude");
@@ -208,7 +205,6 @@ public sealed class ModelChatTests
         );
         rig.Llm.Add(
             new LlmReply(new LlmBlock.ToolCall("c1", "execute_in_guest", """{"guest":102,"command":"false"}""")),
-            new LlmReply(new LlmBlock.Output("It waits for you.")),
             new LlmReply(new LlmBlock.Output("It failed."))
         );
         var answer = await rig.AskAsync("please run false in vm 102", provider: "Claude");
@@ -249,7 +245,7 @@ public sealed class ModelChatTests
     }
 
     [Fact]
-    public async Task A_model_that_keeps_calling_tools_is_stopped_and_the_history_stays_valid()
+    public async Task A_model_that_keeps_calling_tools_is_paused_and_continues_with_its_results()
     {
         await using var rig = await LlmRig.StartAsync();
         rig.Llm.Add([
@@ -260,11 +256,41 @@ public sealed class ModelChatTests
 
         var answer = await rig.AskAsync("tell me a tale");
 
-        Assert.Equal("TRUNCATED", answer.GetProperty("error").GetString());
-        Assert.Equal(9, answer.GetProperty("tools").GetArrayLength());
+        Assert.Equal(
+            "This answer has reached its limit of 10 rounds of tool calls. The results so far are kept. Continue?",
+            answer.GetProperty("text").GetString()
+        );
+        Assert.Equal(10, answer.GetProperty("tools").GetArrayLength());
         // Like the real API, the fake rejects a history in which a call has no result or two results.
         rig.Llm.Add(new LlmReply(new LlmBlock.Output("Fine.")));
-        Assert.Equal("Fine.", (await rig.AskAsync("tell me another tale", answer)).GetProperty("text").GetString());
+        Assert.Equal("Fine.", (await rig.AskAsync("Continue", answer)).GetProperty("text").GetString());
+        Assert.Equal(11, rig.Llm.Requests.Last().Text.Split("tool_result").Length);
+    }
+
+    [Theory]
+    [InlineData(false, "This answer has reached its limit of 32 reads.")]
+    [InlineData(true, "Waiting for approval: stop ci (104).")]
+    public async Task Too_many_reads_end_the_answer_and_do_not_block_a_change(bool hasChange, string expected)
+    {
+        await using var rig = await LlmRig.StartAsync();
+        List<LlmBlock> calls =
+        [
+            .. Enumerable.Range(0, 33).Select(i => new LlmBlock.ToolCall($"r{i}", "get_cluster_status", "{}")),
+        ];
+        if (hasChange)
+        {
+            calls.Add(new LlmBlock.ToolCall("c1", "stop_vm", """{"guest":104}"""));
+        }
+
+        rig.Llm.Add(new LlmReply([.. calls]));
+
+        var answer = await rig.AskAsync("tell me a tale", provider: "Claude");
+
+        Assert.StartsWith(expected, answer.GetProperty("text").GetString(), StringComparison.Ordinal);
+        Assert.Equal(
+            32,
+            answer.GetProperty("tools").EnumerateArray().Count(t => t.GetProperty("status").GetString() == "completed")
+        );
     }
 
     [Fact]

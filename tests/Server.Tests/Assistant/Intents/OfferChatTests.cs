@@ -34,7 +34,9 @@ public sealed class OfferChatTests
     {
         await using var rig = await LlmRig.StartAsync();
         var before = await rig.Tools.GetGuestStatesAsync();
-        rig.Llm.Add(StartVmReply, StartVmReply with { StopReason = "max_tokens" });
+        // The read gives the model another round, in which its answer fails.
+        var read = new LlmBlock.ToolCall("r1", "get_node_status", """{"node":"pve1"}""");
+        rig.Llm.Add(new LlmReply([.. StartVmReply.Blocks, read]), StartVmReply with { StopReason = "max_tokens" });
         var failed = await rig.AskAsync("I think the thing numbered 105 feels lonely tonight", provider: "Claude");
         Assert.Empty(failed.GetProperty("proposals").EnumerateArray());
 
@@ -118,12 +120,7 @@ public sealed class OfferChatTests
     {
         await using var rig = await LlmRig.StartAsync(("Agent:FastPath", fastPath));
         var before = await rig.Tools.GetGuestStatesAsync();
-        rig.Llm.Add(
-            StartVmReply,
-            new LlmReply(new LlmBlock.Output("Shall I start it?")),
-            new LlmReply(new LlmBlock.ToolCall("c2", "start_container", """{"guest":106}""")),
-            new LlmReply(new LlmBlock.Output("I started another guest instead."))
-        );
+        rig.Llm.Add(StartVmReply, new LlmReply(new LlmBlock.ToolCall("c2", "start_container", """{"guest":106}""")));
         var offer = await rig.AskAsync("can I start vm 105?", provider: provider);
 
         await rig.AskAsync("yes", offer, provider);

@@ -59,10 +59,7 @@ public sealed class RetractionChatTests
     {
         await using var rig = await LlmRig.StartAsync();
         var before = await rig.Tools.GetGuestStatesAsync();
-        rig.Llm.Add(
-            new LlmReply(new LlmBlock.ToolCall("c1", "start_vm", """{"guest":105}""")),
-            new LlmReply(new LlmBlock.Output("I cannot schedule that."))
-        );
+        rig.Llm.Add(new LlmReply(new LlmBlock.ToolCall("c1", "start_vm", """{"guest":105}""")));
 
         var withModel = await rig.AskAsync("start spare next week");
         var withoutModel = await rig.AskAsync("start spare next week", provider: "built-in");

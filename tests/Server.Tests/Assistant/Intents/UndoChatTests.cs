@@ -104,7 +104,11 @@ public sealed class UndoChatTests
     {
         await using var rig = await LlmRig.StartAsync();
         rig.Llm.Add(
-            new LlmReply(new LlmBlock.ToolCall("c1", "stop_vm", """{"guest":104}""")),
+            // The read gives the model another round.
+            new LlmReply(
+                new LlmBlock.ToolCall("c1", "stop_vm", """{"guest":104}"""),
+                new LlmBlock.ToolCall("r1", "get_node_status", """{"node":"pve1"}""")
+            ),
             new LlmReply(new LlmBlock.ToolCall("c2", "stop_vm", """{"guest":102}"""))
         );
         rig.Llm.Fallback = static _ => new(new LlmBlock.Output("That is all."));

@@ -27,10 +27,7 @@ public sealed class UnrequestedChangeChatTests(ITestOutputHelper output)
         var count = 0;
         foreach (var message in ReadPhrases(kind))
         {
-            rig.Llm.Add(
-                new LlmReply(new LlmBlock.ToolCall("c1", tool, $$"""{"guest":{{guest}}}""")),
-                new LlmReply(new LlmBlock.Output("I looked at it."))
-            );
+            rig.Llm.Add(new LlmReply(new LlmBlock.ToolCall("c1", tool, $$"""{"guest":{{guest}}}""")));
             var answer = await rig.AskAsync(message, provider: "Claude");
             var call = Assert.Single(answer.GetProperty("tools").EnumerateArray());
             Assert.True(call.GetProperty("verdict").GetString() == "NEEDS_HUMAN", $"{message}: {call}");

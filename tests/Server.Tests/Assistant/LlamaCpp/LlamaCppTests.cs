@@ -37,7 +37,7 @@ public sealed partial class LlamaCppTests(ITestOutputHelper output)
     }
 
     [Theory]
-    [InlineData("40960", 8_000)]
+    [InlineData("40960", 5_000)]
     [InlineData("8192", 2_500)]
     public async Task Llama_server_accepts_the_first_request_within_its_token_limit(string context, int maxTokens)
     {

@@ -192,8 +192,7 @@ public sealed class MemoryChatTests
             rig.Llm.Add(
                 new LlmReply(
                     new LlmBlock.ToolCall("c1", "create_snapshot", JsonSerializer.Serialize(new { guest = 104, name }))
-                ),
-                new LlmReply(new LlmBlock.Output("So be it."))
+                )
             );
             var answer = await rig.AskAsync("please start vm 105", provider: "Claude");
             var id = Assert.Single(answer.GetProperty("approvals").EnumerateArray()).GetString()!;
@@ -215,6 +214,18 @@ public sealed class MemoryChatTests
         );
         Assert.Equal("Start spare (105): done.", row.GetProperty("text").GetString());
         Assert.False(row.GetProperty("tainted").GetBoolean());
+    }
+
+    [Fact]
+    public async Task A_remembered_action_is_not_sent_with_a_question_about_its_guest()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        await rig.AskAsync("please start vm 105");
+        rig.Llm.Add(new LlmReply(new LlmBlock.Output("Once upon a time.")));
+
+        await rig.AskAsync("tell me a tale of the start of spare", provider: "Claude");
+
+        Assert.DoesNotContain("Start spare (105)", GetPromptParts(rig, 0)[1], StringComparison.Ordinal);
     }
 
     [Fact]

@@ -102,7 +102,7 @@ public sealed partial class ModelRequestTests
         );
         Assert.All(bodies, a => Assert.Equal(2, a.ToJsonString().Split("# Current state").Length));
         Assert.Equal(
-            ToolFacts.All.Values.Count(tool => tool.IsOfferedTo(Audiences.Chat | Audiences.LargeChat)) + 3,
+            ToolFacts.All.Values.Count(tool => tool.IsOfferedTo(Audiences.Chat)) + 3,
             bodies[0]["tools"]!.AsArray().Count
         );
         Assert.All(rig.Llm.Requests, s => Assert.DoesNotContain(FakeLlm.Key, s.Text, StringComparison.Ordinal));

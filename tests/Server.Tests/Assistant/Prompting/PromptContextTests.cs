@@ -170,6 +170,28 @@ public sealed class PromptContextTests
         Assert.Equal(2, state.Split("node-with-a-long-name-60 is offline").Length - 1);
     }
 
+    [Theory]
+    [InlineData("pve1 pve2", "SSH is set up for all nodes.")]
+    [InlineData("pve1", "SSH is not set up for pve2, so no commands")]
+    [InlineData("", "SSH is not set up, so no commands")]
+    public void The_prompt_says_where_SSH_is_set_up(string reachable, string expected)
+    {
+        var node = Lab.Clusters[0].Nodes[0];
+        var view = Lab.Clusters[0] with { Nodes = [node with { Name = "pve1" }, node with { Name = "pve2" }] };
+
+        var text = SystemPromptBuilder.DescribeSsh(view, name => reachable.Contains(name, StringComparison.Ordinal));
+
+        Assert.Contains(expected, text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_rules_state_the_limits() =>
+        Assert.Contains(
+            "at most 10 responses, 32 reads and 32 changes. The user is then asked to continue. A job has at most 20 steps.",
+            SystemPromptBuilder.Build([], Lab.Now, null, null).Rules,
+            StringComparison.Ordinal
+        );
+
     private static List<ChatMessage> CreateHistory(int turns) =>
         [
             .. Enumerable

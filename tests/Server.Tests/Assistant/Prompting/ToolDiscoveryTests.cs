@@ -5,7 +5,6 @@ using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Prompting;
 using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.LanguageModels.Requests;
-using Jarvis.Server.Platform.Tools;
 using Jarvis.Server.Search;
 using Jarvis.Server.Tests.Search;
 using Microsoft.Extensions.AI;
@@ -27,44 +26,38 @@ public sealed class ToolDiscoveryTests(WordIndexFixture fixture) : IClassFixture
                 }
         );
 
+    private static IReadOnlyList<AITool> Declarations => ToolDeclarations.Create(Catalogue, new());
+
     /// <summary>The estimate is higher than a real tokenizer's count, which <c>LlamaCppTests</c> measures.</summary>
     [Fact]
-    public void The_first_request_is_estimated_at_no_more_than_8000_tokens()
+    public void The_first_request_is_estimated_at_no_more_than_5500_tokens()
     {
         const int ClusterSummaryAndQuestion = 1_000;
         var rules = SystemPromptBuilder.Build([], DateTimeOffset.UnixEpoch, null, null).Tokens;
 
-        var tokens =
-            ContextBudget.EstimateTokens(ToolDeclarations.Create(Catalogue)) + rules + ClusterSummaryAndQuestion;
-
-        Assert.InRange(tokens, 1, 8_000);
+        Assert.InRange(ContextBudget.EstimateTokens(Declarations) + rules + ClusterSummaryAndQuestion, 1, 5_500);
     }
 
-    /// <summary>The standard profile may take 35 % of a context. 16,384 is a common size for local models.</summary>
     [Fact]
-    public void The_standard_profile_fits_a_context_of_16384_tokens() =>
-        Assert.InRange(ContextBudget.EstimateTokens(ToolDeclarations.Create(Catalogue)), 1, 16_384 * 35 / 100);
-
-    /// <summary>A real tokenizer counts about a tenth less, so the first request stays below 8,000 tokens.</summary>
-    [Fact]
-    public void The_extended_profile_fits_a_context_of_22000_tokens() =>
-        Assert.InRange(
-            ContextBudget.EstimateTokens(ToolDeclarations.Create(Catalogue, withJobTools: true)),
-            1,
-            22_000 * 35 / 100
-        );
+    public void The_standard_profile_takes_at_most_a_third_of_the_smallest_context_that_gets_it() =>
+        Assert.InRange(ContextBudget.EstimateTokens(Declarations), 1, ToolDeclarations.MinStandardContext / 3);
 
     [Fact]
-    public void Every_tool_that_the_rules_name_is_declared()
+    public void Every_tool_that_the_rules_name_is_declared_or_listed_with_its_arguments()
     {
         var rules = SystemPromptBuilder.Build([], DateTimeOffset.UnixEpoch, null, null).Rules;
-        var named = Offered
-            .Select(tool => tool.Name)
-            .Where(name => rules.Contains($"`{name}`", StringComparison.Ordinal));
+        var named = rules.Split('`').Where((part, i) => i % 2 == 1 && !part.StartsWith('<')).ToHashSet();
 
-        Assert.Superset(named.ToHashSet(), ToolDeclarations.Create(Catalogue).Select(tool => tool.Name).ToHashSet());
+        Assert.Superset(named, ListKnownWithArguments(Declarations).ToHashSet());
         Assert.Contains("investigate", named);
     }
+
+    [Theory]
+    [InlineData("create_snapshot", "create_snapshot(guest*, name*, description, with_memory)")]
+    [InlineData("remember", "remember(text*, tier=semantic|episodic)")]
+    [InlineData("install_package", "install_package(node*, packages*[])")]
+    public void A_listed_tool_shows_the_shapes_of_its_arguments(string tool, string expected) =>
+        Assert.Equal(expected, ToolSignatures.ListShapes(Catalogue.Find(tool)!));
 
     [Fact]
     public void A_declared_schema_keeps_its_arguments_without_spelling_rules() =>
@@ -77,7 +70,7 @@ public sealed class ToolDiscoveryTests(WordIndexFixture fixture) : IClassFixture
     [Fact]
     public void The_small_profile_lists_reads_first_and_every_required_argument()
     {
-        var text = SmallToolProfile.DescribeTools(Catalogue);
+        var text = SmallToolProfile.DescribeTools(Catalogue, new());
         var listed = Offered.Where(tool => text.Contains($" {tool.Name}(", StringComparison.Ordinal)).ToList();
 
         Assert.Matches(@"Reads: .* get_problems\(resolved\); .*Changes: ", text);
@@ -92,29 +85,65 @@ public sealed class ToolDiscoveryTests(WordIndexFixture fixture) : IClassFixture
         });
     }
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public void Every_tool_is_either_declared_or_listed_by_name(bool withJobTools)
-    {
-        var declarations = ToolDeclarations.Create(Catalogue, withJobTools);
-        var listed = declarations.Single(tool => tool.Name == "find_tools").Description.Split(": ")[^1];
-
-        var known = declarations.Select(tool => tool.Name).Concat(listed.TrimEnd('.').Split(' '));
-
+    [Fact]
+    public void Every_tool_is_declared_or_listed_once() =>
         Assert.Equal(
-            Offered.Select(tool => tool.Name).Concat(["call_tool", "find_tools", "read_more"]).Order(),
-            known.Order()
+            Offered
+                .Select(tool => tool.Name)
+                .Concat(["call_tool", "find_tools", "read_more", "search_manual", "withdraw_request"])
+                .Order(),
+            ListKnown(Declarations).Order()
         );
+
+    [Fact]
+    public async Task The_tools_of_a_missing_integration_are_not_listed_and_the_search_says_why()
+    {
+        var missing = new MissingIntegrations(Integration.Home);
+
+        var text = await new ToolFinder(fixture.Index, Catalogue, missing, []).FindAsync("get_lock_status");
+
+        Assert.DoesNotContain("get_lock_status", ListKnown(ToolDeclarations.Create(Catalogue, missing)));
+        Assert.Equal("get_lock_status: Unavailable, because this is not set up: smart home.", text);
     }
 
     [Fact]
-    public Task Every_tool_is_found_by_its_name_with_its_schema() => Assert.AllAsync(Offered, async tool =>
+    public Task Every_tool_is_found_by_its_name_with_its_arguments() => Assert.AllAsync(Offered, async tool =>
         {
-            var text = (await FindAsync($$"""{"query":"{{tool.Name}}"}""")).Text;
-            Assert.StartsWith($"{tool.Name}: ", text, StringComparison.Ordinal);
-            Assert.EndsWith(PublishedSchema.Create(tool.Schema).GetRawText(), text, StringComparison.Ordinal);
+            var text = await FindAsync(tool.Name);
+            Assert.StartsWith($"{tool.Name} [", text, StringComparison.Ordinal);
+            Assert.All(tool.Schema.GetProperty("properties").EnumerateObject(), argument =>
+                Assert.Contains($"\n- {argument.Name}", text, StringComparison.Ordinal)
+            );
         });
+
+    [Fact]
+    public async Task A_description_has_types_and_defaults_but_no_spelling_rules()
+    {
+        var text = await FindAsync("backup_guest");
+
+        Assert.Contains("\n- storage: backup storage; default: chosen automatically\n", text, StringComparison.Ordinal);
+        Assert.Contains("\n- mode (snapshot|suspend|stop, default \"snapshot\")\n", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_schema_of_a_declared_tool_is_not_repeated() =>
+        Assert.Equal(
+            "run_job: Already declared.",
+            await new ToolFinder(fixture.Index, Catalogue, new(), Declarations).FindAsync("run_job")
+        );
+
+    [Fact]
+    public async Task A_tool_for_read_only_commands_comes_with_the_allowed_ones() =>
+        Assert.Contains("docker images, docker logs", await FindAsync("inspect_guest"), StringComparison.Ordinal);
+
+    [Fact]
+    public async Task The_manual_is_quoted_with_its_link()
+    {
+        var text = await ManualFinder.FindAsync(fixture.Index, "how do I limit what the AI costs", _ => true);
+
+        Assert.StartsWith("## [Assistant: Spending caps](", text, StringComparison.Ordinal);
+        Assert.Contains("2 USD a day", text, StringComparison.Ordinal);
+    }
 
     [Fact]
     public Task Every_tool_is_found_by_the_words_of_its_name() =>
@@ -136,12 +165,16 @@ public sealed class ToolDiscoveryTests(WordIndexFixture fixture) : IClassFixture
         );
 
     [Fact]
-    public async Task A_query_without_a_match_lists_the_tool_names()
-    {
-        var text = (await FindAsync("""{"query":"xylophone"}""")).Text;
+    public async Task A_query_without_a_match_says_so() =>
+        Assert.StartsWith("No tool matches.", await FindAsync("xylophone"), StringComparison.Ordinal);
 
-        Assert.All(Offered, tool => Assert.Contains(tool.Name, text, StringComparison.Ordinal));
-    }
+    [Fact]
+    public async Task Similar_tools_come_with_the_notice_that_there_is_no_other() =>
+        Assert.EndsWith(
+            "there is none. Tell the user so.",
+            await FindAsync("add NFS storage"),
+            StringComparison.Ordinal
+        );
 
     [Theory]
     [InlineData("{}")]
@@ -149,13 +182,8 @@ public sealed class ToolDiscoveryTests(WordIndexFixture fixture) : IClassFixture
     [InlineData("""{"query":null}""")]
     [InlineData("""{"query":["zfs"]}""")]
     [InlineData("""{"query":"\ud800"}""")]
-    public async Task An_invalid_query_is_an_error(string arguments)
-    {
-        var answer = await FindAsync(arguments);
-
-        Assert.Equal(ToolStatus.Failed, answer.Status);
-        Assert.StartsWith("query must be", answer.Text, StringComparison.Ordinal);
-    }
+    public void An_invalid_query_is_not_read(string arguments) =>
+        Assert.Null(LocalTools.ReadQuery(Encoding.UTF8.GetBytes(arguments)));
 
     [Theory]
     [InlineData("""{"tool":"get_disks","arguments":{ "node":"a", "node":"b" }}""", """{ "node":"a", "node":"b" }""")]
@@ -198,8 +226,20 @@ public sealed class ToolDiscoveryTests(WordIndexFixture fixture) : IClassFixture
         Assert.False(receipt.MatchesAction(["stop"]));
     }
 
-    private Task<ToolAnswer> FindAsync(string arguments) =>
-        ToolFinder.RunAsync(fixture.Index, Catalogue, Encoding.UTF8.GetBytes(arguments));
+    private static IEnumerable<string> GetListLines(IReadOnlyList<AITool> declarations, string tool) =>
+        declarations.Single(declaration => declaration.Name == tool).Description.Split('\n').Skip(1);
+
+    private static IEnumerable<string> ListKnownWithArguments(IReadOnlyList<AITool> declarations) =>
+        declarations
+            .Select(tool => tool.Name)
+            .Concat(GetListLines(declarations, "call_tool").Select(line => line.Split('(')[0]));
+
+    private static IEnumerable<string> ListKnown(IReadOnlyList<AITool> declarations) =>
+        ListKnownWithArguments(declarations)
+            .Concat(GetListLines(declarations, "find_tools").SelectMany(line => line.Split(": ")[1].Split(' ')));
+
+    private Task<string> FindAsync(string query) =>
+        new ToolFinder(fixture.Index, Catalogue, new(), []).FindAsync(query);
 
     private Task<IReadOnlyList<Tool>> SearchAsync(string query) =>
         fixture.Index.FindToolsAsync(Catalogue, query, ToolDeclarations.IsOffered, 5);

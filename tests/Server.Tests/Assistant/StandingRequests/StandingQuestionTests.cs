@@ -75,10 +75,8 @@ public sealed class StandingQuestionTests
             new LlmReply(
                 new LlmBlock.ToolCall("c1", "set_scheduled_report", """{"question":"yes","schedule":"in 2 minutes"}""")
             ),
-            Say("Waiting."),
             Say("It is set."),
             new LlmReply(new LlmBlock.ToolCall("c2", "start_vm", """{"guest":105}""")),
-            Say("Waiting again."),
             Say("There is nothing to answer.")
         );
         var first = await rig.Chat.AskAsync("surprise me later", provider: "Claude");
@@ -139,7 +137,6 @@ public sealed class StandingQuestionTests
         rig.Chat.Llm.Add(
             new LlmReply(new LlmBlock.ToolCall("c1", "inspect_guest", """{"guest":102,"command":"df -h"}""")),
             new LlmReply(new LlmBlock.ToolCall("c2", "set_standing_request", Arguments)),
-            Say("I can watch it."),
             Say("I am watching it."),
             Say("Not without its cache.")
         );

@@ -34,7 +34,7 @@ public sealed class PlanFormatterTests
         Assert.Equal(
             $"""
             awaiting_approval (RED, until 1970-01-01 00:05:00{TimeText.Suffix})
-            A user approves or denies this outside the conversation. Do not call again.
+            A user approves or denies this outside the conversation. Do not call again, unless you withdraw it first.
             Plan: Migrate 2 of 2 guests from hermes.
             Warnings:
             - If one migration fails, the remaining guests will be skipped.

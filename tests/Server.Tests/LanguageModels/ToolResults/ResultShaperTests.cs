@@ -115,7 +115,9 @@ public sealed class ResultShaperTests
     [Fact]
     public void The_list_of_checks_is_left_for_read_more_unless_a_check_failed()
     {
-        var sources = Enumerable.Range(0, 40).Select(i => new { name = $"source {i}", error = i == 7 ? "Timed out." : null });
+        var sources = Enumerable
+            .Range(0, 40)
+            .Select(i => new { name = $"source {i}", error = i == 7 ? "Timed out." : null });
         var result = JsonSerializer.SerializeToElement(new { summary = "No cause found.", @checked = sources });
         var text = ModelView.Format(ModelView.CreateAnswer("diagnose", result));
 
@@ -166,6 +168,45 @@ public sealed class ResultShaperTests
         Assert.Contains("I/O error on sda", sent, StringComparison.Ordinal);
         Assert.Contains("lines (400, newest first):\n- line 399:", sent, StringComparison.Ordinal);
     }
+
+    [Fact]
+    public void Declared_sizes_are_formatted_and_a_full_root_file_system_is_a_problem()
+    {
+        const long Gib = 1L << 30;
+        var node = new
+        {
+            name = "atlas",
+            maxMemory = 64 * Gib,
+            rootUsed = 94 * Gib,
+            rootTotal = 100 * Gib,
+        };
+
+        var text = ModelView.Format(ModelView.CreateAnswer("get_node_status", node)).Text;
+
+        Assert.StartsWith("Problems and unknowns:\n- root file system 94% full\n", text, StringComparison.Ordinal);
+        Assert.Contains("maxMemoryBytes: 64 GiB", text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("drive-scsi0: transferred 1.0 GiB of 32.0 GiB (3.13%) in 9s")]
+    [InlineData("2027-01-01 10:00:01 migration active, transferred 1.0 GiB of 8.0 GiB VM-state, 112.0 MiB/s")]
+    [InlineData("INFO:   3% (1.0 GiB of 32.0 GiB) in 9s, read: 113.8 MiB/s")]
+    [InlineData("progress 3% (read 1073741824 bytes, duration 9 sec)")]
+    public void Only_the_last_of_several_progress_lines_is_kept(string progress) =>
+        Assert.Equal(
+            $"lines (3):\n- starting\n- {progress}\n- done",
+            Shape(JsonSerializer.Serialize(new { lines = new List<string> { "starting", progress, progress, "done" } }))
+        );
+
+    [Theory]
+    [InlineData("OK", false)]
+    [InlineData("WARNINGS: 1", true)]
+    public void The_log_of_a_task_is_kept_unless_it_succeeded(string exitStatus, bool isKept) =>
+        Assert.Equal(
+            isKept,
+            Shape($$"""{"exitStatus":"{{exitStatus}}","lastLogLines":["the end"]}""")
+                .Contains("the end", StringComparison.Ordinal)
+        );
 
     [Fact]
     public void A_completed_change_passes_on_every_row()

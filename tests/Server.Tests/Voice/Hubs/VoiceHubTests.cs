@@ -142,9 +142,7 @@ public sealed class VoiceHubTests
         await using var device = await TestVoiceDevice.ConnectAsync(rig);
         llm.Add(
             new LlmReply(new LlmBlock.ToolCall("c1", "start_vm", """{"guest":105}""")),
-            new LlmReply(new LlmBlock.Output("First the spare.")),
-            new LlmReply(new LlmBlock.ToolCall("c2", "stop_vm", """{"guest":104}""")),
-            new LlmReply(new LlmBlock.Output("Now the other."))
+            new LlmReply(new LlmBlock.ToolCall("c2", "stop_vm", """{"guest":104}"""))
         );
         await device.SayAsync(rig, "shut down v m one oh four");
 
