@@ -37,6 +37,7 @@ using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Investigation.Agent;
 using Jarvis.Server.Investigation.Changes;
 using Jarvis.Server.Investigation.Diagnosis;
+using Jarvis.Server.Investigation.Lab;
 using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.LanguageModels.Spending;
 using Jarvis.Server.Mcp;
@@ -124,6 +125,7 @@ internal static class Product
         app.MapGroup("/api").MapEvents();
         app.MapCluster();
         app.MapChanges();
+        app.MapLabApi();
         app.MapSsh();
         app.MapGate();
         app.MapSchedules();
@@ -206,6 +208,7 @@ internal static class Product
         builder.AddUps();
         builder.AddStatusSummary();
         builder.AddDiagnosis();
+        builder.AddLabRecord();
         builder.AddCapacity();
         builder.AddBackups();
         builder.AddPbs();

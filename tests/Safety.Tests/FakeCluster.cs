@@ -72,6 +72,7 @@ internal sealed class FakeCluster
                 LookupError(query) is { } e
                     ? throw e
                     : ValueTask.FromResult<IReadOnlyList<TargetState>>([.. Find(query)]),
+            ListGuests = _ => new([.. Guests.Values], []),
             RoleOf = (user, _) => ValueTask.FromResult<Role?>(Roles.TryGetValue(user, out var role) ? role : null),
             ScopeOf = (user, _) => ValueTask.FromResult<AccessScope?>(Scopes.GetValueOrDefault(user)),
             AccountIdOf = (user, _) =>

@@ -25,6 +25,7 @@ const expectedPages: Readonly<Record<string, readonly [pageId: string, part?: st
   Overview: ['/'],
   Power: ['power'],
   Problem: ['problems'],
+  LabRecord: ['lab'],
   Problems: ['problems'],
   RestoreDrills: ['backups', 'Restore tests'],
   RollingUpdates: ['updates', 'History'],

@@ -65,6 +65,7 @@ const urls: readonly (readonly [url: string, values: readonly string[]])[] = [
   ['/tasks', []],
   ['/automation', []],
   ['/report', []],
+  ['/lab', []],
   ['/automation/runs', ['runs']],
   ['/backups/drills', ['drills']],
   ['/c/lab/automation/runs', ['lab', 'runs']],

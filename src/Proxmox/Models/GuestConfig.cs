@@ -34,6 +34,15 @@ public sealed class GuestConfig
 
     public IReadOnlyDictionary<string, string> Settings { get; }
 
+    /// <summary>Creates a configuration from the JSON object that Proxmox returns for it.</summary>
+    public static GuestConfig FromJson(JsonElement config) =>
+        new(
+            config
+                .EnumerateObject()
+                .DistinctBy(setting => setting.Name)
+                .ToDictionary(setting => setting.Name, setting => setting.Value)
+        );
+
     /// <summary>The name of a VM or the host name of a container.</summary>
     public string? Name => this["name"] ?? this["hostname"];
 

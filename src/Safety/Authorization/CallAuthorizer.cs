@@ -102,6 +102,7 @@ internal sealed class CallAuthorizer(KernelContext context)
                     - transaction.Approvals.CountRequestsSince(RequestLimit.GetActors(caller), now - Minute),
                 FindDenial(transaction, call, caller)
             );
+            input = RequestBudget.Apply(input, context.Rules.Gate);
             var verdict = JobStarter.CheckLimit(transaction, call, caller) ?? context.Rules.Gate.Evaluate(input);
             context.InjectFault(FaultPoint.Record);
             if (!verdict.Allows && !verdict.Waits)

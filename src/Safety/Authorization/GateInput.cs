@@ -84,7 +84,10 @@ internal sealed record GateInput
     public required DateTimeOffset? DeniedUntil { get; init; }
     public required DateTimeOffset Now { get; init; }
 
-    public int BudgetUnits => IsRead ? 0 : Math.Max(1, LargestStep ?? Targets.Count);
+    /// <summary>Set by <see cref="RequestBudget"/> for a call that will wait for approval.</summary>
+    public int MaxBudgetUnits { get; init; } = int.MaxValue;
+
+    public int BudgetUnits => IsRead ? 0 : Math.Clamp(LargestStep ?? Targets.Count, 1, MaxBudgetUnits);
 
     /// <summary>Whether the call counts as a read. One whose arguments escalated its tier does not.</summary>
     public bool IsRead => Tier == Tool.Tier && Tool.OnlyReads;

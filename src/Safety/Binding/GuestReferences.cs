@@ -9,7 +9,9 @@ internal static class GuestReferences
     public static bool Accepts(Tool tool) =>
         ToolCatalogue
             .FlattenParameters(tool.Parameters)
-            .Any(member => member.ParameterType is GuestRefType or ArrayType { Element: GuestRefType });
+            .Any(member =>
+                member.ParameterType is GuestRefType or GuestOrSelectorType or ArrayType { Element: GuestRefType }
+            );
 
     private static IEnumerable<GuestRef> Find(ParameterType type, object? value) =>
         (type, value) switch

@@ -43,6 +43,11 @@ internal sealed record PreparedToolCall
             ? Tool.Parameters.Members[index].Name
             : null;
 
+    /// <summary>The guests of a read that has a selector, or null.</summary>
+    public GuestSelection? Selection { get; init; }
+
+    public TimeSpan Timeout => Selection is null ? Tool.Timeout : SelectionReader.GetTimeout(Tool);
+
     /// <summary>The stored undo that this call is, or null.</summary>
     public PreparedUndo? Undo { get; init; }
 

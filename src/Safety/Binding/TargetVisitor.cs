@@ -48,7 +48,7 @@ internal static class TargetVisitor
             case RecordType recordType:
                 return recordType.Create(await ReplaceAsync(recordType.Fields, recordType.GetValues(value), visit));
             default:
-                return member.Target is null ? value : await visit(member, value);
+                return member.Target is null || value is ReadSelector ? value : await visit(member, value);
         }
     }
 }

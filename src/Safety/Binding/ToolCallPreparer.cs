@@ -21,6 +21,8 @@ internal sealed class ToolCallPreparer(
     /// <summary>The number of a plan's targets that are resolved concurrently.</summary>
     private const int MaxParallelLookups = 8;
 
+    private const int ManyGuestsTimeoutFactor = 6;
+
     /// <exception cref="InvalidArgumentsException">
     /// The arguments are invalid, or name a target that does not exist.
     /// </exception>
@@ -90,7 +92,8 @@ internal sealed class ToolCallPreparer(
     )
     {
         ScopeRules.RequireTool(host, tool, AmbientScope.Current);
-        using var timeoutSource = new CancellationTokenSource(timeout, time);
+        var planTimeout = tool.PlansManyGuests ? timeout * ManyGuestsTimeoutFactor : timeout;
+        using var timeoutSource = new CancellationTokenSource(planTimeout, time);
         using var linkedSource = CancellationTokenSource.CreateLinkedTokenSource(
             cancellationToken,
             timeoutSource.Token
@@ -98,6 +101,14 @@ internal sealed class ToolCallPreparer(
         var (bound, undo) = undos.Bind(tool, json.Span);
         var targets = new List<Touched>();
         var values = await ResolveAsync(tool, bound, targets, linkedSource.Token);
+        values = GuestSelection.OmitSelectorForAll(tool, values);
+        var selection = GuestSelection.Resolve(tool, values, host);
+        // Grants and approvals need the guests. A GREEN read is audited with its selector alone.
+        if (selection is not null && tool.Tier > Tier.Green)
+        {
+            targets.AddRange(selection.Batch.Select(guest => new Touched(guest, Effect.Reads)));
+        }
+
         if (targets.Count == 0 && tool.Tier > Tier.Green && !tool.ClusterWide)
         {
             throw new InvalidArgumentsException("This action requires a target.");
@@ -107,7 +118,7 @@ internal sealed class ToolCallPreparer(
         var tier = escalation is not null && IsStricter(escalation.Tier, tool.Tier) ? escalation.Tier : tool.Tier;
         // Also plan a call that its arguments escalate to BLACK, because a protected target takes precedence in the
         // verdict.
-        var canPlan = tool.Tier < Tier.Black && !targets.Exists(t => t.State.IsPlanned);
+        var canPlan = tool.Tier < Tier.Black && selection is null && !targets.Exists(t => t.State.IsPlanned);
         var needsPlan = canPlan && (tier > Tier.Green || tool.Waits is not WaitKind.None);
         Plan? plan = null;
         WrongStateException? stateError = null;
@@ -156,6 +167,7 @@ internal sealed class ToolCallPreparer(
             Surroundings = surroundings.Warnings,
             Plan = plan is null || undo is null ? plan : undo.Conceal(plan),
             Undo = undo,
+            Selection = selection,
             StateError = undo?.Conceal(stateError?.Message) ?? stateError?.Message,
             StateErrorArgument = stateError?.Argument,
             StateErrorCause = stateError?.Cause,

@@ -49,6 +49,7 @@ public sealed class Tool
         _escalate = escalate;
         _outline = outline;
         Waits = attribute.Waits;
+        PlansManyGuests = attribute.PlansManyGuests;
         RunsJob = parameters.Members.Any(m => m.Type == typeof(IReadOnlyList<JobStepCall>));
         Schema = JsonSerializer.SerializeToElement(parameters.Schema(), SafetyJson.Default.JsonObject);
         ResultType = resultType;
@@ -112,6 +113,12 @@ public sealed class Tool
 
     /// <inheritdoc cref="ReadBackAttribute.MayChangeNothing"/>
     public bool MayChangeNothing { get; }
+
+    /// <summary>Whether the guest argument can be a selector, for which the result is a <see cref="GuestTable"/>.</summary>
+    public bool AcceptsSelector => Parameters.Members.Any(m => m.ParameterType is GuestOrSelectorType);
+
+    /// <inheritdoc cref="ToolAttribute.PlansManyGuests"/>
+    public bool PlansManyGuests { get; }
 
     public bool HasPlan => _plan is not null;
 

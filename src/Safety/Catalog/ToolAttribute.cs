@@ -54,6 +54,9 @@ public class ToolAttribute(Tier tier) : Attribute
 
     public int TimeoutSeconds { get; set; } = 60;
 
+    /// <summary>Whether the plan can query hundreds of guests, and therefore gets more time.</summary>
+    public bool PlansManyGuests { get; set; }
+
     /// <summary>
     /// The name of the method that describes what the call will do. It takes the tool's parameters, or a subset, and
     /// returns a <see cref="Jarvis.Safety.Plan"/>.
@@ -92,6 +95,9 @@ public sealed class TargetAttribute(Kind kind) : Attribute
 
     /// <summary>The tool's <c>node</c> argument is a destination, so the target may be on another node.</summary>
     public bool OnAnyNode { get; set; }
+
+    /// <summary>The read is too costly to run for many guests, so it takes no selector in place of this guest.</summary>
+    public bool NoSelector { get; set; }
 }
 
 /// <summary>Declares that a tool above GREEN has no specific target.</summary>

@@ -99,7 +99,8 @@ public sealed class ToolCatalogue
             method.Name.EndsWith("Async", StringComparison.Ordinal) ? method.Name[..^5] : method.Name
         );
         var description = method.GetCustomAttribute<DescriptionAttribute>()?.Description.Trim() ?? "";
-        var objectType = new SignatureReader(location, problems, files).Read(method.GetParameters());
+        var signature = new SignatureReader(location, problems, files).Read(method.GetParameters());
+        var objectType = GuestOrSelectorType.Apply(signature, method, attribute);
         var clusterWide = method.IsDefined(typeof(ClusterWideAttribute));
         void Require(bool condition, string problem)
         {

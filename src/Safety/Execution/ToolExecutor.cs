@@ -23,6 +23,7 @@ internal sealed class ToolExecutor(KernelContext context)
     );
 
     private readonly Lock _pendingLock = new();
+    private readonly SelectionReader _selections = new(context);
 
     public ActiveRun Register(string id, Caller caller, bool writes) =>
         _active[id] = new ActiveRun(id, caller.Actor, writes);
@@ -192,7 +193,7 @@ internal sealed class ToolExecutor(KernelContext context)
         ToolOutcome outcome;
         RunStep? failedStep = null;
         StoredUndo? undo = null;
-        using (var timeoutSource = new CancellationTokenSource(call.Tool.Timeout, context.Time))
+        using (var timeoutSource = new CancellationTokenSource(call.Timeout, context.Time))
         using (
             var linkedSource = CancellationTokenSource.CreateLinkedTokenSource(
                 timeoutSource.Token,
@@ -213,7 +214,9 @@ internal sealed class ToolExecutor(KernelContext context)
                 activeRun.Token.ThrowIfCancellationRequested();
                 linkedSource.Token.ThrowIfCancellationRequested();
                 invoked = true;
-                var result = await call.Tool.InvokeAsync(call.Values, run, linkedSource.Token);
+                var result = call.Selection is null
+                    ? await call.Tool.InvokeAsync(call.Values, run, linkedSource.Token)
+                    : await _selections.ReadAsync(call, run, linkedSource.Token);
                 (var output, undo) = await CreateOutputAsync(result, call, caller, activeRun.Id);
                 outcome = new ToolOutcome.Completed(output, upid, run.Snapshot)
                 {
@@ -236,7 +239,7 @@ internal sealed class ToolExecutor(KernelContext context)
                 var reason = activeRun.StopReason
                     ?? (
                         timeoutSource.IsCancellationRequested
-                            ? $"it timed out after {call.Tool.Timeout.TotalSeconds.ToString(CultureInfo.InvariantCulture)} s"
+                            ? $"it timed out after {call.Timeout.TotalSeconds.ToString(CultureInfo.InvariantCulture)} s"
                             : "it was cancelled"
                     );
                 outcome =

@@ -79,6 +79,7 @@ internal static class ClusterSetup
             .AddSingleton<LiveStateReader>()
             .AddSingleton<CheckPacing>()
             .AddSingleton<GuestOptionCache>()
+            .AddSingleton<GuestConfigCache>()
             .AddSingleton<GuestFileSystems>()
             .AddSingleton(_ => LocalMachine.Read())
             .AddSingleton<SelfLocator>()

@@ -51,7 +51,10 @@ internal static class McpResults
 
         if (tool.ResultSchema is { } schema)
         {
-            properties["result"] = JsonNode.Parse(schema.GetRawText());
+            var result = JsonNode.Parse(schema.GetRawText());
+            properties["result"] = tool.AcceptsSelector
+                ? new JsonObject { ["anyOf"] = new JsonArray(result, JsonNode.Parse(GuestTable.Schema.GetRawText())) }
+                : result;
         }
 
         return JsonSerializer.SerializeToElement<JsonNode>(

@@ -71,6 +71,8 @@ internal sealed partial class ScopeRequests(ScopeFixture fixture)
                 ["ups"] = "sample",
             },
             "selector" => new JsonObject { ["node"] = vmid is InsideVm ? "pve1" : "pve3" },
+            "purposes" => new JsonArray(new JsonObject { ["guest"] = vmid, ["purpose"] = "sample" }),
+            "older_than_days" => 1,
             "app" => "gitea",
             "command" => "uptime",
             "disk" => tool.Name is "attach_disk" ? "unused0" : "scsi0",

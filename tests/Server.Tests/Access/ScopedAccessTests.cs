@@ -225,7 +225,7 @@ public sealed partial class ScopedAccessTests(ScopeFixture fixture) : IClassFixt
         Assert.Contains(fixture.Model.Requests, r => r.PromptText.Contains("100 web", StringComparison.Ordinal));
         Assert.All(fixture.Model.Requests, r => AssertNothingHidden("the prompt", r.PromptText));
 
-        foreach (var uri in (string[])[$"jarvis://cluster/{ScopeFixture.Cluster}", "jarvis://events"])
+        foreach (var uri in (string[])[$"jarvis://cluster/{ScopeFixture.Cluster}", "jarvis://events", "jarvis://lab"])
         {
             var resource = await SendMcpAsync("resources/read", $$"""{"uri":"{{uri}}"}""");
             Assert.Contains("web", resource, StringComparison.Ordinal);

@@ -88,6 +88,7 @@ public sealed class PlanSurroundingsTests
         ["Its target is off, locked or paused, so it serves nothing"] =
             "convert_to_template delete_guest resume_vm start_cluster start_container start_vm unlock_guest wake_node",
         ["Has a test of its own below"] = "create_replication_job move_disk resume_rolling_update run_replication",
+        ["Changes only notes or old snapshots, which no dependent uses"] = "delete_old_snapshots set_guest_purposes",
         ["Stops the dependents first"] = "run_power_plan shutdown_cluster",
     };
 

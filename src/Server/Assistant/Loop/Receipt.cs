@@ -26,12 +26,14 @@ internal sealed class Receipt
     /// <summary>The tools whose arguments do not list the guests that they act on.</summary>
     private static readonly FrozenSet<string> BulkTools = FrozenSet.Create(
         StringComparer.Ordinal,
+        "delete_old_snapshots",
         "evacuate_node",
         "expire_safety_snapshots",
         "maintain_node",
         "return_guests",
         "rolling_update",
         "run_backup_job",
+        "set_guest_purposes",
         "shutdown_cluster",
         "start_cluster"
     );

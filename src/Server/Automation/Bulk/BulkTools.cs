@@ -371,6 +371,13 @@ internal sealed class BulkTools(
         return paused;
     }
 
+    internal static LiveCluster SelectCluster(TargetResolver resolver, ClusterKey? cluster) =>
+        resolver.GetClusters(cluster) is [var match]
+            ? match
+            : throw new WrongStateException(
+                $"Several clusters are configured. Specify one of: {string.Join(", ", resolver.GetClusters(null).Select(c => c.Key))}."
+            );
+
     internal static (LiveCluster At, IReadOnlyList<GuestView> Guests) SelectGuests(
         TargetResolver resolver,
         GuestSelector selector,
@@ -388,11 +395,7 @@ internal sealed class BulkTools(
             throw new WrongStateException("The list of names is empty.");
         }
 
-        var liveCluster = resolver.GetClusters(cluster) is [var match]
-            ? match
-            : throw new WrongStateException(
-                $"Several clusters are configured. Specify one of: {string.Join(", ", resolver.GetClusters(null).Select(c => c.Key))}."
-            );
+        var liveCluster = SelectCluster(resolver, cluster);
         var all = liveCluster.Current.View.Guests.Where(g => !g.Missing).ToList();
         var named = selector.Names?.Select(n => GuestLookup.Find(liveCluster, all, n)).Distinct().ToList() ?? all;
         var matching = named.Where((selector with { Names = null }).Matches);

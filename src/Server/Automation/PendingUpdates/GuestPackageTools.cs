@@ -34,9 +34,12 @@ internal sealed class GuestPackageTools(TargetResolver resolver, GuestAptRunner 
         "name the security updates waiting inside {guest}"
     )]
     [ChangesNothing]
-    [Phrase("list the updates of {guest}")]
+    [Phrase("list the updates of {guests}")]
     [Traits(ToolTraits.Foreground)]
     [OfferedTo(Audiences.LargeInvestigation)]
+    [Headline("{vmid} has {total#update}[, including {security#security update}].", "{vmid} has no known updates.")]
+    [ShowFacts("Updates: total | Security updates: security | packages")]
+    [ShowText("{note}")]
     public async Task<GuestPackageUpdates> GetGuestUpdatesAsync(
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
         ClusterKey? cluster = null,

@@ -24,6 +24,7 @@ internal static class SchedulesSetup
             .AddSingleton<SnapshotLimits>()
             .AddSingleton<BackupJobTimetable>()
             .AddSingleton<GuestLockWaiter>()
+            .AddSingleton<GuestSequence>()
             .AddSingleton<RunObstacleFinder>()
             .AddSingleton<ScheduleQueue>()
             .AddSingleton<ScheduleRunRecorder>()

@@ -1,12 +1,10 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Data.Common;
-using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Automation.Bulk;
 using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Gate.Targets;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Migration;
@@ -23,7 +21,7 @@ internal sealed class SnapshotRetentionTools(
     TargetResolver resolver,
     ProxmoxTaskRunner taskRunner,
     ManagedSnapshotStore records,
-    GuestSnapshotLock snapshotLock,
+    GuestSequence sequence,
     GuestLockWaiter lockWaiter,
     ProtectionReader protections,
     TimeProvider time
@@ -56,7 +54,7 @@ internal sealed class SnapshotRetentionTools(
     )]
     [ReadBack("each guest's snapshots")]
     [Phrase("create snapshots of {guests}")]
-    [Traits(ToolTraits.PublicPlan | ToolTraits.EndsWithTask | ToolTraits.NotInRunbooks)]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.EndsWithTask | ToolTraits.NotInRunbooks | ToolTraits.OnlySnapshots)]
     [ReportsTargets]
     public async Task CreateScheduledSnapshotAsync(
         ToolRun run,
@@ -76,7 +74,7 @@ internal sealed class SnapshotRetentionTools(
             throw new WrongStateException("This action runs only from a schedule. Use “Create snapshot” instead.");
         }
 
-        await ForEachGuestAsync(run, "Created snapshots of", CreateAndPruneAsync, cancellationToken);
+        await sequence.RunAsync(run, "Created snapshots of", CreateAndPruneAsync, cancellationToken);
 
         async Task<string?> CreateAndPruneAsync(GuestHandle handle)
         {
@@ -147,7 +145,7 @@ internal sealed class SnapshotRetentionTools(
     [Destructive]
     [Title("Delete old safety snapshots")]
     [Phrase("delete old safety snapshots")]
-    [Traits(ToolTraits.PublicPlan)]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.OnlySnapshots)]
     [ReportsTargets]
     public Task ExpireSafetySnapshotsAsync(
         [Range(1, 3650)] int olderThanDays,
@@ -157,7 +155,7 @@ internal sealed class SnapshotRetentionTools(
     )
     {
         var cutoff = time.GetUtcNow().AddDays(-olderThanDays);
-        return ForEachGuestAsync(run, "Deleted old snapshots of", ExpireAsync, cancellationToken);
+        return sequence.RunAsync(run, "Deleted old snapshots of", ExpireAsync, cancellationToken);
 
         async Task<string?> ExpireAsync(GuestHandle handle)
         {
@@ -206,7 +204,7 @@ internal sealed class SnapshotRetentionTools(
             Touches =
             [
                 .. handles.Select(h =>
-                    ToTarget(h.Cluster.Key, h.Vmid, pruned.Contains(h) ? Effect.Changes : Effect.Adds)
+                    GuestSequence.ToTarget(h.Cluster.Key, h.Vmid, pruned.Contains(h) ? Effect.Changes : Effect.Adds)
                 ),
             ],
             WarningDetails =
@@ -242,7 +240,7 @@ internal sealed class SnapshotRetentionTools(
             Summary =
                 $"Delete the safety snapshots in {liveCluster.Entry.Name} that are older than {Plural.Format(olderThanDays, "day")}.",
             Changes = [.. expired.Select(e => new Change(e.Guest!.DisplayName, string.Join(", ", e.Names), null))],
-            Touches = [.. expired.Select(e => ToTarget(liveCluster.Key, e.Guest!.Vmid, Effect.Changes))],
+            Touches = [.. expired.Select(e => GuestSequence.ToTarget(liveCluster.Key, e.Guest!.Vmid, Effect.Changes))],
             WarningDetails =
             [
                 PlanWarning.DataLoss(
@@ -281,73 +279,6 @@ internal sealed class SnapshotRetentionTools(
         catch (WrongStateException e)
         {
             throw new WrongStateException(e.Message, "guest") { Cause = e.Cause };
-        }
-    }
-
-    private static PlannedTarget ToTarget(string cluster, int vmid, Effect effect) =>
-        new(new(Kind.Guest, PlanText.FormatNumber(vmid), cluster), effect);
-
-    /// <summary>Runs an action on each guest that the gate evaluated, under the guest's snapshot lock.</summary>
-    /// <remarks>The action returns what it has changed, or null if there was nothing to do.</remarks>
-    private async Task ForEachGuestAsync(
-        ToolRun run,
-        string verb,
-        Func<GuestHandle, Task<string?>> action,
-        CancellationToken cancellationToken
-    )
-    {
-        // Guests that are being updated go last, so that they do not delay the others.
-        var guests = run
-            .Targets.Select(t => (t.State, Vmid: int.Parse(t.State.Target.Id, CultureInfo.InvariantCulture)))
-            .OrderBy(g => snapshotLock.IsHeld(g.State.Target.Cluster, g.Vmid))
-            .ToList();
-        run.Expect(verb, "guest", guests.Select(guest => ResourceRef.FormatGuest(guest.State.Name, guest.Vmid)));
-        foreach (var (state, vmid) in guests)
-        {
-            var key = state.Target.Cluster;
-            var label = ResourceRef.FormatGuest(state.Name, vmid);
-            if (snapshotLock.IsHeld(key, vmid))
-            {
-                run.Progress($"Waiting for another operation on {label}");
-            }
-
-            using var lease = await snapshotLock.AcquireAsync(key, vmid, cancellationToken);
-            await run.RunTargetAsync(label, async () =>
-            {
-                await lockWaiter.WaitAsync(GetHandle(key, vmid), run, cancellationToken);
-                var handle = GetHandle(key, vmid);
-                await RequireSameGuestAsync(handle, state, cancellationToken);
-                return await action(handle) is { } changes
-                    ? TargetResult.Done(label, changes)
-                    : TargetResult.NothingToDo(label);
-            });
-        }
-    }
-
-    // Hours can pass after the gate's check, in which the guest may have moved or been replaced.
-    private GuestHandle GetHandle(string key, int vmid)
-    {
-        var cluster = resolver.GetClusters(null).FirstOrDefault(c => c.Key == key);
-        return cluster?.Current.Guest(vmid) is { Missing: false } guest
-            ? resolver.CreateHandle(cluster, guest)
-            : throw new WrongStateException("The guest no longer exists.");
-    }
-
-    private static async Task RequireSameGuestAsync(
-        GuestHandle handle,
-        TargetState state,
-        CancellationToken cancellationToken
-    )
-    {
-        var config = await handle.Client.GetGuestConfigNowAsync(
-            handle.Guest.Node,
-            handle.Type,
-            handle.Vmid,
-            cancellationToken
-        );
-        if (handle.GetIdentity(config) != state.Identity)
-        {
-            throw new WrongStateException("The guest was replaced during the run.");
         }
     }
 

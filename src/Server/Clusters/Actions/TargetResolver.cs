@@ -64,6 +64,16 @@ internal sealed class TargetResolver(LiveClusters clusters, LiveStateReader fact
         return CreateHandle(cluster, guestView);
     }
 
+    /// <summary>Like <see cref="GetGuest"/>, for a read from the guest's node. Proxmox takes seconds to find a node offline.</summary>
+    /// <exception cref="ReadFailedException">The node is offline.</exception>
+    public GuestHandle GetReachableGuest(GuestRef guest, ClusterKey? key)
+    {
+        var handle = GetGuest(guest, key);
+        return handle.Cluster.Current.Node(handle.Guest.Node) is { Status: NodeStatus.Offline }
+            ? throw new ReadFailedException($"Node {handle.Guest.Node} is offline, so its guests cannot be read.")
+            : handle;
+    }
+
     /// <summary>Reads the guest's current status from its node.</summary>
     /// <exception cref="WrongStateException">The guest is locked by another operation.</exception>
     public static async Task<Jarvis.Proxmox.Wire.GuestStatus> RequireUnlockedAsync(

@@ -1,5 +1,5 @@
 using System.Net;
-using Jarvis.Proxmox;
+using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 
@@ -138,20 +138,13 @@ internal sealed class DependencyMapBuilder(DependencyFacts facts)
         return running.Count > 0 ? running : matches;
     }
 
-    /// <summary>A container has its static address in netN, and a VM with cloud-init in ipconfigN.</summary>
     private IEnumerable<IPAddress> ListAddresses(GuestView guest)
     {
-        var configured =
-            from setting in facts.Configs.GetValueOrDefault(guest.Vmid)?.Settings.AsEnumerable() ?? []
-            where GuestDevice.GetKind(setting.Key) is "net" or "ipconfig"
-            let options = PropertyString.Parse(setting.Value, "")
-            from address in new[] { options["ip"], options["ip6"] }
-            select address?.Split('/')[0];
-        return configured
-            .Concat(facts.Addresses.GetValueOrDefault(guest.Vmid) ?? [])
+        var reported = (facts.Addresses.GetValueOrDefault(guest.Vmid) ?? [])
             .Concat(_featureAddresses[guest.Vmid])
             .Select(text => IPAddress.TryParse(text, out var address) ? address : null)
             .OfType<IPAddress>();
+        return GuestProfile.ListStaticAddresses(facts.Configs.GetValueOrDefault(guest.Vmid)).Concat(reported);
     }
 
     private MapGaps FindGaps(List<Dependency> dependencies)

@@ -9,6 +9,7 @@ namespace Jarvis.Server.Clusters.Dependencies;
 internal sealed class DependencyMapReader(
     LiveStateReader liveState,
     GuestAddressCache addresses,
+    GuestConfigCache configs,
     IEnumerable<IDependencySource> sources,
     TimeProvider time
 )
@@ -16,6 +17,8 @@ internal sealed class DependencyMapReader(
     /// <summary>The limit of guests that are read in addition to the requested ones.</summary>
     [Limit("Guests in a map of dependencies, besides its targets")]
     private const int MaxOtherGuests = 200;
+
+    private static readonly TimeSpan KnownMapTimeout = TimeSpan.FromSeconds(3);
 
     private readonly ConditionalWeakTable<LiveCluster, DependencyCache> _caches = [];
 
@@ -47,6 +50,43 @@ internal sealed class DependencyMapReader(
             await ReadHardwareAsync(query, facts, request);
         }
 
+        return new DependencyMapBuilder(facts).Build();
+    }
+
+    /// <summary>Returns the map of all guests in the caller's scope, from what is known. It queries no guest.</summary>
+    /// <exception cref="InvalidOperationException">The cluster is paused or reconnecting.</exception>
+    public async Task<DependencyMap> ReadKnownAsync(
+        LiveCluster cluster,
+        GuestAddressList known,
+        CancellationToken cancellationToken
+    )
+    {
+        var client = liveState.GetClient(cluster);
+        var facts = new DependencyFacts(cluster.Unfiltered.View);
+        var cache = _caches.GetValue(cluster, _ => new(time));
+        cache.RestoreAddresses(facts);
+        foreach (var item in known.Items.Where(item => item.Addresses.Count > 0))
+        {
+            facts.Addresses[item.Vmid] = item.Addresses;
+        }
+
+        var guests = cluster.Current.View.Guests.Where(guest => !guest.Missing).ToList();
+        facts.NeededAddresses.UnionWith(guests.Where(guest => guest.Status is GuestStatus.Running));
+        foreach (var guest in guests)
+        {
+            if (configs.FindConfig(cluster, guest) is { } config)
+            {
+                facts.Configs[guest.Vmid] = config;
+            }
+        }
+
+        foreach (var source in sources)
+        {
+            facts.Features.Add(await source.ListAsync(cluster, cancellationToken));
+        }
+
+        var query = new DependencyQuery(cluster, client, facts, cache, addresses, KnownMapTimeout, cancellationToken);
+        await Task.WhenAll(query.ReadStoragesAsync(), query.ReadDnsServersAsync());
         return new DependencyMapBuilder(facts).Build();
     }
 

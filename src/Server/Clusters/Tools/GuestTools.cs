@@ -4,6 +4,7 @@ using System.Net;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
@@ -29,16 +30,52 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
         "does {guest} start at boot",
         "what disks are attached to {guest}",
         "what is the MAC address of {guest}",
-        "hardware specs, settings and notes of {guest}"
+        "hardware specs, settings and notes of {guest}",
+        "{guest} settings",
+        "what are the specs of {guest}",
+        "how big is the disk of {guest}",
+        "show the disks of {guest}",
+        "how many disks does {guest} have",
+        "which storage is the disk of {guest} on",
+        "how much memory is allocated to {guest}",
+        "how much RAM did I give {guest}",
+        "how many vCPUs are assigned to {guest}",
+        "CPU count of {guest}",
+        "is {guest} set to autostart",
+        "does {guest} start automatically",
+        "what is the boot order of {guest}",
+        "what OS does {guest} run",
+        "what tags does {guest} have",
+        "is {guest} privileged",
+        "which network does {guest} use",
+        "what do the notes of {guest} say",
+        "which guests start at boot",
+        "which containers do not start on boot",
+        "which VMs are not set to autostart",
+        "which disks does {guest} have",
+        "how large are the disks of {guest}",
+        "vCPUs of {guest}"
     )]
     [OfferedTo(Audiences.Chat | Audiences.Investigation)]
+    [Headline("Configuration of {vmid} on {node}:")]
+    [ShowFacts(
+        "Cores: settings.cores | Sockets: settings.sockets | Memory: settings.memory:mib | Disks: settings:disks",
+        "Network: [{settings.net0}][ and {settings.net1}][ and {settings.net2}][ and {settings.net3}]",
+        "Start at boot: [{?settings.onboot=1}yes][{?settings.onboot!=1}{?!@settings}no]",
+        "Start order: settings.startup | Boot order: settings.boot | OS type: settings.ostype",
+        "Protected: {?settings.protection=1}yes | Tags: settings.tags | Notes: settings.description"
+    )]
+    [ShowList("settings.*", "{.:key}: {.:raw}", Title = "Proxmox configuration", IsDetail = true)]
     public async Task<GuestSettings> GetGuestConfigAsync(
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
         ClusterKey? cluster = null,
+        [Description("only these, such as description (the notes), onboot, startup, net"), Format(ValueFormat.Strict)]
+        [ExampleValues("onboot", "startup", "net", "description", "protection", "ostype")]
+            IReadOnlyList<string>? settings = null,
         CancellationToken cancellationToken = default
     )
     {
-        var handle = resolver.GetGuest(guest, cluster);
+        var handle = resolver.GetReachableGuest(guest, cluster);
         var config = await resolver.QueryAsync(
             handle.Cluster,
             $"config {handle.Vmid}",
@@ -51,7 +88,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
             handle.Guest.Name,
             handle.Guest.Node,
             config
-                .Settings.Where(s => s.Key != "digest")
+                .Settings.Where(s => s.Key != "digest" && IsSelected(s.Key, settings))
                 .OrderBy(s => s.Key, StringComparer.Ordinal)
                 .ToDictionary(s => s.Key, s => SecretRedactor.Default.RedactSetting(s.Key, s.Value))
         );
@@ -70,11 +107,72 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
         "what is the IP address of {guest}",
         "how long has {guest} been up",
         "how much RAM and CPU is {guest} using right now",
-        "how is {guest} doing, tell me about it",
         "how full is the file system of {guest}",
-        "is {guest} locked or busy"
+        "is {guest} locked or busy",
+        "{guest}",
+        "how is {guest} doing",
+        "tell me about {guest}",
+        "is {guest} ok",
+        "is {guest} up or down",
+        "is {guest} online",
+        "is {guest} stopped",
+        "is {guest} working",
+        "is {guest} reachable",
+        "is the {guest} VM switched on",
+        "is the {guest} container running",
+        "can you check on {guest}",
+        "have a look at {guest}",
+        "what is up with {guest}",
+        "what is going on with {guest}",
+        "what state is {guest} in",
+        "show details and info of {guest}",
+        "I want to know if {guest} is up",
+        "where is {guest}",
+        "where does {guest} run",
+        "which node is {guest} on",
+        "on which host does {guest} live",
+        "is {guest} running on {node}",
+        "{guest} IP",
+        "uptime of {guest}",
+        "since when is {guest} running",
+        "when was {guest} last restarted",
+        "how much memory does {guest} use",
+        "memory usage of {guest}",
+        "does {guest} have enough memory",
+        "CPU usage of {guest}",
+        "what is the load of {guest}",
+        "how much disk space does {guest} have left",
+        "is the disk of {guest} full",
+        "is {guest} running out of space",
+        "what is the VMID of {guest}",
+        "is {guest} a VM or a container",
+        "compare {guest} and {guest}",
+        "list all guests with their IP addresses",
+        "has {guest} been restarted recently",
+        "is {guest} not running",
+        "what node is {guest} running on",
+        "CPU and memory of {guest}",
+        "how many GB of RAM does {guest} use",
+        "who is {guest}",
+        "where is {guest} hosted or located",
+        "is {guest} close to its memory limit",
+        "how is the {guest} server doing",
+        "which guests are locked",
+        "is anything locked",
+        "find {guest}",
+        "is {guest} using a lot of memory"
     )]
     [OfferedTo(Audiences.Chat | Audiences.Investigation)]
+    [Headline("{vmid} is {status??in an unknown state} on {node}[{?uptimeSeconds}, up for {uptimeSeconds}].")]
+    [ShowFacts(
+        "Status: {status??in an unknown state} | node | CPU: {?status=running}{cpuFraction}",
+        "Memory: {?status=running}{?!memoryIsHostUsage}{memoryBytes/maxMemoryBytes}",
+        "Host memory: {?memoryIsHostUsage}{memoryBytes}",
+        "Assigned memory: [{?memoryIsHostUsage}{maxMemoryBytes}][{?status!=running}{maxMemoryBytes}]",
+        "IP addresses: addresses | lock | haState"
+    )]
+    [ShowTable("fileSystems(usedBytes)", "File system: mountPoint | usedBytes/totalBytes")]
+    [ShowText("{?status=running}{?!@status_only}{insideUnknown}")]
     public async Task<GuestStatusReport> GetGuestStatusAsync(
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
         ClusterKey? cluster = null,
@@ -82,7 +180,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
         CancellationToken cancellationToken = default
     )
     {
-        var handle = resolver.GetGuest(guest, cluster);
+        var handle = resolver.GetReachableGuest(guest, cluster);
         var status = await resolver.QueryAsync(
             handle.Cluster,
             $"status {handle.Vmid}",
@@ -139,6 +237,10 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
             HasGuestText = internals.HasGuestText,
         };
     }
+
+    /// <summary>A name without a number, such as <c>net</c>, selects all devices of that kind.</summary>
+    private static bool IsSelected(string key, IReadOnlyList<string>? names) =>
+        names is null or [] || names.Contains(key) || names.Contains(GuestDevice.GetKind(key));
 
     /// <summary>Returns why the guest is not queried for its addresses and file systems, or null if it is.</summary>
     private static string? GetSkipReason(bool running, bool canBeQueried, bool statusOnly) =>
@@ -211,16 +313,27 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
         "when was the last snapshot of {guest} taken",
         "what can I roll {guest} back to",
         "how many snaps does {guest} have",
-        "restore points of {guest}"
+        "restore points of {guest}",
+        "any snapshots on {guest}",
+        "how old is the snapshot of {guest}",
+        "which guests have snapshots",
+        "what snapshots exist",
+        "are there any old snapshots lying around",
+        "which VMs have no snapshots",
+        "which is the oldest snapshot",
+        "snapshots",
+        "snapshots of {guest}"
     )]
-    [OfferedTo(Audiences.Chat | Audiences.LargeInvestigation)]
+    [OfferedTo(Audiences.LargeChat | Audiences.LargeInvestigation)]
+    [Headline("{@guest} has {items#snapshot}.", "{@guest} has no snapshots.")]
+    [ShowTable("items", "Snapshot: name | Created: at | description | Notes: {?withMemory}with memory")]
     public async Task<IReadOnlyList<SnapshotRow>> GetSnapshotsAsync(
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
-        var handle = resolver.GetGuest(guest, cluster);
+        var handle = resolver.GetReachableGuest(guest, cluster);
         var rows = await resolver.QueryAsync(
             handle.Cluster,
             $"snapshots {handle.Vmid}",

@@ -1,10 +1,12 @@
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Pickers;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Gate.Targets;
 
-/// <summary>Adds dependents and running work to every plan, and checks the privileges of the API token.</summary>
+/// <summary>Adds dependents, running work and guests that are managed by code to every plan, and checks the privileges of the API token.</summary>
 internal sealed class PlanSurveyor(
     LiveClusters clusters,
     DependentsSurveyor dependents,
@@ -25,11 +27,25 @@ internal sealed class PlanSurveyor(
             var missing = CheckPrivilegesAsync(targets, call.Tier, cancellationToken);
             await Task.WhenAll(missing, found);
             warnings.AddRange([.. await missing, .. runningWork.Describe(targets), .. (await found).Warnings]);
+            warnings.AddRange(WarnOfManagedGuests(targets));
             consequences.AddRange((await found).Consequences);
         }
 
         return new([.. warnings.Distinct()], consequences);
     }
+
+    /// <summary>A start, a stop or a backup gets no warning, because it leaves the guest's definition as it is.</summary>
+    private static IEnumerable<PlanWarning> WarnOfManagedGuests(CallTargets targets) =>
+        from target in targets.Guests
+        where target.Effect is Effect.Changes or Effect.Removes && !targets.Facts.Has(ToolTraits.OnlySnapshots)
+        let manager = ManagedBy.Find(target.Guest)
+        where manager is not null
+        select new PlanWarning(
+            $"{target.Guest.DisplayName} is managed by {manager}, so this change may be overwritten."
+        )
+        {
+            Plural = $"These guests are managed by {manager}, so this change may be overwritten: {{0}}.",
+        };
 
     /// <summary>A YELLOW call usually runs at once, and programs expect Proxmox's denial as its outcome. It only gets a warning.</summary>
     private async Task<PlanWarning[]> CheckPrivilegesAsync(

@@ -1,5 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Backups.Inventory;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Home;
@@ -94,6 +95,23 @@ internal sealed class TargetStateProvider(
             int.Parse(matches[0].Target.Id, System.Globalization.CultureInfo.InvariantCulture)
         )!;
         return [await facts.ReadExactStateAsync(guestCluster, guestView, matches[0], cancellationToken)];
+    }
+
+    /// <summary>Lists the guests of one cluster, or of all, without a call to Proxmox.</summary>
+    public GuestListing ListGuests(string? clusterKey)
+    {
+        var selected = clusters.All.Where(cluster => clusterKey is null || cluster.Key == clusterKey).ToList();
+        var guests =
+            from cluster in selected
+            from guest in cluster.Current.View.Guests
+            where !guest.Missing
+            select ToState(cluster, guest);
+        var unread =
+            from cluster in selected
+            let problem = TargetResolver.GetReadProblem(cluster)
+            where problem is not null
+            select new UnreadCluster(problem.Source, problem.Reason);
+        return new([.. guests], [.. unread]);
     }
 
     /// <summary>Returns a guest from the cached cluster state, without a call to Proxmox.</summary>

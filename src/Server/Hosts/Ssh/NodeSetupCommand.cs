@@ -24,6 +24,9 @@ internal static partial class NodeSetupCommand
     public static IReadOnlyList<string> ListDeletedMappings { get; } =
     ["find", "/proc", "-maxdepth", "2", "-name", "maps", "-exec", "grep", "-H", "-w", "deleted", "{}", "+"];
 
+    /// <summary>Measures the folders of the root file system. Its sudo rule allows exactly these arguments.</summary>
+    public static IReadOnlyList<string> MeasureFolders { get; } = ["du", "-x", "-k", "-d", "4", "-t", "10M", "/."];
+
     /// <summary>Prints the account's sudo rules and settings.</summary>
     public static IReadOnlyList<string> ListRules { get; } = ["sudo", "-n", "-l"];
 
@@ -43,6 +46,7 @@ internal static partial class NodeSetupCommand
         "/usr/bin/apt-get -y *",
         "/usr/bin/dpkg --purge *",
         $"/usr/bin/{string.Join(' ', ListDeletedMappings)}",
+        $"/usr/bin/{string.Join(' ', MeasureFolders)}",
         "/usr/sbin/pct exec *",
         $"{ExecEachProgram.Path} *",
         "/usr/sbin/pct fstrim *",

@@ -44,9 +44,16 @@ internal sealed class GuestCommandTools(
     )]
     [ChangesNothing]
     [Title("Run read-only command in guest")]
-    [Phrase("run a read-only command in {guest}")]
+    [Phrase("run a read-only command in {guests}")]
     [Traits(ToolTraits.Foreground)]
     [OfferedTo(Audiences.LargeChat | Audiences.SmallChat | Audiences.Investigation)]
+    [Headline(
+        "{?exitCode=0}The command succeeded on {where}.",
+        "The command ended on {where} with [exit code {exitCode}][{?!exitCode}signal {signal??unknown}]."
+    )]
+    [ShowLog("output")]
+    [ShowLog("errors", Title = "Error output")]
+    [ShowText("{?bytesLeftOut}{bytesLeftOut} of the output are not shown.")]
     public async Task<CommandOutput> InspectGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
         ReadCommand command,

@@ -32,11 +32,22 @@ internal sealed class InvestigationTools(
         "run a thorough investigation",
         "research why this keeps happening"
     )]
-    [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
+    [OfferedTo(Audiences.SmallChat)]
+    [Headline(
+        "{?state=running}The investigation is running.",
+        "{?state=failed}The investigation failed.",
+        "{report.cause:sentence} Confidence: {report.confidence}.",
+        "{diagnosis.summary}",
+        "No cause found."
+    )]
+    [ShowText("{note}")]
+    [ShowList("report.claims", "{text}[{?status!=verified} (not verified)]", Title = "Evidence")]
+    [ShowText("Next step: {report.nextStep}")]
+    [ShowText("{?!report}[{?state!=completed}{diagnosis.summary} ][Next step: {diagnosis.nextStep}]")]
     public async Task<InvestigationResult> InvestigateAsync(
         ToolRun run,
         [Length(1, 500), Description("the user's question")] string? question = null,
-        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,
+        [Target(Kind.Guest, Effect = Effect.Reads, NoSelector = true)] GuestRef? guest = null,
         NodeName? node = null,
         StorageId? storage = null,
         Symptom symptom = Symptom.Unspecified,

@@ -3,6 +3,7 @@ using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Http;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
@@ -10,7 +11,7 @@ using GuestType = Jarvis.Server.Clusters.State.GuestType;
 namespace Jarvis.Server.Investigation.Changes;
 
 /// <summary>Reads configurations, task lists and the cluster log from Proxmox, with one call each.</summary>
-internal sealed class ChangeSourceReader(LookupService lookups)
+internal sealed class ChangeSourceReader(LookupService lookups, GuestConfigCache configs)
 {
     public const int MaxTasksPerNode = 500;
     private const int MaxLogRows = 200;
@@ -77,7 +78,7 @@ internal sealed class ChangeSourceReader(LookupService lookups)
     }
 
     /// <summary>Reads a configuration as part of an action, so outside the call budget. Null if it cannot be read.</summary>
-    public static async Task<ConfigSettings?> ReadConfigNowAsync(
+    public async Task<ConfigSettings?> ReadConfigNowAsync(
         LiveCluster cluster,
         ProxmoxClient client,
         ConfigSubject subject,
@@ -145,13 +146,17 @@ internal sealed class ChangeSourceReader(LookupService lookups)
         );
     }
 
-    /// <summary>These reads reach every guest in turn, so the ledger learns from them and needs none of its own.</summary>
-    private static ConfigSettings? Normalize(LiveCluster cluster, ConfigSubject subject, JsonElement config)
+    /// <summary>These reads reach every guest in turn, so the ledger and the lab record need none of their own.</summary>
+    private ConfigSettings? Normalize(LiveCluster cluster, ConfigSubject subject, JsonElement config)
     {
         if (subject.Vmid is { } vmid && config.ValueKind is JsonValueKind.Object)
         {
             var settings = config.EnumerateObject().DistinctBy(setting => setting.Name);
             cluster.Ledger.Recognize(vmid, settings.ToDictionary(s => s.Name, s => s.Value.ToString()));
+            if (cluster.Unfiltered.Guest(vmid) is { } guest)
+            {
+                configs.Save(cluster, guest, Jarvis.Proxmox.GuestConfig.FromJson(config));
+            }
         }
 
         return ConfigNormalizer.Normalize(subject.Kind, config);

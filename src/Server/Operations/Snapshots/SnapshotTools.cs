@@ -125,7 +125,7 @@ internal sealed class SnapshotTools(
     [ReadBack("the guest's snapshots")]
     [Destructive]
     [Phrase("delete snapshot {name} of {guest}")]
-    [Traits(ToolTraits.PublicPlan | ToolTraits.SingleRequest | ToolTraits.EndsWithTask)]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.SingleRequest | ToolTraits.EndsWithTask | ToolTraits.OnlySnapshots)]
     [OfferedTo(Audiences.SmallChat)]
     [SucceedsOnce("it deletes its target")]
     [NeedsPrivileges(AclPaths.Guest, "VM.Snapshot")]

@@ -10,6 +10,7 @@ internal static class DashboardLinks
     public const string Overview = "/";
     public const string Problems = "/problems";
     public const string WeeklyReport = "/report";
+    public const string LabRecord = "/lab";
     public const string SmartHome = "/home";
     public const string Cameras = "/cameras";
     public const string CameraEvents = "/cameras/seen";

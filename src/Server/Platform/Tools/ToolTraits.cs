@@ -66,6 +66,9 @@ internal enum ToolTraits
     /// <summary>Can fix recommendations that do not propose it, so the recommendations of its cluster are checked again after a run.</summary>
     RechecksRecommendations = 1 << 16,
 
+    /// <summary>Changes nothing but snapshots, which Terraform and Ansible do not overwrite.</summary>
+    OnlySnapshots = 1 << 20,
+
     /// <summary>Another tool tells a chat model the same, so the model is not told about this one.</summary>
     NotForModels = 1 << 23,
 

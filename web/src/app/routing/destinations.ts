@@ -123,6 +123,12 @@ export const destinations = {
     scope: 'none',
     examples: ['open the weekly report page', 'print the report'],
   },
+  lab: {
+    title: 'Lab record',
+    target: '/lab',
+    keywords: 'documentation inventory wiki markdown purpose notes export',
+    examples: ['open the lab record page', 'download the documentation of my lab'],
+  },
   audit: {
     title: 'Audit log',
     target: '/audit',

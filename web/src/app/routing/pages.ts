@@ -117,6 +117,7 @@ export const pages: readonly PageDefinition[] = [
     layout: 'bare',
     role: 'viewer',
   }),
+  appPage('lab', '/lab', () => import('../../features/manual/LabRecordPage.tsx'), { role: 'viewer' }),
   appPage('home', '/home', () => import('../../features/home/HomePage.tsx')),
   appPage('cameras', '/cameras/{-$selection}', () => import('../../features/cameras/CamerasPage.tsx')),
   appPage('manual', '/manual/{-$page}', () => import('../../features/manual/ManualPage.tsx')),

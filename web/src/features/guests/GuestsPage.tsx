@@ -1,3 +1,4 @@
+import { Link } from '@tanstack/react-router'
 import { Page } from '../../components/layout/Page.tsx'
 import type { PageProps } from '../../lib/routing/pageProps.ts'
 import { CreateButtons } from '../actions/buttons/CreateButtons.tsx'
@@ -10,6 +11,9 @@ export default function GuestsPage({ cluster }: PageProps) {
       title="Guests"
       actions={
         <>
+          <Link className="btn btn-bare" to="/lab">
+            Lab record
+          </Link>
           <DeletedGuestsLink cluster={cluster} />
           <CreateButtons cluster={cluster} />
         </>

@@ -1,0 +1,249 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Automation.Schedules;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Gate.Targets;
+using Jarvis.Server.Operations;
+using Jarvis.Server.Operations.Pickers;
+using Jarvis.Server.Operations.Snapshots;
+using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
+using Snapshot = Jarvis.Proxmox.Wire.Snapshot;
+
+namespace Jarvis.Server.Automation.Bulk;
+
+/// <summary>Deletes the old snapshots of many guests, with one plan and one approval.</summary>
+internal sealed class OldSnapshotTools(
+    TargetResolver resolver,
+    ProxmoxTaskRunner taskRunner,
+    GuestSequence sequence,
+    ProtectionReader protections,
+    PrivilegeCheck privileges,
+    IUndoSnapshotSource undoSnapshots,
+    TimeProvider time
+)
+{
+    private const int MaxParallelReads = 4;
+    private const int TwelveHours = 43_200;
+
+    [
+        Tool(
+            Tier.Red,
+            Outside = true,
+            Scope = ScopeAccess.AnyScope,
+            TimeoutSeconds = TwelveHours,
+            PlansManyGuests = true,
+            Plan = nameof(PlanDeleteOldAsync),
+            Outline = nameof(OutlineDeleteOld)
+        ),
+        ClusterWide,
+        Description(
+            "Deletes every snapshot older than a number of days, of all guests or a selection, on one approval. "
+                + "Finds the snapshots itself, and its plan lists them."
+        )
+    ]
+    [Examples(
+        "delete all snapshots older than {number} days",
+        "remove the old snapshots of all guests",
+        "purge every snapshot that is more than {number} days old",
+        "clean up stale snapshots across the cluster",
+        "get rid of forgotten snapshots everywhere",
+        "prune snapshots older than {number} days on {node}",
+        "delete the outdated snapshots of the guests tagged {name}",
+        "bulk delete snapshots by age"
+    )]
+    [ReadBack("each guest's snapshots", MayChangeNothing = true)]
+    [Destructive]
+    [Phrase("delete old snapshots of {guests}", "delete old snapshots")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.OnlySnapshots | ToolTraits.NotSchedulable | ToolTraits.NotInRunbooks)]
+    [OfferedTo(Audiences.LargeChat)]
+    [ReportsTargets]
+    public Task DeleteOldSnapshotsAsync(
+        [Range(0, 3650), Description("0 deletes all snapshots")] int olderThanDays,
+        ToolRun run,
+        [Description("default: all guests")] GuestSelector? selector = null,
+        [Description("guests that keep their snapshots")] IReadOnlyList<GuestRef>? except = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        // Only the approved snapshots, not those that have become old enough since.
+        var approved = run.Plan!.Binds.ToHashSet(StringComparer.Ordinal);
+        run.RecordExclusions(BulkTools.SelectCluster(resolver, cluster).Current.View.Guests);
+        return sequence.RunAsync(run, "Deleted old snapshots of", DeleteAsync, cancellationToken);
+
+        async Task<string?> DeleteAsync(GuestHandle handle)
+        {
+            var existing = await handle.ReadSnapshotsAsync(cancellationToken);
+            var names = existing
+                .Where(snapshot => approved.Contains(GetBinding(handle.Guest, snapshot)))
+                .OrderBy(snapshot => snapshot.SnapTime)
+                .Select(snapshot => snapshot.Name)
+                .ToList();
+            foreach (var name in names)
+            {
+                await BulkChangeRules.RequireAllowedAsync(run, handle, cancellationToken);
+                await taskRunner.RunAsync(
+                    handle,
+                    $"Deleting snapshot {name} of {handle.DisplayName}",
+                    token =>
+                        handle.Client.DeleteSnapshotAsync(handle.Guest.Node, handle.Type, handle.Vmid, name, token),
+                    run,
+                    cancellationToken
+                );
+                await run.RequireSnapshotAsync(handle, name, exists: false);
+            }
+
+            return names.Count == 0 ? null : $"Deleted {string.Join(", ", names)}.";
+        }
+    }
+
+    private static StepOutline OutlineDeleteOld() =>
+        new() { NeedsPlan = true, Warnings = [PlanWarning.DataLoss("A deleted snapshot cannot be recovered.")] };
+
+    private static string GetBinding(GuestView guest, Snapshot snapshot) =>
+        FormattableString.Invariant($"{guest.Vmid} {snapshot.Name} {snapshot.SnapTime}");
+
+    private static string Describe(Snapshot snapshot) =>
+        $"{snapshot.Name} ({Timestamps.FormatDate(DateTimeOffset.FromUnixTimeSeconds(snapshot.SnapTime!.Value))})";
+
+    private async Task<Plan> PlanDeleteOldAsync(
+        int olderThanDays,
+        GuestSelector? selector,
+        IReadOnlyList<GuestRef>? except,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var live = BulkTools.SelectCluster(resolver, cluster);
+        var found = await FindAsync(
+            live,
+            SelectGuests(live, selector, except, cluster),
+            olderThanDays,
+            cancellationToken
+        );
+        var skips = found.Select(guest => guest.Skip).OfType<PlanWarning>().ToList();
+        var due = found.Where(guest => guest.Skip is null && guest.Snapshots.Count > 0).ToList();
+        var age = olderThanDays == 0 ? "" : $" older than {Plural.Format(olderThanDays, "day")}";
+        if (due.Count == 0)
+        {
+            throw skips.Count == 0
+                ? StateErrors.AlreadyDone($"No selected guest has a snapshot{age}.")
+                : BulkChangeRules.CreateRefusal($"No snapshot{age} can be deleted.", skips);
+        }
+
+        var planned = due.Take(BulkChangeRules.MaxGuests).ToList();
+        var sample = planned.Take(BulkChangeRules.MaxCheckedForPrivileges).Select(entry => entry.Guest);
+        await privileges.RequireOnGuestsAsync(live, "delete_old_snapshots", sample, "VM.Snapshot", cancellationToken);
+        var undos = await undoSnapshots.ListUndoSnapshotsAsync(live.Key, cancellationToken);
+        var snapshots = planned
+            .SelectMany(entry => entry.Snapshots, (entry, snapshot) => (entry.Guest, Snapshot: snapshot))
+            .ToList();
+        List<PlanWarning> warnings = [.. OutlineDeleteOld().Warnings, .. skips];
+        warnings.AddRange(
+            snapshots
+                .Where(item => undos.Contains((item.Guest.Vmid, item.Snapshot.Name)))
+                .Select(item =>
+                    PlanWarning.DataLoss(
+                        $"Without {item.Snapshot.Name}, an update of {item.Guest.DisplayName} can no longer be rolled back."
+                    )
+                )
+        );
+        if (due.Count > planned.Count)
+        {
+            var remaining = Plural.Format(due.Count - planned.Count, "guest");
+            warnings.Add(PlanWarning.Omission($"The limit of one call leaves out {remaining}. Repeat it afterwards."));
+        }
+
+        return new()
+        {
+            Summary =
+                $"Delete {Plural.Format(snapshots.Count, "snapshot")}{age} of {Plural.Format(planned.Count, "guest")} "
+                + $"in {live.Entry.Name}.",
+            Changes =
+            [
+                .. planned.Select(entry => new Change(
+                    entry.Guest.DisplayName,
+                    string.Join(", ", entry.Snapshots.Select(Describe)),
+                    null
+                )),
+            ],
+            Touches = [.. planned.Select(entry => GuestSequence.ToTarget(live.Key, entry.Guest.Vmid, Effect.Changes))],
+            Binds = [.. snapshots.Select(item => GetBinding(item.Guest, item.Snapshot))],
+            WarningDetails = warnings,
+        };
+    }
+
+    private List<GuestView> SelectGuests(
+        LiveCluster live,
+        GuestSelector? selector,
+        IReadOnlyList<GuestRef>? except,
+        ClusterKey? cluster
+    )
+    {
+        // An old list of guests would look like a cluster without snapshots.
+        if (TargetResolver.GetReadProblem(live) is { } problem)
+        {
+            throw new WrongStateException(problem.Reason);
+        }
+
+        var all = live.Current.View.Guests.Where(guest => !guest.Missing).ToList();
+        var kept = (except ?? []).Select(guest => GuestLookup.Find(live, all, guest).Vmid).ToHashSet();
+        var selected =
+            selector is null || selector == new GuestSelector()
+                ? all
+                : BulkTools.SelectGuests(resolver, selector, BulkOrder.Number, cluster).Guests;
+        return [.. selected.Where(guest => !guest.Template && !kept.Contains(guest.Vmid)).OrderBy(guest => guest.Vmid)];
+    }
+
+    private async Task<OldSnapshots[]> FindAsync(
+        LiveCluster live,
+        List<GuestView> guests,
+        int olderThanDays,
+        CancellationToken cancellationToken
+    )
+    {
+        var cutoff = time.GetUtcNow().AddDays(-olderThanDays).ToUnixTimeSeconds();
+        var found = new OldSnapshots[guests.Count];
+        await Parallel.ForEachAsync(
+            Enumerable.Range(0, guests.Count),
+            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelReads, CancellationToken = cancellationToken },
+            async (index, token) => found[index] = await ReadAsync(live, guests[index], cutoff, token)
+        );
+        return found;
+    }
+
+    private async Task<OldSnapshots> ReadAsync(
+        LiveCluster live,
+        GuestView guest,
+        long cutoff,
+        CancellationToken cancellationToken
+    )
+    {
+        if (BulkChangeRules.FindOfflineSkip(live, guest) is { } offline)
+        {
+            return new(guest, [], offline);
+        }
+
+        try
+        {
+            var snapshots = await resolver.CreateHandle(live, guest).ReadSnapshotsAsync(cancellationToken);
+            // The entry "current" has no time, and a snapshot of unknown age is never old.
+            var old = snapshots
+                .Where(snapshot => snapshot.SnapTime > 0 && snapshot.SnapTime <= cutoff)
+                .OrderBy(snapshot => snapshot.SnapTime)
+                .ThenBy(snapshot => snapshot.Name, StringComparer.Ordinal)
+                .ToList();
+            return new(guest, old, old.Count == 0 ? null : BulkChangeRules.FindSkip(live, guest, protections));
+        }
+        catch (ProxmoxException)
+        {
+            return new(guest, [], BulkChangeRules.Skip(guest, "Its snapshots could not be read."));
+        }
+    }
+
+    private sealed record OldSnapshots(GuestView Guest, List<Snapshot> Snapshots, PlanWarning? Skip);
+}
