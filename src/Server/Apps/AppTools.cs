@@ -83,9 +83,32 @@ internal sealed class AppTools(
         "are any Docker containers unhealthy",
         "which self-hosted applications are installed",
         "which apps have an image update",
-        "show the Compose stacks"
+        "show the Compose stacks",
+        "is {app} running",
+        "{app}",
+        "status of {app}",
+        "how is {app} doing",
+        "is {app} up or down",
+        "what version is {app}",
+        "where does {app} run",
+        "what port or URL does {app} use",
+        "what is running in {guest}",
+        "which apps are down or broken",
+        "which apps have updates",
+        "are my apps up to date"
     )]
-    [OfferedTo(Audiences.Chat | Audiences.SmallChat | Audiences.Investigation)]
+    [OfferedTo(Audiences.SmallChat | Audiences.Investigation)]
+    [Headline(
+        "{?!items}No apps found[ in {@guest}].",
+        "{?@app}{items#app}[ in {items.vmid}]: {items.state:tally}[, {items(health=unhealthy)#} unhealthy].",
+        "{items#app}[ in {@guest}][: {items.state:tally}][, {items(health=unhealthy)#} unhealthy]."
+    )]
+    [ShowTable(
+        "items",
+        "App: name | vmid | state | Health: {?health!=none,unknown}{health} | version",
+        "Update: {?update=available}available | Notes: detail | startError | Address: url"
+    )]
+    [ShowText("[An update is available for {items(update=available)#app}. ][Last read {ageSeconds} ago.]")]
     public async Task<AppReport> GetAppsAsync(
         [Description("name or ID"), Length(1, 300)] string? app = null,
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,
@@ -127,13 +150,16 @@ internal sealed class AppTools(
     [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope)]
     [Description("The latest log lines of an app inside a guest, oldest first.")]
     [Examples(
-        "show the logs of the app {name}",
-        "docker logs {name}",
-        "last {number} log lines of the app {name}",
-        "what is the Docker container {name} logging",
-        "podman logs of {name} in {guest}"
+        "show the logs of {app}",
+        "docker logs {app}",
+        "last {number} log lines of the app {app}",
+        "what is the Docker container {app} logging",
+        "podman logs of {app} in {guest}",
+        "any errors in the log of {app}"
     )]
-    [OfferedTo(Audiences.Chat | Audiences.SmallChat | Audiences.Investigation)]
+    [OfferedTo(Audiences.SmallChat | Audiences.Investigation)]
+    [Headline("{?lines}The latest log lines of {app} in {vmid}:", "The log of {app} in {vmid} is empty.")]
+    [ShowLog("lines")]
     public async Task<AppLog> GetAppLogsAsync(
         [Description("name or ID"), Length(1, 300)] string app,
         ToolRun run,

@@ -31,12 +31,18 @@ internal sealed class CameraTools(
         )
     ]
     [Examples(
-        "show me the {name} camera",
         "picture from the front door cam",
         "take a photo of the driveway",
         "current image of the backyard",
-        "grab a still from the garage camera"
+        "grab a still from the garage camera",
+        "take a picture of the {camera}",
+        "photo from the {camera} camera",
+        "what is on the {camera} camera",
+        "what can you see at the {camera}",
+        "is the {camera} camera working",
+        "show the cameras"
     )]
+    [Headline("Here is the current view from the {title} camera.", IsWholeAnswer = true)]
     public async Task<CameraSnapshotResult> GetCameraSnapshotAsync(
         [Length(1, 64), Description(CameraDescription)] string camera,
         ToolRun run,
@@ -65,8 +71,21 @@ internal sealed class CameraTools(
         "was there a car in the driveway",
         "did the cat show up on camera",
         "recent Frigate events",
-        "were people seen in the garden today"
+        "were people seen in the garden today",
+        "any cars in the {camera} in the last {number} hours",
+        "anything going on in the {camera}",
+        "who was at the {camera} today",
+        "was anyone in the {camera} last night",
+        "did the {camera} camera see a cat today",
+        "what happened in the {camera} tonight",
+        "what did the cameras see in the past hour",
+        "any motion at the {camera}"
     )]
+    [Headline(
+        "{items#detection}[ on the {@camera} camera].",
+        "No detections[ on the {@camera} camera] in the last {@within_minutes#minute??hour}."
+    )]
+    [ShowTable("items", "Seen: [{name}][{?!name}{label}] | camera | at | Notes: {?!endedAt}still there")]
     public async Task<Rows<CameraDetection>> QueryNvrDetectionsAsync(
         [Length(1, 64), Description(CameraDescription)] string? camera = null,
         [
@@ -103,8 +122,18 @@ internal sealed class CameraTools(
         "who rang the doorbell",
         "is someone at the front door",
         "did anybody just knock",
-        "is there a visitor at the entrance"
+        "is there a visitor at the entrance",
+        "who is at the {camera}",
+        "who was at the door in the last {number} minutes",
+        "is anyone at the gate",
+        "did anyone knock",
+        "who is ringing"
     )]
+    [Headline(
+        "{items#detection} at the door.",
+        "Nobody was seen at the door in the last {@within_minutes#minute??10 minutes}."
+    )]
+    [ShowTable("items", "Seen: [{name}][{?!name}{label}] | camera | at | Notes: {?!endedAt}still there")]
     public async Task<Rows<CameraDetection>> WhosAtDoorAsync(
         [Range(1, 60)] int withinMinutes = 10,
         CancellationToken cancellationToken = default
@@ -132,8 +161,11 @@ internal sealed class CameraTools(
         "who can Frigate recognize",
         "when was {name} last seen on camera",
         "list the known people",
-        "show the face library"
+        "show the face library",
+        "which faces do you know"
     )]
+    [Headline("The cameras recognize {items#face}.", "The cameras have no known faces.")]
+    [ShowTable("items", "name | Last seen: lastAt | Camera: lastCamera:camera")]
     public async Task<Rows<KnownFace>> GetRecognizedFacesAsync(CancellationToken cancellationToken = default)
     {
         await RequireFaceRecognitionAsync(cancellationToken);
@@ -154,8 +186,11 @@ internal sealed class CameraTools(
         "show unknown visitors",
         "did someone unfamiliar come by",
         "unrecognized faces today",
-        "has anyone suspicious been around the house"
+        "has anyone suspicious been around the house",
+        "were there any strangers around"
     )]
+    [Headline("{items#detection} of unknown visitors.", "No unknown visitors were seen recently.")]
+    [ShowTable("items", "Seen: label | camera | at | Notes: {?!endedAt}still there")]
     public async Task<Rows<CameraDetection>> GetUnknownVisitorsAsync(CancellationToken cancellationToken = default)
     {
         await RequireFaceRecognitionAsync(cancellationToken);
@@ -168,12 +203,18 @@ internal sealed class CameraTools(
         Description("Shows the user a camera's live feed in this conversation, until close_live_feed.")
     ]
     [Examples(
-        "show the live feed of the {name} camera",
         "stream the front door cam",
         "let me watch the driveway live",
         "open the camera video",
-        "live view of the garden"
+        "live view of the garden",
+        "show the live feed of the {camera} camera",
+        "show me the {camera}",
+        "show the {camera} camera",
+        "{camera} camera",
+        "let me see the {camera}",
+        "show me the {name} camera"
     )]
+    [Headline("Here is the live feed from the {title} camera.", IsWholeAnswer = true)]
     public async Task<LiveFeed> ShowLiveFeedAsync([Length(1, 64), Description(CameraDescription)] string camera)
     {
         var cameraInfo = await QueryNvrAsync(() => Task.FromResult(queryService.Find(camera)));
@@ -186,9 +227,11 @@ internal sealed class CameraTools(
     [Examples(
         "close the live feed",
         "stop the camera stream",
-        "hide the {name} camera video",
-        "I'm done watching the cam"
+        "I'm done watching the cam",
+        "hide the {camera} camera video",
+        "close the {camera} camera"
     )]
+    [Headline("Closed the live feed from the {title} camera.", IsWholeAnswer = true)]
     public async Task<LiveFeed> CloseLiveFeedAsync([Length(1, 64), Description(CameraDescription)] string camera)
     {
         var cameraInfo = await QueryNvrAsync(() => Task.FromResult(queryService.Find(camera)));

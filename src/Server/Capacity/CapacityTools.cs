@@ -35,7 +35,26 @@ internal sealed class CapacityTools(
         "best host for a container with {number} cores",
         "can I fit another {number} GB machine",
         "where should I put a new VM",
-        "is there enough free memory for one more guest"
+        "is there enough free memory for one more guest",
+        "can I fit a {number} GB VM anywhere",
+        "would {guest} fit on {node}",
+        "can {node} take {guest}",
+        "do I have room for a {number} GB VM on {node}",
+        "is there enough RAM on {node} for a {number} GB VM",
+        "do I have enough memory to start {guest}",
+        "is there capacity for a VM with {number} cores and {number} GB",
+        "where is the best place for a new container with {number} GB",
+        "where can I put a VM with {number} GB of memory and a {number} GB disk"
+    )]
+    [Headline(
+        "The guest fits on {items(fits).node}.",
+        "{?items(fits!=false)}It is unknown whether the guest fits on any node.",
+        "The guest fits on no node."
+    )]
+    [ShowTable(
+        "items",
+        "node | fits??unknown | Free memory: availableMemoryBytes | storage",
+        "Notes: [{problems:sentence} ][{warnings:sentence}]"
     )]
     public async Task<GuestPlacement> FindGuestPlacementAsync(
         [Range(1, GuestSize.MaxMemoryMib), Description("Memory in MiB")] int memoryMib,
@@ -82,9 +101,39 @@ internal sealed class CapacityTools(
         "how much headroom do I have left",
         "am I overprovisioned on vCPUs",
         "do I need to buy more memory soon",
-        "how long until the disks fill up"
+        "how long until the disks fill up",
+        "will I run out of space",
+        "when will {storage} be full",
+        "will {storage} run out of space soon",
+        "is {storage} filling up fast",
+        "how long until {storage} fills up",
+        "is {node} overcommitted",
+        "how much memory is allocated in total on {node}",
+        "how many cores are assigned on {node}",
+        "total vCPUs assigned",
+        "when will {node} run out of memory",
+        "how long will my storage last at this rate",
+        "do I have enough disk space for another year"
     )]
     [OfferedTo(Audiences.SmallChat)]
+    [Headline(
+        "{storages(min daysUntilFull).id:storage} will be full in {storages(min daysUntilFull).daysUntilFull}.",
+        "{?storages(trend=growing)}No storage is forecast to become full.",
+        "{?storages(trend=stable)}No storage with a known trend is growing.",
+        "There is not enough history for a forecast."
+    )]
+    [ShowText(
+        "The memory of {nodes(min daysUntilFull).node} will be full in {nodes(min daysUntilFull).daysUntilFull}."
+    )]
+    [ShowTable(
+        "storages",
+        "Storage: id:storage | usedBytes/totalBytes | allocatedBytes | trend | Full in: daysUntilFull"
+    )]
+    [ShowTable(
+        "nodes",
+        "node | status | Allocated CPUs: {allocatedCpus} of {cpus} | allocatedMemoryBytes/memoryBytes",
+        "Free memory: availableMemoryBytes | Full in: daysUntilFull"
+    )]
     public async Task<CapacityReport> GetCapacityAsync(
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
@@ -125,9 +174,22 @@ internal sealed class CapacityTools(
         "what could I shrink or turn off to save resources",
         "is {guest} too big for what it does",
         "find underused guests",
-        "does {guest} have too much RAM"
+        "does {guest} have too much RAM",
+        "which guests are idle",
+        "is anything overprovisioned or unused"
     )]
     [OfferedTo(Audiences.LargeChat | Audiences.SmallChat)]
+    [Headline(
+        "{items#guest is/guests are} oversized or idle, of {checked} checked.",
+        "None of {checked#checked guest} is oversized.",
+        "No guest has enough history to be checked."
+    )]
+    [ShowTable(
+        "items",
+        "vmid | CPUs: cpus | Peak CPU: peakCpuFraction | Suggested CPUs: suggestedCpus | peakMemoryBytes/memoryBytes",
+        "suggestedMemoryBytes | Notes: {?idle}idle"
+    )]
+    [ShowText("Not checked for lack of history: {withoutHistory#guest}.")]
     public async Task<RightsizingReport> GetRightsizingAsync(
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
@@ -161,8 +223,24 @@ internal sealed class CapacityTools(
         "which guests go down if {node} fails",
         "is it safe to pull the plug on {node}",
         "simulate a failure of {node}",
-        "where would HA restart the guests of {node}"
+        "where would HA restart the guests of {node}",
+        "what happens if {node} goes down",
+        "what breaks if I reboot {node}",
+        "what if a node crashes",
+        "could I lose a node and be fine"
     )]
+    [Headline(
+        "{?quorate}If {node} fails, the cluster keeps quorum ({remainingVotes} of {requiredVotes} required votes).",
+        "If {node} fails, the cluster loses quorum ({remainingVotes} of {requiredVotes} required votes)."
+    )]
+    [ShowWarning(".", "The HA watchdog resets {resetNodes}, which stops their guests too.")]
+    [ShowWarning("warnings")]
+    [ShowTable(
+        "guests(outcome!=stopped)",
+        "vmid | Outcome: [{?outcome=down}stays down][{?outcome=unknown}may not start][{?outcome=restarts}restarts]",
+        "On: target:node | reason"
+    )]
+    [ShowText("{?!guests(outcome!=stopped)}No guest runs on {node}.")]
     public async Task<NodeLossPrediction> PredictNodeLossAsync(
         NodeName node,
         ClusterKey? cluster = null,

@@ -52,8 +52,18 @@ internal sealed class HomeTools(
         "is {name} home",
         "is the house empty",
         "who is away right now",
-        "is anybody in"
+        "is anybody in",
+        "is anybody home",
+        "where is everyone",
+        "is everybody home",
+        "who is at home"
     )]
+    [Headline(
+        "At home: {items(state=home,justArrived).name}.",
+        "{?items}{?!items(!state)}Nobody is at home.",
+        "It is unknown who is at home."
+    )]
+    [ShowTable("items", "name | state??unknown | Changed: since | Notes: {?!state}{reason}")]
     public Rows<PersonView> GetWhoIsHome()
     {
         if (!store.Settings.Presence.On)
@@ -79,8 +89,14 @@ internal sealed class HomeTools(
         "who came and went today",
         "when did everyone leave the house",
         "arrival history for this week",
-        "what time did {name} leave yesterday"
+        "when did {name} come home",
+        "when did {name} leave yesterday"
     )]
+    [Headline(
+        "{items#arrival or departure/arrivals and departures}.",
+        "No arrivals or departures were recorded in that period."
+    )]
+    [ShowTable("items", "Event: {person} [{?home}came home][{?!home}left] | at")]
     public async Task<Rows<PresenceRow>> GetPresenceHistoryAsync(
         [MaxLength(40)] string? person = null,
         [Range(1, 30)] int days = 7,
@@ -107,7 +123,16 @@ internal sealed class HomeTools(
         "how warm is it in the house",
         "is the heating on",
         "room temperature in the living room",
-        "is the air conditioning running"
+        "is the air conditioning running",
+        "how warm is it inside",
+        "what is the temperature in the house",
+        "how cold is it at home"
+    )]
+    [Headline("{items#thermostat}.", "No thermostats are exposed to Jarvis.")]
+    [ShowTable(
+        "items",
+        "name | Temperature: current??unknown | Set to: {?mode!=off}{target} | mode:words",
+        "Notes: {?action=heating,cooling}{action}"
     )]
     public Thermostats GetThermostatStatus()
     {
@@ -158,8 +183,14 @@ internal sealed class HomeTools(
         "is the front door locked",
         "did I lock the house",
         "state of the smart locks",
-        "which door is unlocked"
+        "which door is unlocked",
+        "is the {device} locked",
+        "did I lock the garage",
+        "is the garage unlocked",
+        "are all doors secured"
     )]
+    [Headline("{items#lock}[: {items.state:tally}].", "No locks are exposed to Jarvis.")]
+    [ShowTable("items", "name | state | Changed: since")]
     public Rows<LockView> GetLockStatus()
     {
         RequireOnline();
@@ -209,7 +240,21 @@ internal sealed class HomeTools(
         "list my Home Assistant devices",
         "state of the washing machine",
         "is the window open",
-        "how much power is the smart plug drawing"
+        "how much power is the smart plug drawing",
+        "is the {device} on",
+        "is the {device} off",
+        "is the {device} open or closed",
+        "did I leave the {device} on",
+        "what is the temperature {device}",
+        "how warm is it in the {device}",
+        "state of the {device}",
+        "are the lights on"
+    )]
+    [Headline(
+        "{?state=unavailable,unknown}{name} is in an unknown state.",
+        "{name}: {state:raw} {attributes.unit_of_measurement}.",
+        "{name} is {state}.",
+        Each = "items", IsWholeAnswer = true
     )]
     public async Task<Rows<EntityDetail>> GetEntityStateAsync(
         [Description("entity ID or name"), MaxLength(255)] string? entity = null,
@@ -329,6 +374,8 @@ internal sealed class HomeTools(
         "list the neighbors and their MAC addresses",
         "which IP addresses are in use"
     )]
+    [Headline("{items#device} on the network.", "No devices found on the network.")]
+    [ShowTable("items", "address | MAC address: mac | interface | Responds: answers | person")]
     public async Task<Rows<DeviceRow>> ScanNetworkDevicesAsync(
         NodeName node,
         ClusterKey? cluster = null,

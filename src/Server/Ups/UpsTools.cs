@@ -29,9 +29,19 @@ internal sealed class UpsTools(IUpsStatusSource source, UpsPoller poller, UpsHis
         "was there a power cut last night",
         "when was the last power outage",
         "how much load is on the UPS",
-        "does the UPS need a new battery"
+        "does the UPS need a new battery",
+        "is the UPS ok",
+        "did the power go out"
     )]
     [OfferedTo(Audiences.Investigation)]
+    [Headline("{items.summary:sentence}", "No UPS is connected.")]
+    [ShowWarning("items.status.error")]
+    [ShowTable(
+        "items",
+        "UPS: status.name | State: status.state | Charge: status.chargePercent | Runtime: status.runtimeSeconds",
+        "Load: status.loadPercent | Power: [{?status.wattsEstimated}about ]{status.watts}",
+        "Last power cut: powerCuts(first).startedAt??none recorded | Ended: powerCuts(first).endedAt"
+    )]
     public async Task<Rows<UpsReport>> GetUpsStatusAsync(
         [MaxLength(64), Description("key or name; default: all")] string? ups = null,
         [Range(1, UpsHistoryService.MaxHours), Description("also return this many hours of history")] int? hours = null,

@@ -25,6 +25,8 @@ internal sealed class WebSearchTools(
         "find a forum post about this on the internet",
         "search online for a fix"
     )]
+    [Headline("{items#result} for “{@query:raw}”.", "No results.")]
+    [ShowTable("items", "title | url:raw | Excerpt: text")]
     public async Task<Rows<WebSearchResult>> WebSearchAsync(
         [Length(1, 300)] string query,
         ToolRun run,

@@ -22,6 +22,8 @@ internal sealed class WebTools(PublicWebClient web, WebExfiltrationGuard guard)
         "what does this link say",
         "fetch the forum thread at https://forum.proxmox.com"
     )]
+    [Headline("{title}", "{url:raw}")]
+    [ShowLog("text")]
     public async Task<WebPage> FetchWebpageAsync(
         PublicUrl url,
         ToolRun run,
@@ -67,6 +69,7 @@ internal sealed class WebTools(PublicWebClient web, WebExfiltrationGuard guard)
         "open https://example.com in my browser",
         "take me to that website"
     )]
+    [Headline("Here is the link to {host}.", IsWholeAnswer = true)]
     public OpenUrlResult OpenUrl(PublicUrl url, ToolRun run)
     {
         if (url.Value.Scheme != "https")

@@ -1,7 +1,6 @@
 using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Actions;
-using Jarvis.Server.Assistant.Answers.Formatters;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Automation.Jobs;
@@ -48,10 +47,7 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
         {
             _ when answer.Headline is { } headline => $"{headline}.{answer.VerificationNote}",
             ToolStatus.Completed when answer.IsUnconfirmed => $"Tried to {description}.{answer.VerificationNote}",
-            ToolStatus.Completed when answer.Tool is "remember" or "forget" => MemoryFormatter.DescribeMemoryChange(
-                answer,
-                call
-            ) + answer.VerificationNote,
+            ToolStatus.Completed when answer.Tool is "remember" or "forget" => DescribeMemoryChange(answer, call) + answer.VerificationNote,
             ToolStatus.Completed =>
                 $"{DisplayFormat.Capitalize(ActionPhrases.ToPast(description))}.{DescribeDetails(answer, call)}{answer.VerificationNote}",
             ToolStatus.AwaitingApproval => DescribeApproval(answer.Approval!),
@@ -115,6 +111,23 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
             }
             ? " An administrator can include protected targets in a shutdown on the Power page."
             : "";
+
+    private static string DescribeMemoryChange(ToolAnswer answer, ToolCallRequest? call)
+    {
+        if (answer.Tool is "remember")
+        {
+            return answer.Result?.ReadBoolean("proposed") is true
+                ? "Saved as a proposed memory. Accept it under Settings → Memory."
+                : "I'll remember that.";
+        }
+
+        if (call?.Arguments["undo"] is null)
+        {
+            return "Deleted that memory. Say “undo that” within a day to restore it.";
+        }
+
+        return "Restored that memory.";
+    }
 
     private static string DescribeApproval(Approval approval)
     {

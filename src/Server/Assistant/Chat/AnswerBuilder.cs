@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Safety;
+using Jarvis.Server.Assistant.Answers;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Loop;
 
@@ -72,6 +73,7 @@ internal sealed class AnswerBuilder(ChatRun? run, TimeProvider time)
     private bool _stopped;
     private string? _unverifiedClaim;
     private string? _model;
+    private IReadOnlyList<ResultView>? _results;
     private string _activeWriteCallId = "";
     private readonly long _startedAt = time.GetTimestamp();
     private double? _firstTokenMilliseconds;
@@ -102,6 +104,7 @@ internal sealed class AnswerBuilder(ChatRun? run, TimeProvider time)
         new(_model, _reasons, Usage, _unverifiedClaim, _proposals, Error, _stopped, _truncationReason, Timing, Choices)
         {
             ProviderErrors = _providerErrors.Count > 0 ? _providerErrors : null,
+            Results = _results,
         };
 
     /// <summary>Gives every unfinished call a final status after the answer was interrupted.</summary>
@@ -189,6 +192,9 @@ internal sealed class AnswerBuilder(ChatRun? run, TimeProvider time)
                 break;
             case TurnEvent.Suggested suggested:
                 Choices = suggested.Choices;
+                break;
+            case TurnEvent.Presented presented:
+                _results = presented.Results;
                 break;
             case TurnEvent.Unproven(var sentence):
                 _unverifiedClaim = sentence;

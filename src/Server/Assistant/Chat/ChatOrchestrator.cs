@@ -186,6 +186,7 @@ internal sealed class ChatOrchestrator(
                 QuestionSaved = questionSaved,
                 GetProposals = () => chatClient.Proposal?.Requests ?? [],
                 GetSuggestion = () => chatClient.Suggestion,
+                GetResults = () => chatClient.Results,
             };
             await foreach (var turnEvent in runner.RunAsync(chat, answerBuilder, run))
             {

@@ -1,5 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Actions;
+using Jarvis.Server.Assistant.Answers;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Loop;
@@ -59,6 +60,9 @@ internal sealed record ChatTurn
 
     /// <summary>Returns the built-in assistant's buttons when the answer ends.</summary>
     public Func<Intent.Suggestion?> GetSuggestion { get; init; } = static () => null;
+
+    /// <summary>Returns the results of the built-in assistant's reads when the answer ends.</summary>
+    public Func<IReadOnlyList<ResultView>> GetResults { get; init; } = static () => [];
 
     public string ConversationId => Turn.Conversation;
 }

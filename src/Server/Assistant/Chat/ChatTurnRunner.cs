@@ -54,6 +54,11 @@ internal sealed class ChatTurnRunner(
                 // Emit proposals before the final event, so that they are stored with the answer.
                 if (turnEvent is TurnEvent.Finished)
                 {
+                    if (chat.GetResults() is { Count: > 0 } results)
+                    {
+                        yield return answerBuilder.Apply(new TurnEvent.Presented(results));
+                    }
+
                     foreach (var proposal in chat.GetProposals())
                     {
                         yield return answerBuilder.Apply(

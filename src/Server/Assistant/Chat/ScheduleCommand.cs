@@ -1,8 +1,9 @@
 using System.Text.RegularExpressions;
-using Jarvis.Server.Assistant.Answers.Formatters;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Automation.Schedules;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Assistant.Chat;
 
@@ -91,7 +92,7 @@ internal sealed partial class ScheduleCommand
         }
 
         var matches = schedules
-            .Where(s => ScheduleFormatter.Covers(_target, s.Cluster, s.Resources) && _filters.TrueForAll(f => f(s)))
+            .Where(s => CoversTarget(s) && _filters.TrueForAll(f => f(s)))
             .ToList();
         var changed = matches.FindAll(s => _tool is "delete_schedule" || s.Paused == (_tool is "resume_schedule"));
         if (changed.Count == 1 || (_selectsAll && changed.Count is > 0 and <= MaxSchedules))
@@ -120,8 +121,28 @@ internal sealed partial class ScheduleCommand
         static string List(List<ScheduleSummary> items) =>
             string.Join(
                 "; ",
-                items.Take(MaxSchedules).Select(s => ScheduleFormatter.Describe(s.Tool, s.Targets, s.Description))
+                items.Take(MaxSchedules).Select(Describe)
             );
+    }
+
+    private static string Describe(ScheduleSummary schedule)
+    {
+        var title = ToolTitles.Describe(schedule.Tool.Replace("_scheduled", "", StringComparison.Ordinal));
+        var targets = schedule.Targets.Length == 0 ? "" : $" for {schedule.Targets}";
+        return $"“{title}”{targets} {schedule.Description}";
+    }
+
+    /// <summary>Whether the schedule acts on the guest, node or storage that the message names, if it names one.</summary>
+    private bool CoversTarget(ScheduleSummary schedule)
+    {
+        ResourceRef? reference = _target switch
+        {
+            { Guest: { } guest } => ResourceRef.Guest(guest.Vmid),
+            { Node: { } node } => ResourceRef.Node(node.Name),
+            { Storage: { } storage } => ResourceRef.Storage(storage.Name),
+            _ => null,
+        };
+        return _target is null || (schedule.Cluster == _target.Cluster && schedule.Resources.Contains($"{reference}"));
     }
 
     private bool TryAddWord(string word)

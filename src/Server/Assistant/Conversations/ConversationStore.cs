@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Jarvis.Server.Assistant.Answers;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Platform.Persistence;
@@ -45,6 +46,10 @@ public sealed record ChatDetails(
     /// <summary>The reasons that say why a provider failed or was skipped.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? ProviderErrors { get; init; }
+
+    /// <summary>The results that the built-in assistant has read. The answer's text contains the text of each.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<ResultView>? Results { get; init; }
 }
 
 /// <summary>The history for the next turn: a summary of the older turns, and the messages after it.</summary>

@@ -34,7 +34,13 @@ internal static class ToolResultFormatter
                 : null;
         var tool = kernel.Invoker.Catalogue.Find(answer.Tool);
         var content = Format(answer, tool, turn, whole).ToContent(call.CallId);
-        content.RawRepresentation = answer with { ResultType = tool?.ResultType };
+        // The built-in assistant counts and shortens the rows itself, so it gets all of a truncated read.
+        var isTruncatedRead = whole is not null && tool is { OnlyReads: true, ResultSchema: not null };
+        content.RawRepresentation = answer with
+        {
+            Result = isTruncatedRead ? ParseJson(whole) : answer.Result,
+            ResultType = tool?.ResultType,
+        };
         return content;
     }
 

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Safety;
+using Jarvis.Server.Assistant.Answers;
 using Jarvis.Server.Assistant.Chat;
 
 namespace Jarvis.Server.Assistant.Loop;
@@ -15,6 +16,7 @@ namespace Jarvis.Server.Assistant.Loop;
 [JsonDerivedType(typeof(ApprovalNeeded), "approvalNeeded")]
 [JsonDerivedType(typeof(Proposed), "proposed")]
 [JsonDerivedType(typeof(Suggested), "suggested")]
+[JsonDerivedType(typeof(Presented), "presented")]
 [JsonDerivedType(typeof(Unproven), "unproven")]
 [JsonDerivedType(typeof(Usage), "usage")]
 [JsonDerivedType(typeof(Timing), "timing")]
@@ -74,6 +76,9 @@ public abstract record TurnEvent
 
     /// <summary>The buttons to show below the answer.</summary>
     public sealed record Suggested(IReadOnlyList<ChatChoice> Choices) : TurnEvent;
+
+    /// <summary>The results of reads, which replace their text in the answer.</summary>
+    public sealed record Presented(IReadOnlyList<ResultView> Results) : TurnEvent;
 
     /// <summary>The answer claims an action that no completed tool call confirms.</summary>
     public sealed record Unproven(string Sentence) : TurnEvent;

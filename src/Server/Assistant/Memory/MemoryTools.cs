@@ -89,6 +89,8 @@ internal sealed class MemoryTools(
         "did we talk about this before",
         "show my saved notes and preferences"
     )]
+    [Headline("{items#memory/memories} found.", "No memories about that.")]
+    [ShowTable("items", "Memory: text | Saved: at | Number: id")]
     public async Task<Rows<MemoryRow>> RecallAsync(
         [Length(1, 500)] string query,
         ToolRun run,

@@ -66,8 +66,12 @@ internal sealed class ReminderTools(StandingRequestStore store, DeliveryDescribe
         "what reminders are pending",
         "did I set a reminder",
         "what are you going to remind me of",
-        "upcoming reminders"
+        "upcoming reminders",
+        "what reminders do I have",
+        "reminders"
     )]
+    [Headline("You have {items#reminder}.", "You have no reminders.")]
+    [ShowTable("items", "Reminder: text | Due: at | Time: at:time | Number: id | Notes: delivery")]
     public async Task<Rows<Reminder>> ListRemindersAsync(ToolRun run, CancellationToken cancellationToken = default) =>
         new(await ListVisibleAsync(run.Caller, cancellationToken), 0, []);
 

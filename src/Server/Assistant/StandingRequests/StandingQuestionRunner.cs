@@ -123,6 +123,7 @@ internal sealed class StandingQuestionRunner(
             SingleResponse = true,
             Progress = new(0),
             GetSuggestion = () => builtIn.Suggestion,
+            GetResults = () => builtIn.Results,
         };
         await foreach (var turnEvent in runner.RunAsync(chat, new AnswerBuilder(run, time), run))
         {

@@ -116,8 +116,11 @@ internal sealed class StandingRequestTools(
         "show my standing requests",
         "what are you keeping an eye on",
         "what are you watching for me",
-        "which scheduled reports do I have"
+        "which scheduled reports do I have",
+        "what standing requests do I have"
     )]
+    [Headline("You have {items#standing request}.", "You have no standing requests.")]
+    [ShowTable("items", "Request: description | status:raw | nextRunAt | Ends: expiresAt | Number: id")]
     public async Task<Rows<StandingRequestView>> ListStandingRequestsAsync(
         ToolRun run,
         CancellationToken cancellationToken = default

@@ -40,6 +40,12 @@ internal sealed class FileSystemTools(
         "show the biggest directories of {guest}",
         "du on the file system of {guest}"
     )]
+    [Headline(
+        "The largest folder[ in {@guest}] is {items(first).path}, with {items(first).sizeBytes}.",
+        "No folders found."
+    )]
+    [ShowWarning("warning")]
+    [ShowTable("items", "Folder: path | sizeBytes")]
     public async Task<LargestFolders> GetLargestFoldersAsync(
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
         [Length(1, MountUsage.MaxPathLength), Format(ValueFormat.Path)] string mountPoint = "/",

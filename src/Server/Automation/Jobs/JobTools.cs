@@ -85,6 +85,9 @@ internal sealed class JobTools(JobReporter reporter, LongRunTracker runs, LiveCl
         "how far did the steps of my plan get",
         "which steps of the job can be undone"
     )]
+    [Headline("“{title}”: {result:words}.", "“{title}”: {status}.")]
+    [ShowWarning("stopReason")]
+    [ShowTable("steps", "Step: summary | state | error | Verification: verification.state")]
     public JobReport GetJobReport(
         ToolRun run,
         [Length(1, 64), Description("the audit ID of the job; default: the newest job")] string? id = null

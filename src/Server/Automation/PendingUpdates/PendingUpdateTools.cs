@@ -28,9 +28,29 @@ internal sealed class PendingUpdateTools(
         "overview of pending updates across nodes, guests and apps",
         "is everything up to date",
         "what is out of date in my homelab",
-        "list everything that has an update waiting"
+        "list everything that has an update waiting",
+        "are there updates",
+        "any updates pending",
+        "do I need to update anything",
+        "which guests need updates",
+        "are there updates for {guest}",
+        "is {guest} up to date",
+        "does {guest} need patching",
+        "anything outdated",
+        "are any security updates available",
+        "updates"
     )]
     [OfferedTo(Audiences.LargeChat | Audiences.SmallChat)]
+    [Headline(
+        "Updates are pending for {items(total)#system}[, with security updates for {items(security)#}].",
+        "{?unread}No updates are known for the systems that could be read.",
+        "No updates are pending."
+    )]
+    [ShowTable(
+        "items",
+        "Name: [{?kind=node}{name:node}][{?kind=vm,container}{vmid}][{?kind=app}{name}] | Type: kind | Updates: total",
+        "Security updates: security | checkedAt"
+    )]
     public async Task<PendingUpdateReport> GetPendingUpdatesAsync(
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default

@@ -146,6 +146,13 @@ internal sealed class RollingUpdateTools(
         "did the last rolling update finish",
         "rolling update progress"
     )]
+    [Headline("{items#rolling update}: {items.state:tally}.", "No rolling updates.")]
+    [ShowTable(
+        "items",
+        "startedAt | state | Nodes: nodes.state:tally | In progress: nodes(state=inProgress).name:node",
+        "Notes: message"
+    )]
+    [ShowList("items.nodes.manualSteps", Title = "Manual steps")]
     public async Task<RollingUpdateList> GetRollingUpdatesAsync(
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default

@@ -76,7 +76,22 @@ internal sealed class ScheduleTools(
         "when does the scheduled restart run next",
         "which automations are planned",
         "did the scheduled snapshot run",
-        "what cron jobs does Jarvis have"
+        "what cron jobs does Jarvis have",
+        "schedules",
+        "show the schedules of {guest}",
+        "what is scheduled for {guest}",
+        "which scheduled actions are there",
+        "is anything scheduled on {node}",
+        "what are my scheduled jobs"
+    )]
+    [Headline(
+        "{items(nextRunAt or paused)#schedule} in Jarvis.",
+        "Nothing is scheduled in Jarvis. Backup jobs of Proxmox are under Backups → Jobs."
+    )]
+    [ShowTable(
+        "items(nextRunAt or paused)",
+        "Schedule: {tool}[ for {targets}] | When: {description} ({timeZone}) | nextRunAt | Last run: lastRun.status",
+        "Notes: {?paused}paused[: {pausedReason}]"
     )]
     public async Task<Rows<ScheduleView>> GetSchedulesAsync(
         ToolRun run,

@@ -49,9 +49,31 @@ internal sealed class BackupCoverageTools(
         "backup coverage report",
         "can I restore {guest}",
         "can {guest} be restored",
-        "is VM {guest} restorable"
+        "is VM {guest} restorable",
+        "is {guest} in a backup job",
+        "would my backups actually work",
+        "have the backups been verified",
+        "is anything left out of the backups",
+        "which guests can I restore",
+        "is my data safe",
+        "has the backup of {guest} ever been restore tested"
     )]
     [OfferedTo(Audiences.LargeChat | Audiences.SmallChat)]
+    [Headline(
+        "{?@guest}{?items(state=ok)}{?!items.causes}{items.vmid} has a current backup.",
+        "{?@guest}{?items(state=unknown)}It is unknown whether {items.vmid} can be restored.",
+        "{?@guest}{?items(lastBackupAt)}{items.vmid} has a backup, but there is a problem.",
+        "{?@guest}{items.vmid} has no usable backup.",
+        "Backups of {items#guest}: [{items(state=ok)#} OK, ]{items(state!=ok,ignored)#} not OK.",
+        "Backups of {items#guest}[: {items.state:tally}].",
+        "No guests found. Templates are left out."
+    )]
+    [ShowWarning("unavailable", "Could not read [{storage} in ]{cluster}: {reason:sentence}")]
+    [ShowTable(
+        "items",
+        "vmid | state | lastBackupAt | storage | lastVerifiedAt | Restore test: lastRestoreTestAt | reason"
+    )]
+    [ShowList("items.causes", "{?@guest}{message}")]
     public async Task<BackupCoverageReport> GetBackupCoverageAsync(
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,
         ClusterKey? cluster = null,

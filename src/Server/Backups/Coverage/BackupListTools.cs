@@ -36,9 +36,60 @@ internal sealed class BackupListTools(
         "how old is the newest backup",
         "are my backups ok",
         "any overdue or failed backups",
-        "show the backups on {storage}"
+        "show the backups on {storage}",
+        "backups",
+        "backup status",
+        "is {guest} backed up",
+        "does {guest} have a recent backup",
+        "is there a backup of {guest} on {storage}",
+        "when was the last backup of {guest} made",
+        "how old is the latest backup of {guest}",
+        "has {guest} ever been backed up",
+        "was {guest} backed up last night",
+        "are all my guests backed up",
+        "which VMs are not backed up",
+        "which containers have no backup",
+        "what has never been backed up",
+        "anything without a backup",
+        "which guests are missing backups",
+        "what machines are unprotected",
+        "is there anything I forgot to back up",
+        "which guests have not been backed up in the last {number} days",
+        "which backups are older than a week",
+        "when was each VM last backed up",
+        "which guests on {node} have no backup",
+        "which guests do not have a backup",
+        "which guests lack backups",
+        "did the nightly backup run",
+        "is {guest} safely backed up",
+        "were the backups successful",
+        "what backups are on {storage}",
+        "do all guests have a backup from this week"
     )]
-    [OfferedTo(Audiences.Chat | Audiences.Investigation)]
+    [OfferedTo(Audiences.LargeChat | Audiences.Investigation)]
+    [Headline(
+        "{?@guest}{@guest} was last backed up {newest(name)(first).at}.",
+        "{?@guest}{?!unread}{?!unknown}{@guest} has no backup[ from the last {@max_age_days#day}].",
+        "{?@guest}{@guest} has no backup that Jarvis can see.",
+        "{withoutBackup#guest has/guests have} no backup[ from the last {@max_age_days#day}].",
+        "{problems#guest has/guests have} a backup problem.",
+        "{?!unread}{?!unknown}{?!ignored}{?newest}Every guest has a backup[ from the last {@max_age_days#day}].",
+        "{newest(name)#guest has/guests have} a backup.",
+        "No backups found."
+    )]
+    [ShowWarning(
+        "newest(name)(verified=failed)",
+        "The newest backup of {vmid} failed verification, and may not be restorable."
+    )]
+    [ShowWarning(
+        "newest(name)(keyMissing)",
+        "The newest backup of {vmid} cannot be restored: {storage} lacks its encryption key."
+    )]
+    [ShowWarning(".", "The backups of {unknown#guest} cannot be checked.")]
+    [ShowTable("withoutBackup", "vmid | Notes: {?hasOlder}has an older backup", Title = "Without a backup")]
+    [ShowTable("problems", "vmid | state | Protection: {?state=failed}{protection}", Title = "Backup problems")]
+    [ShowTable("newest(name)", "vmid | Backed up: at | storage | bytes | backups | verified", Title = "Newest backups")]
+    [ShowText("Ignored by a user: {ignored#guest} without a backup.")]
     public async Task<BackupReport> GetBackupsAsync(
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,
         StorageId? storage = null,
@@ -171,9 +222,23 @@ internal sealed class BackupListTools(
         "show all older backups of {guest} with their dates",
         "which backup archives of {guest} are kept",
         "volume IDs of the backups of {guest}",
-        "how far back do the backups of {guest} go"
+        "how far back do the backups of {guest} go",
+        "how many backups of {guest} are there",
+        "how big are the backups of {guest}",
+        "where are the backups of {guest} stored"
     )]
     [OfferedTo(Audiences.LargeChat | Audiences.LargeInvestigation)]
+    [Headline(
+        "{@guest} has {items#backup}, the newest from {items(first).at??an unknown time}.",
+        "{?unread}{@guest} has no backup that Jarvis can see.",
+        "{@guest} has no backup."
+    )]
+    [ShowWarning("verdict.reason")]
+    [ShowTable(
+        "items",
+        "Created: at | storage | bytes | Verified: verifiedAt",
+        "Notes: [{?!restorable}cannot be restored, ][{?protected}protected]"
+    )]
     public async Task<GuestBackupReport> GetGuestBackupsAsync(
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
         [Range(1, FanOutQuery.MaxRows)] int limit = 20,

@@ -36,6 +36,12 @@ internal sealed class DeletedGuestTools(
         "list the deleted VMs and containers",
         "what is in the recycle bin"
     )]
+    [Headline("{items#deleted guest}.", "No deleted guests.")]
+    [ShowTable(
+        "items",
+        "vmid | deletedAt | By: deletedBy | Backup: backupBytes | Restored as: restoredVmid",
+        "Notes: [{?isBackupMissing}the backup is missing, ][not in the backup: {lostDisks}]"
+    )]
     public Task<DeletedGuestList> GetDeletedGuestsAsync(
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default

@@ -38,10 +38,20 @@ internal sealed class BackupJobTools(
         "what is my backup schedule",
         "what retention do the backups have",
         "which job backs up {guest}",
-        "what time is the nightly vzdump",
-        "how many backups do the jobs keep"
+        "how many backups do the jobs keep",
+        "when is the next backup",
+        "how often do the backups run",
+        "when does the nightly vzdump start",
+        "which backup jobs are configured"
     )]
     [OfferedTo(Audiences.LargeChat | Audiences.SmallChat | Audiences.LargeInvestigation)]
+    [Headline("{items#backup job}[, {items(!enabled)#} disabled].", "No backup jobs.")]
+    [ShowWarning("unavailable", "Could not read [{storage} in ]{cluster}: {reason:sentence}")]
+    [ShowTable(
+        "items",
+        "Job: name | schedule | nextRunAt | storage | Guests: [{?all}all][pool {pool}][{guests}] | Except: exclude",
+        "retention | Notes: {?!enabled}disabled"
+    )]
     public async Task<BackupJobList> GetBackupJobsAsync(
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default

@@ -28,10 +28,25 @@ internal sealed class PbsTools(PbsRegistry registry, TimeProvider time)
         "did the verify job pass",
         "when did garbage collection last run",
         "is the offsite sync job working",
-        "Proxmox Backup Server prune jobs and namespaces"
+        "Proxmox Backup Server prune jobs and namespaces",
+        "is the backup server healthy"
     )]
     [Title("Backup server status")]
     [OfferedTo(Audiences.LargeInvestigation)]
+    [Headline(
+        "{items#backup server}[, {items(error)#} unreachable].[ Jobs: {items.jobs.status:tally}.]",
+        "No backup server is connected."
+    )]
+    [ShowWarning("items", "{name}: {error:sentence}")]
+    [ShowWarning("items.jobErrors")]
+    [ShowWarning("items.missingPrivileges", "The API token lacks {privilege} on {path}.")]
+    [ShowTable("items", "Server: name | address | version | lastSeenAt | Notes: {?asleep}asleep")]
+    [ShowTable(
+        "items.datastores",
+        "Datastore: name | usedBytes/totalBytes | Full: estimatedFullAt",
+        "Failed verifications: namespaces(failedVerification).failedVerification | Notes: [{error}, ][{paused}]"
+    )]
+    [ShowTable("items.jobs", "Job: {type} of {datastore} | status | lastRunAt | nextRunAt | reason")]
     public async Task<Rows<PbsServerView>> GetPbsStatusAsync(
         [MaxLength(60), Description("key or name; default: all")] string? server = null,
         CancellationToken cancellationToken = default

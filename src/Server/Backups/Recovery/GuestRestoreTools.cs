@@ -29,6 +29,11 @@ internal sealed class GuestRestoreTools(
         "plan the recovery of all lost guests after a reinstallation",
         "disaster recovery plan for a fresh installation"
     )]
+    [Headline("{guests#guest} can be restored.", "No guest can be restored.")]
+    [ShowWarning("warnings")]
+    [ShowWarning("leftOut", "{vmid} is left out: {reason:sentence}")]
+    [ShowTable("guests", "vmid | node | Backup: backupAt | Notes: warnings:sentence")]
+    [ShowText("{remaining#more guest} can follow in a second job.")]
     public async Task<GuestRestorePlan> PlanGuestRestoresAsync(
         [
             Description("the VMIDs in the backups; default: all that do not exist"),

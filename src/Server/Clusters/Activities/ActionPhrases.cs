@@ -1,5 +1,6 @@
 using System.Collections.Frozen;
 using System.Text.RegularExpressions;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Clusters.Activities;
@@ -32,18 +33,15 @@ internal static partial class ActionPhrases
     [GeneratedRegex(@"\{(?<name>[^}]+)\}")]
     public static partial Regex Placeholder { get; }
 
-    [GeneratedRegex(@"\[(?<part>[^\]]+)\]|\{[^}]+\}")]
-    private static partial Regex PartOrPlaceholder { get; }
-
     /// <summary>Returns the action in the imperative, such as "start immich (111)".</summary>
     public static string Create(string tool, ActionValues values) =>
-        TryCreate(tool, values) ?? $"run “{ToolTitles.Describe(tool)}”{Fill("[ for {targets}]", values)}";
+        TryCreate(tool, values) ?? $"run “{ToolTitles.Describe(tool)}”{TextTemplate.Fill("[ for {targets}]", values.Get)}";
 
     /// <summary>Returns null if the tool has no phrase for these values.</summary>
     public static string? TryCreate(string tool, ActionValues values) =>
         ToolFacts
             .Get(tool)
-            .Phrases.Select(template => Fill(template, values))
+            .Phrases.Select(template => TextTemplate.Fill(template, values.Get))
             .FirstOrDefault(phrase => phrase is not null);
 
     public static string CreateSentence(string subject, string phrase, ActivityStatus status) =>
@@ -65,23 +63,5 @@ internal static partial class ActionPhrases
         var stem = verb.EndsWith('e') ? verb[..^1] : verb;
         var (past, participle) = IrregularVerbs.GetValueOrDefault(verb, ($"{stem}ed", $"{stem}ing"));
         return (past + rest, participle + rest);
-    }
-
-    /// <summary>Returns null if a value is missing outside square brackets.</summary>
-    private static string? Fill(string template, ActionValues values)
-    {
-        var isComplete = true;
-        var text = PartOrPlaceholder.Replace(template, match =>
-        {
-            if (match.Groups["part"].Success)
-            {
-                return Fill(match.Groups["part"].Value, values) ?? "";
-            }
-
-            var value = values.Get(match.Value[1..^1]);
-            isComplete &= value is not null;
-            return value ?? "";
-        });
-        return isComplete ? text : null;
     }
 }

@@ -26,9 +26,26 @@ internal sealed class ClusterServiceTools(FanOutQuery fanOut, TargetResolver res
         "are the placement groups clean",
         "show the OSDs on {node}",
         "are the Ceph monitors in quorum",
-        "is ceph still rebalancing"
+        "is ceph still rebalancing",
+        "how is Ceph doing",
+        "are all OSDs up"
     )]
     [OfferedTo(Audiences.Investigation)]
+    [Headline(
+        "{?!installed}Ceph is not installed in {cluster}.",
+        "{?health=HEALTH_OK}Ceph in {cluster} is healthy.",
+        "{?health=HEALTH_WARN}Ceph in {cluster} has a warning.",
+        "{?health=HEALTH_ERR}Ceph in {cluster} has an error.",
+        "The health of Ceph in {cluster} is unknown.",
+        Each = "items"
+    )]
+    [ShowList("problems", "[{message}][{?!message}{check:words}][{?muted} (muted)]")]
+    [ShowFacts(
+        "OSDs: {osdsUp} of {osds} up | usedBytes/totalBytes | monitorsInQuorum",
+        "Placement groups: placementGroupsByState"
+    )]
+    [ShowTable("pools", "Pool: name | copies | usedBytes | Usage: usedFraction")]
+    [ShowTable("shownOsds", "OSD: name | node | status | In: in | usedPercent", IsDetail = true)]
     public Task<Rows<CephReport>> GetCephStatusAsync(
         NodeName? node = null,
         ClusterKey? cluster = null,
@@ -63,9 +80,20 @@ internal sealed class ClusterServiceTools(FanOutQuery fanOut, TargetResolver res
         "who is the HA master",
         "is high availability working",
         "any HA resources in error state",
-        "is failover set up"
+        "is failover set up",
+        "is HA working",
+        "is HA configured for {guest}",
+        "is anything under HA"
     )]
     [OfferedTo(Audiences.Investigation)]
+    [Headline(
+        "HA manages {services#guest} in {cluster}[: {services.state:tally}].",
+        "HA manages no guests in {cluster}.",
+        Each = "items"
+    )]
+    [ShowWarning(".", "{?quorate=false}The cluster has no quorum.")]
+    [ShowTable("services", "Guest: guest:target | node | state | Requested state: wanted")]
+    [ShowTable("nodes", "node | status", IsDetail = true)]
     public Task<Rows<HaReport>> GetHaStatusAsync(
         NodeName? node = null,
         ClusterKey? cluster = null,
@@ -127,9 +155,23 @@ internal sealed class ClusterServiceTools(FanOutQuery fanOut, TargetResolver res
         "any failed ZFS replication",
         "when is the next replica sync on {node}",
         "pvesr status",
-        "are the replicas up to date"
+        "are the replicas up to date",
+        "replication status",
+        "is replication ok on {node}",
+        "is the replication of {guest} ok",
+        "when did replication last run",
+        "how is replication going"
     )]
     [OfferedTo(Audiences.LargeInvestigation)]
+    [Headline(
+        "{items#replication job}[, {items(error or failures)#} failing][, {items(!enabled)#} disabled].",
+        "No replication jobs."
+    )]
+    [ShowTable(
+        "items",
+        "vmid | From: source:node | To: target:node | lastSyncAt | nextSyncAt",
+        "Notes: [{?!enabled}disabled, ][{failures#failure}, ][{error}]"
+    )]
     public Task<Rows<ReplicationRow>> GetReplicationAsync(
         NodeName? node = null,
         ClusterKey? cluster = null,

@@ -23,9 +23,47 @@ internal sealed class ClusterTools(TargetResolver resolver)
         "uptime of {node}",
         "what Proxmox version is on {node}",
         "how much RAM is free on {node}",
-        "how full is the root disk of {node}"
+        "how full is the root disk of {node}",
+        "{node}",
+        "is {node} ok",
+        "is {node} online",
+        "is {node} up or down",
+        "is node {node} back up",
+        "tell me about {node}",
+        "what state is {node} in",
+        "can you check on {node}",
+        "how busy is {node}",
+        "CPU usage on {node}",
+        "what is the load average on {node}",
+        "is {node} under heavy load",
+        "memory usage of {node}",
+        "how much memory does {node} use",
+        "how much RAM is installed in {node}",
+        "is there enough RAM left on {node}",
+        "how much headroom does {node} have",
+        "is {node} swapping",
+        "what CPU is in {node}",
+        "how many cores does {node} have",
+        "how long has {node} been up",
+        "since when is {node} up",
+        "when was {node} last rebooted",
+        "did {node} reboot recently",
+        "which PVE version is {node} running",
+        "what kernel are the nodes running",
+        "kernel version of each node",
+        "how many cores do my nodes have",
+        "uptime of the nodes",
+        "compare {node} and {node}",
+        "did {node} reboot",
+        "how much total RAM does {node} have",
+        "what is the memory situation on {node}"
     )]
-    [OfferedTo(Audiences.Chat | Audiences.Investigation)]
+    [OfferedTo(Audiences.LargeChat | Audiences.Investigation)]
+    [Headline("{name} is {status}[{?status=online}, up for {startedAt:duration}].")]
+    [ShowFacts(
+        "status | CPU: {cpu}[ of {maxCpu#thread}] | memory/maxMemory | Root disk: rootUsed/rootTotal | swap/maxSwap",
+        "Load average: load(first) | I/O delay: ioWait | temperature | Proxmox VE: version | kernel | cpuModel"
+    )]
     public NodeView GetNodeStatus([Description("node name")] NodeName node, ClusterKey? cluster = null) =>
         resolver.GetNode(node, cluster).Node;
 
@@ -39,10 +77,32 @@ internal sealed class ClusterTools(TargetResolver resolver)
         "show the VMs on {node}",
         "which VMs are powered off",
         "how many VMs do I have",
-        "what is running on {node}",
-        "QEMU guests tagged {name}"
+        "QEMU guests tagged {name}",
+        "show all my virtual machines",
+        "which VMs are running",
+        "which VMs are up",
+        "which VMs are stopped",
+        "which VMs are not running",
+        "are there any paused or suspended VMs",
+        "how many VMs run on {node}",
+        "which VMs are stopped on {node}",
+        "VMs tagged {name}",
+        "which VMs have the tag {name}",
+        "VMs in the pool {name}",
+        "count the VMs",
+        "which VMs run on node {node}",
+        "what is the number of VMs",
+        "how many VMs do we have on {node}",
+        "are all VMs running",
+        "list all VMs"
     )]
-    [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
+    [OfferedTo(Audiences.SmallChat)]
+    [Headline("{items#VM}[ on {@node}]: [{totalsByStatus}][{items.status:tally}].", "No matching VMs.")]
+    [ShowTable(
+        "items",
+        "vmid | status | node | CPU: {?status=running}{cpuFraction}",
+        "Memory: {?status=running}{memoryBytes/maxMemoryBytes} | tags | lock"
+    )]
     public CountedRows<GuestRow> GetVms(
         NodeName? node = null,
         GuestStatus? status = null,
@@ -61,9 +121,27 @@ internal sealed class ClusterTools(TargetResolver resolver)
         "show the CTs on {node}",
         "which containers are stopped",
         "how many containers do I have",
-        "containers tagged {name}"
+        "containers tagged {name}",
+        "what containers are there",
+        "which containers are off",
+        "which containers are not running",
+        "are there any stopped containers on {node}",
+        "how many containers are running on {node}",
+        "containers with the tag {name}",
+        "containers in the pool {name}",
+        "count the containers",
+        "list all containers on {node}",
+        "are all my containers running",
+        "list all containers",
+        "which containers belong to {name}"
     )]
-    [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
+    [OfferedTo(Audiences.SmallChat)]
+    [Headline("{items#container}[ on {@node}]: [{totalsByStatus}][{items.status:tally}].", "No matching containers.")]
+    [ShowTable(
+        "items",
+        "vmid | status | node | CPU: {?status=running}{cpuFraction}",
+        "Memory: {?status=running}{memoryBytes/maxMemoryBytes} | tags | lock"
+    )]
     public CountedRows<GuestRow> GetContainers(
         NodeName? node = null,
         GuestStatus? status = null,
@@ -84,9 +162,46 @@ internal sealed class ClusterTools(TargetResolver resolver)
         "free space on {node}",
         "is the NFS share online",
         "storage usage overview",
-        "how much room is there on {storage}"
+        "how much room is there on {storage}",
+        "{storage}",
+        "is {storage} full",
+        "is {storage} nearly full",
+        "is {storage} ok",
+        "how much space is left on {storage}",
+        "how much free space does {storage} have",
+        "usage and capacity of {storage}",
+        "is there space for {number} GB on {storage}",
+        "how full is {storage} on {node}",
+        "how much free space do we have",
+        "how full are my storages",
+        "disk usage",
+        "which storage is the fullest",
+        "which storage has the most free space",
+        "is any storage over {number} percent full",
+        "is any storage running low",
+        "am I running out of disk space",
+        "is {storage} getting full",
+        "storage on {node}",
+        "total storage capacity",
+        "storage status",
+        "is there enough space on {storage}",
+        "free space on {storage}",
+        "disk space on {storage}",
+        "how many terabytes are free on {storage}",
+        "are any storages above {number} percent",
+        "which storage is more than {number} percent full",
+        "is {storage} running out of space",
+        "disk usage of all storages",
+        "what is the storage situation",
+        "storages",
+        "where do I have free disk space"
     )]
-    [OfferedTo(Audiences.Chat | Audiences.SmallChat | Audiences.Investigation)]
+    [OfferedTo(Audiences.SmallChat | Audiences.Investigation)]
+    [Headline(
+        "{items#storage}[, {items(status!=available)#} not available][, {items(usedBytes/totalBytes>0.9)#}" + " nearly full].",
+        "No storages found."
+    )]
+    [ShowTable("items", "Storage: name:storage | node | status | usedBytes/totalBytes | type | unavailableOn:node")]
     public Rows<StorageRow> GetStorage(NodeName? node = null, ClusterKey? cluster = null) =>
         GetKnownRows(node, cluster, c =>
             from s in c.Current.View.Storages

@@ -32,8 +32,51 @@ internal sealed class EventTools(
         "anything happen while I was away",
         "show today's activity feed",
         "list the error events of the last hour",
-        "what did Jarvis do today"
+        "what did Jarvis do today",
+        "events on {node}",
+        "events for {guest}",
+        "last {number} events",
+        "what happened today",
+        "what happened last night",
+        "what happened since yesterday",
+        "what happened this week",
+        "what happened on {node} in the last {number} hours",
+        "what was going on last night",
+        "what is happening on {node}",
+        "what did I miss",
+        "anything new since this morning",
+        "anything unusual in the last {number} hours",
+        "any warnings today",
+        "any warnings this week",
+        "were there any alerts last night",
+        "any errors in the last {number} hours",
+        "show the errors from {node}",
+        "warnings from {node} since yesterday",
+        "critical events this week",
+        "what did you do yesterday",
+        "what did I do yesterday",
+        "who restarted {guest}",
+        "who stopped {guest}",
+        "who started {guest}",
+        "who shut down {guest}",
+        "who turned off {guest}",
+        "who moved {guest} to {node}",
+        "who created {guest}",
+        "did you restart {guest}",
+        "did {guest} crash",
+        "did anything crash tonight",
+        "when did {guest} go down",
+        "who logged in today",
+        "are there any errors in the cluster",
+        "what happened in the last {number} hours",
+        "any warnings from {node} today"
     )]
+    [Headline(
+        "{?activities}Events[ of {@target}], newest first:",
+        "The event log has no matching events[ of {@target}]."
+    )]
+    [ShowTable("activities", "Event: {text}[ {problem}] | at")]
+    [ShowText("{?next}The Activity page lists the earlier events.")]
     public async Task<EventListResult> GetEventsAsync(
         ToolRun run,
         [MaxLength(64), Description("a full type or a prefix up to a dot: guest, guest.stopped, node, task.failed")]
@@ -114,8 +157,21 @@ internal sealed class EventTools(
         "state of the guests {number} hours ago",
         "which node was {guest} on last Tuesday",
         "was {guest} up at midnight",
-        "rewind the cluster to this morning"
+        "rewind the cluster to this morning",
+        "how was the cluster yesterday at {clock}",
+        "what was the state of the cluster at {clock}",
+        "what did the cluster look like an hour ago",
+        "was {guest} running yesterday at {clock}",
+        "how was the cluster yesterday at noon"
     )]
+    [Headline(
+        "At {at:time}, the guests of {cluster} were: {guestsByStatus??unknown}.",
+        Each = "items", Empty = "Nothing is recorded for that time."
+    )]
+    [ShowWarning("gaps")]
+    [ShowWarning(".", "The cluster had been unreachable since {unreachableSince:time}.")]
+    [ShowFacts("nodes | Quorum: quorate")]
+    [ShowTable("guests", "vmid | status | node | Since: since:time")]
     public async Task<Rows<HistoricalClusterState>> GetClusterAtAsync(
         Moment time,
         ClusterKey? cluster = null,

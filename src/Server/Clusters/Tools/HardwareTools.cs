@@ -33,9 +33,30 @@ internal sealed class HardwareTools(FanOutQuery fanOut, TimeProvider time)
         "are my hard drives healthy",
         "how are the disks on {node} doing",
         "any SMART errors on {node}",
-        "what is the wear level of the NVMe drives"
+        "what is the wear level of the NVMe drives",
+        "are the disks of {node} ok",
+        "SSD wear on {node}",
+        "check the health of the disks",
+        "are there any bad disks",
+        "is any disk about to die",
+        "did a disk fail on {node}",
+        "SMART status on all nodes",
+        "should I replace a drive soon",
+        "how old are the disks"
     )]
     [OfferedTo(Audiences.LargeInvestigation)]
+    [Headline(
+        "{?!notShown}{?!items(smartHealth!=PASSED,OK or smartWarnings or poolWarnings)}{items#disk}[ on" + " {@node}], and none fails SMART.",
+        "{items#disk}[ on {@node}][, {items(smartHealth)(smartHealth!=PASSED,OK,UNKNOWN,SMART Disabled)#}" + " failing][, {items(smartWarnings or poolWarnings)#} with warnings].",
+        "No disks found."
+    )]
+    [ShowWarning("items(lifeLeftPercent<10)", "{device} on {node} is nearly worn out.")]
+    [ShowTable(
+        "items",
+        "Disk: device | node | model | sizeBytes | SMART: smartHealth??unknown | lifeLeftPercent | usedFor",
+        "Notes: [{smartWarnings}, ][{poolWarnings}]"
+    )]
+    [ShowList("items", "If {device} on {node} fails: {ifLost}", IsDetail = true)]
     public Task<Rows<DiskInfo>> GetDisksAsync(
         NodeName node,
         ClusterKey? cluster = null,
@@ -76,9 +97,25 @@ internal sealed class HardwareTools(FanOutQuery fanOut, TimeProvider time)
         "is my raidz ok",
         "is a scrub running",
         "when was {storage} last scrubbed",
-        "is the RAID on {node} ok"
+        "is the RAID on {node} ok",
+        "is ZFS ok",
+        "ZFS status",
+        "any ZFS errors",
+        "how are the ZFS pools on {node}",
+        "state of the zpool on {node}"
     )]
     [OfferedTo(Audiences.Investigation)]
+    [Headline(
+        "{items#ZFS pool}[: {items.health:tally}][, {items(failedDevices)#} with device errors].",
+        "There are no ZFS pools."
+    )]
+    [ShowWarning("items(errors)(errors!=No known data errors)", "{name} on {node}: {errors:sentence}")]
+    [ShowWarning("items", "{name} on {node}: {cause:sentence}")]
+    [ShowTable(
+        "items",
+        "Pool: name | node | health??unknown | Used: allocatedBytes/sizeBytes | Last scan: scan | failedDevices"
+    )]
+    [ShowList("items.steps", "{text}[ {command:raw}]", Title = "Repair steps")]
     public Task<Rows<ZfsPoolInfo>> GetZfsPoolsAsync(
         NodeName? node = null,
         ClusterKey? cluster = null,
@@ -169,9 +206,19 @@ internal sealed class HardwareTools(FanOutQuery fanOut, TimeProvider time)
         "network config of vmbr0",
         "is any link down",
         "what is the IP address of {node}",
-        "which IPs does {node} have"
+        "which IPs does {node} have",
+        "network of {node}",
+        "show the bridges of {node}",
+        "which interfaces are down on {node}",
+        "which VLANs are there on {node}",
+        "is the network ok"
     )]
     [OfferedTo(Audiences.Investigation)]
+    [Headline("{items#network interface}[ on {@node}].", "No network interfaces found.")]
+    [ShowTable(
+        "items",
+        "Interface: name | node | type | active | Address: [{address}, ][{address6}] | gateway | ports | VLAN: vlanId"
+    )]
     public Task<Rows<NetworkInfo>> GetNetworkAsync(
         NodeName? node = null,
         ClusterKey? cluster = null,
@@ -220,8 +267,16 @@ internal sealed class HardwareTools(FanOutQuery fanOut, TimeProvider time)
         "is the SSL certificate still valid",
         "any certs expiring soon",
         "did the Let's Encrypt certificate renew on {node}",
-        "who issued the web UI cert of {node}"
+        "who issued the web UI cert of {node}",
+        "is the certificate of {node} ok",
+        "when do the certificates run out"
     )]
+    [Headline(
+        "{items(expired)#certificate has/certificates have} expired.",
+        "{items#certificate}.[ The first expires in {items(min daysLeft).daysLeft}.]",
+        "No certificates found."
+    )]
+    [ShowTable("items", "Certificate: file | node | expiresAt | issuer | names")]
     public Task<Rows<CertificateRow>> GetCertificatesAsync(
         NodeName node,
         ClusterKey? cluster = null,

@@ -26,9 +26,38 @@ internal sealed class MetricsTools(TargetResolver resolver, MetricsReader metric
         "how has {storage} grown this month",
         "disk IO trend for {guest}",
         "average RAM use of {guest} in the past hour",
-        "did {guest} spike last night"
+        "did {guest} spike last night",
+        "CPU of {guest} today",
+        "memory of {guest} over the last {number} days",
+        "memory usage of {guest} this week",
+        "memory of {node} in the last hour",
+        "CPU load of {node} during the last {number} hours",
+        "average CPU of {node} last month",
+        "show a chart of the CPU of {node}",
+        "graph of the memory of {guest}",
+        "how was the CPU of {guest} last week",
+        "how did the memory of {node} change over the past week",
+        "has the CPU of {guest} been high lately",
+        "how much traffic did {guest} have today",
+        "disk writes of {guest} today",
+        "memory trend of {node}",
+        "how fast is {storage} growing",
+        "network bandwidth of {node}",
+        "show the memory history of {guest}",
+        "has {guest} used more memory this month",
+        "how much RAM did {guest} use compared to last week",
+        "how busy has {node} been this week",
+        "how busy was {guest} yesterday"
     )]
     [OfferedTo(Audiences.Chat | Audiences.Investigation)]
+    [Headline(
+        "{?!points}There is no data on {target} ({metric}) for the last {range}.",
+        "Over the last {range}, {target} averaged {mean} ({metric})."
+    )]
+    [ShowFacts(
+        "Now: latest | minimum | Maximum: {maximum}[, {maximumAt}] | 95th percentile: percentile95",
+        "Trend: {?trend!=unclear}{trend}[ ({changePerHour} per hour)]"
+    )]
     public async Task<MetricSummary> GetMetricsHistoryAsync(
         [
             Length(1, 300),

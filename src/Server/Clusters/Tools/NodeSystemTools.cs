@@ -29,8 +29,19 @@ internal sealed class NodeSystemTools(FanOutQuery fanOut, NodeJournalReader jour
         "how many packages are outdated on {node}",
         "updates on {node}",
         "security patches for {node}",
-        "is there a newer Proxmox version"
+        "is there a newer Proxmox version",
+        "is {node} up to date",
+        "does {node} need updates",
+        "what needs to be updated on {node}",
+        "are updates pending on the nodes",
+        "is there an update for Proxmox"
     )]
+    [Headline(
+        "It is unknown whether {node} is up to date. {unknownBecause}",
+        "{node} has {total#update}[, {likelySecurity#} of them likely security-related].",
+        "{node} is up to date."
+    )]
+    [ShowTable("packages", "package | installed | available | Notes: {?likelySecurity}security")]
     public Task<NodeUpdates> GetUpdatesAsync(
         NodeName node,
         ClusterKey? cluster = null,
@@ -52,9 +63,20 @@ internal sealed class NodeSystemTools(FanOutQuery fanOut, NodeJournalReader jour
         "systemctl status corosync on {node}",
         "is pvestatd alive",
         "is corosync running on {node}",
-        "is ssh up on {node}"
+        "is ssh up on {node}",
+        "services on {node}",
+        "which services are down on {node}",
+        "are all services ok on {node}",
+        "did a service crash on {node}",
+        "which services failed"
     )]
     [OfferedTo(Audiences.Investigation)]
+    [Headline(
+        "{items#service}[ on {@node}]: {items(activeState=failed or state=failed)#} failed.",
+        "{items#service}[ on {@node}][: {items.state:tally}].",
+        "Proxmox lists no such service."
+    )]
+    [ShowTable("items", "Service: name | node | state | Notes: {?activeState=failed}failed")]
     public Task<Rows<ServiceInfo>> GetServicesAsync(
         NodeName node,
         ServiceUnit? unit = null,
@@ -114,9 +136,21 @@ internal sealed class NodeSystemTools(FanOutQuery fanOut, NodeJournalReader jour
         "any errors in the system log of {node}",
         "tail the journal on {node}",
         "what is corosync logging on {node}",
-        "kernel messages of {node}"
+        "kernel messages of {node}",
+        "what does the journal of {node} say",
+        "show the last {number} log lines from {node}",
+        "syslog of {node}",
+        "pveproxy logs on {node}"
     )]
-    [OfferedTo(Audiences.Chat | Audiences.Investigation)]
+    [OfferedTo(Audiences.LargeChat | Audiences.Investigation)]
+    [Headline(
+        "{?lines}Matches in the last {searched#journal line} of {node}[ ({unit})]:",
+        "No matches in the last {searched#journal line} of {node}[ ({unit})].",
+        "{?lines}Latest journal entries of {node}[ ({unit})]:",
+        "The journal of {node}[ ({unit})] has no entries."
+    )]
+    [ShowLog("lines")]
+    [ShowText("{?priorityEstimated}The priorities are estimated from the text.")]
     public Task<JournalExcerpt> GetJournalAsync(
         NodeName node,
         ServiceUnit? unit = null,

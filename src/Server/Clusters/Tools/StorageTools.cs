@@ -21,8 +21,17 @@ internal sealed class StorageTools(TargetResolver resolver)
         "show the disk images on {storage}",
         "browse the volumes of {storage}",
         "do I have a Debian ISO already",
-        "list the snippets"
+        "list the snippets",
+        "what is on {storage}",
+        "contents of {storage}",
+        "what ISO files are on {storage}",
+        "which templates are available on {storage}",
+        "do I have an Ubuntu template",
+        "list the VM disks on {storage}"
     )]
+    [Headline("{storage}[ on {@node}] has {items#volume}.", "No matching content on {storage}[ of {@node}].")]
+    [ShowWarning("partial")]
+    [ShowTable("items", "volume:raw | Type: kind | sizeBytes | Created: at | vmid")]
     public async Task<StorageListing> GetStorageContentAsync(
         StorageId storage,
         NodeName? node = null,

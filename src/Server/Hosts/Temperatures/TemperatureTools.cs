@@ -28,9 +28,29 @@ internal sealed class TemperatureTools(
         "are my servers running warm",
         "disk temperatures of {node}",
         "fan speeds on {node}",
-        "how many watts does {node} draw"
+        "how many watts does {node} draw",
+        "how hot is {node} running",
+        "temperature of {node}",
+        "temperatures on all nodes",
+        "the fans on {node} are loud",
+        "{node} temps"
     )]
     [OfferedTo(Audiences.Investigation)]
+    [Headline(
+        "The hottest sensor of {node} reads {sensors(!mayBeUnconnected)(max celsius).celsius}.",
+        "{?sensors}{node} has only mainboard inputs, which are unreliable if they are not connected.",
+        "{node} reports no temperatures."
+    )]
+    [ShowWarning("sensors(state=warning,critical)", "[{device}][{?!device}{sensor}] is too hot: {celsius}.")]
+    [ShowTable("sensors(!mayBeUnconnected)", "Sensor: [{device} ]{sensor} | Temperature: celsius")]
+    [ShowTable("fans", "Fan: name | Speed: rpm | State: {?state!=ok}{state}")]
+    [ShowFacts(
+        "Power: watts | Idle disks, not read: unreadDisks(state=idle).device",
+        "Disks without a reading: unreadDisks(state!=idle).device"
+    )]
+    [ShowList("ups", "Everything on {name} draws [{?estimated}about ]{watts} together.")]
+    [ShowList("hints")]
+    [ShowTable("sensors(mayBeUnconnected)", "Mainboard input: sensor | Temperature: celsius", IsDetail = true)]
     public async Task<NodeTemperature> GetNodeTemperatureAsync(
         NodeName node,
         ClusterKey? cluster = null,

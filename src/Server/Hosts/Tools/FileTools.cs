@@ -35,6 +35,13 @@ internal sealed class FileTools(
         "show the folder contents with hidden files",
         "what files are in /var/log on {node}"
     )]
+    [Headline(
+        "{path} on {node} has {entries#entry/entries}[ and {leftOut#} more].",
+        "{path} on {node} has no entries."
+    )]
+    [ShowWarning("notRead")]
+    [ShowWarning(".", "{?thereIsMore}The scan was cut short.")]
+    [ShowTable("entries", "name:raw | Type: kind | Size: {?kind=file}{size} | changedAt")]
     public async Task<FolderListing> ListDirectoryAsync(
         NodeName node,
         RemotePath path,
@@ -64,6 +71,8 @@ internal sealed class FileTools(
         "stat a path on {node}",
         "does the file exist on {node}"
     )]
+    [Headline("{path} on {node}:")]
+    [ShowFacts("Type: kind | size | Permissions: mode | owner | changedAt")]
     public async Task<FileInformation> GetFileInfoAsync(
         NodeName node,
         RemotePath path,
@@ -98,6 +107,9 @@ internal sealed class FileTools(
         "print the contents of corosync.conf",
         "view a config file on {node}"
     )]
+    [Headline("{path} on {node} ({size}):")]
+    [ShowLog("text")]
+    [ShowText("{?next}The file continues.")]
     public async Task<FileText> ReadFileAsync(
         NodeName node,
         RemotePath path,
@@ -160,6 +172,10 @@ internal sealed class FileTools(
         "look for qcow2 files under /mnt",
         "locate a file by name on the host"
     )]
+    [Headline("{entries#match/matches} in {path} on {node}[, and {leftOut#} more].", "No matches in {path} on {node}.")]
+    [ShowWarning("notRead")]
+    [ShowWarning(".", "{?thereIsMore}The scan was cut short.")]
+    [ShowTable("entries", "name:raw | Type: kind | Size: {?kind=file}{size} | changedAt")]
     public async Task<FolderListing> SearchFilesAsync(
         NodeName node,
         RemotePath path,
@@ -192,6 +208,7 @@ internal sealed class FileTools(
         "export the log file to my browser",
         "let me save a file from {node} on my laptop"
     )]
+    [Headline("Exported {path} from {node} ({size}).", IsWholeAnswer = true)]
     public async Task<FileExported> ExportFileAsync(
         NodeName node,
         RemotePath path,

@@ -29,6 +29,13 @@ internal sealed class ShellTools(NodeShellService shellService, PathPolicy pathP
     [Title("Run SSH command")]
     [Phrase("run a read-only command on {node}")]
     [Traits(ToolTraits.Foreground)]
+    [Headline(
+        "{?exitCode=0}The command succeeded on {where}.",
+        "The command ended on {where} with [exit code {exitCode}][{?!exitCode}signal {signal??unknown}]."
+    )]
+    [ShowLog("output")]
+    [ShowLog("errors", Title = "Error output")]
+    [ShowText("{?bytesLeftOut}{bytesLeftOut} of the output are not shown.")]
     public async Task<CommandOutput> ExecuteSshAsync(
         [Target(Kind.Node, Effect = Effect.Reads)] NodeName node,
         ReadCommand command,

@@ -26,9 +26,17 @@ internal sealed class ChangeTools(ChangeTimeline timeline, TargetResolver resolv
         "who changed the memory of {guest}",
         "what is different since it last worked",
         "what changed today",
-        "what changed on {node} since yesterday"
+        "what changed on {node} since yesterday",
+        "what has been changed this week",
+        "what changed on {guest} in the last {number} days",
+        "did anything change recently",
+        "did anyone modify the config of {guest}"
     )]
     [OfferedTo(Audiences.Investigation)]
+    [Headline("{clusters.entries#change}[ of {@guest}][ on {@node}].", "No changes are recorded for that period.")]
+    [ShowWarning("clusters.warnings")]
+    [ShowTable("clusters.entries", "Change: summary | at | user | error")]
+    [ShowText("{?clusters.truncated}There are more changes. Name a guest, a node or a shorter period.")]
     public async Task<ChangeTimelineResult> GetChangeTimelineAsync(
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,
         [Description("ignored if guest is set")] NodeName? node = null,

@@ -27,9 +27,25 @@ internal sealed class DiagnosisTools(TargetResolver resolver, DiagnosisService d
         "why did the backup of {guest} fail",
         "{guest} keeps crashing, find the cause",
         "why did {node} reboot",
-        "troubleshoot {storage}, it is not responding"
+        "troubleshoot {storage}, it is not responding",
+        "what is the matter with {node}",
+        "{guest} is not responding",
+        "{guest} feels sluggish and laggy",
+        "{guest} is acting up",
+        "something is off with {guest}"
     )]
     [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
+    [Headline("{summary}[{?cause} This happened {at:earlier}.]")]
+    [ShowList(".(cause).evidence", "“{text:raw}” ({source})", Title = "Evidence")]
+    [ShowText("Next step: {nextStep}")]
+    [ShowList("unusual", Title = "Unusual")]
+    [ShowList(".(!cause).evidence", "“{text:raw}” ({source})", Title = "Unusual lines")]
+    [ShowList("changes", "{summary}, {at}", Title = "Recent changes")]
+    [ShowList("openProblems", "{summary}", Title = "Open problems")]
+    [ShowList("recentActions", "“{title}” {at} ({outcome})", Title = "Recently run by Jarvis")]
+    [ShowList("checked", "{name} ({error})", Title = "Not checked")]
+    [ShowList("checked(!error)", "{name}[ (from {from} until {until})][ ({note})]", Title = "Checked", IsDetail = true)]
+    [ShowList("measurements", Title = "Measurements", IsDetail = true)]
     public Task<DiagnosisResult> DiagnoseAsync(
         [
             Length(1, 300),

@@ -38,7 +38,7 @@ internal sealed class LabTools(LabRecordReader reader, TargetResolver resolver)
     )]
     [Title("Lab record")]
     [OfferedTo(Audiences.LargeChat | Audiences.SmallChat)]
-    [Headline("{?pages>1}Lab record, page {page} of {pages}. The Lab record page has all of it.", "Lab record:")]
+    [Headline("{?pages>1}Lab record, page {page} of {pages}. The dashboard has all of it.", "Lab record:")]
     [ShowMarkdown("markdown")]
     public async Task<LabRecordPage> GetLabRecordAsync(
         [Description("default: all parts")] LabPart? part = null,

@@ -23,8 +23,16 @@ internal sealed class SpendTools(SpendLedger spendLedger, TimeProvider clock)
         "LLM token usage today",
         "how much of the model budget is left",
         "what is my Claude API bill",
-        "how much are you costing me"
+        "how much are you costing me",
+        "how much have you spent today",
+        "what did you cost this month",
+        "what do the models cost",
+        "is there any budget left"
     )]
+    [Headline("Models have cost {todayUsd} today, and {thisMonthUsd} this month.")]
+    [ShowWarning(".", "{?!leftUsd}The budget is used up, so only free models answer until the limit resets.")]
+    [ShowFacts("Daily limit: dailyCapUsd | Monthly limit: monthlyCapUsd")]
+    [ShowTable("models", "model | provider | calls | Cost: usd")]
     public async Task<SpendReport> GetSpendAsync(
         [Range(1, 31)] int days = 1,
         CancellationToken cancellationToken = default

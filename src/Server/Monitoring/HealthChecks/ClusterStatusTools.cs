@@ -21,9 +21,49 @@ internal sealed class ClusterStatusTools(TargetResolver resolver, HealthSource h
         "is everything up",
         "give me a quick overview of the homelab",
         "how many guests are running",
-        "is corosync quorate"
+        "is corosync quorate",
+        "status",
+        "how are things going",
+        "how is everything looking",
+        "all good",
+        "is all well",
+        "is the cluster ok",
+        "is everything running smoothly",
+        "how is the homelab today",
+        "give me a summary",
+        "give me a status report",
+        "overall health check",
+        "which Proxmox version do we run",
+        "what version of PVE is installed",
+        "is the quorum fine",
+        "are all nodes up",
+        "sitrep",
+        "what version of Proxmox is the cluster on",
+        "show me the whole cluster",
+        "is the whole thing healthy",
+        "how is my lab",
+        "what is the situation",
+        "give me the rundown",
+        "how is it going",
+        "what is up",
+        "what is going on"
     )]
     [OfferedTo(Audiences.Chat | Audiences.Investigation)]
+    [Headline(
+        "{?!observedAt}There is no data from {cluster} yet.[ {error:sentence}]",
+        "{?health.level=healthy}{?!problems}All is well in {cluster}.",
+        "{?health.level=checking}The first checks of {cluster} have not finished yet.",
+        "{?health.level=warning,critical}{health.problemCount#problem needs/problems need} attention in {cluster}.",
+        "The health of {cluster} is unknown.",
+        Each = "items", Empty = "No cluster is connected yet. Add one under Settings."
+    )]
+    [ShowList("problems")]
+    [ShowWarning(".", "{health.uncheckedCount#item} could not be checked.")]
+    [ShowFacts(
+        "Nodes: nodes.status:tally | Quorum: {?observedAt}{quorate??unknown} | Guests: guestsByStatus",
+        "Proxmox VE: version"
+    )]
+    [ShowTable("nodes", "Node: name:node | status | cpuFraction | memoryBytes/maxMemoryBytes")]
     public IReadOnlyList<ClusterSummary> GetClusterStatus(ClusterKey? cluster = null) =>
         [.. resolver.GetClusters(cluster).Select(c => ClusterSummary.Create(c.Current.View, health.GetHealth(c)))];
 }

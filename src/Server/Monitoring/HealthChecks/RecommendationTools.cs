@@ -33,7 +33,20 @@ internal sealed class RecommendationTools(HealthScanWorker scans, HealthScanRepo
         "any recommendations",
         "list the findings of the health check",
         "what could I improve in my cluster",
-        "does my setup follow best practices"
+        "does my setup follow best practices",
+        "do any nodes need a reboot",
+        "does {node} need a reboot",
+        "is a reboot required or pending",
+        "any advice for {guest}",
+        "is my setup secure"
+    )]
+    [Headline(
+        "{items#recommendation is/recommendations are} open. The Problems page has the fixes.",
+        "No open recommendations."
+    )]
+    [ShowTable(
+        "items",
+        "Recommendation: [{?count=1}{summaries(first)}][{?count!=1}{title}] | Findings: {?count>1}{count}"
     )]
     public async Task<Rows<RecommendationRow>> GetRecommendationsAsync(
         ClusterKey? cluster = null,

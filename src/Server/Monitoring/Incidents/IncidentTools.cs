@@ -32,9 +32,17 @@ internal sealed class IncidentTools(
         "are there critical alarms",
         "which alerts are open on {node}",
         "who acknowledged the alert",
-        "list triggered thresholds"
+        "list triggered thresholds",
+        "any alerts",
+        "are there any open alerts right now",
+        "what alerts are firing",
+        "any warnings on {node}",
+        "alerts for {guest}",
+        "is anything critical"
     )]
     [Traits(ToolTraits.NotForModels)]
+    [Headline("{items#alert is/alerts are} active.", "No alert is active.")]
+    [ShowTable("items", "Alert: summary | severity | raisedAt | acknowledgedBy", LinksToProblem = true)]
     public Rows<AlertRow> GetAlerts(ClusterKey? cluster = null)
     {
         if (cluster is { } key)
@@ -89,9 +97,19 @@ internal sealed class IncidentTools(
         "what did you try to fix",
         "list resolved incidents",
         "what outages did we have recently",
-        "anything I need to approve"
+        "anything I need to approve",
+        "are there any pending approvals",
+        "what is waiting for my approval",
+        "are there any incidents",
+        "list past and closed incidents"
     )]
     [Traits(ToolTraits.NotForModels)]
+    [Headline("{items#incident}[, {items(state=proposed)#} with a fix that awaits approval].", "No incident is open.")]
+    [ShowTable(
+        "items",
+        "Incident: summary | state | openedAt | Proposed fix: proposal | Notes: blocked",
+        LinksToProblem = true
+    )]
     public async Task<Rows<IncidentRow>> GetIncidentsAsync(
         bool openOnly = true,
         [Range(1, 100)] int limit = 20,

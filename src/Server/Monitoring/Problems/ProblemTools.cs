@@ -25,9 +25,36 @@ internal sealed class ProblemTools(ProblemService problems, TargetResolver resol
         "is everything ok",
         "what should I fix first",
         "list the current issues",
-        "anything I should worry about"
+        "anything I should worry about",
+        "are we good",
+        "is anything wrong",
+        "are there any issues in the cluster",
+        "anything I should know about",
+        "anything urgent",
+        "what needs fixing",
+        "anything I need to do",
+        "what should I look at first",
+        "is anything on fire",
+        "any trouble today",
+        "is there a problem with {node}",
+        "anything wrong with {guest}",
+        "any problems with {storage}"
     )]
     [OfferedTo(Audiences.Chat | Audiences.SmallChat | Audiences.Investigation)]
+    [Headline(
+        "{?@resolved}{items#past problem}.",
+        "{?@resolved}No past problems.",
+        "{items#problem needs/problems need} attention.",
+        "{?unread}It is unknown whether there are problems.",
+        "No problem is open."
+    )]
+    [ShowTable(
+        "items",
+        "Problem: summary | Severity: level | Started: since | resolvedAt | Likely cause: cause",
+        "Fix: [{?fix.state=proposed}awaits approval][{?fix.state=running,verifying}in progress]",
+        "Action: {?fix.state=proposed}{fix.action} | notChecked",
+        LinksToProblem = true
+    )]
     public async Task<Rows<ProblemRow>> GetProblemsAsync(
         ClusterKey? cluster = null,
         [Description("list past problems instead")] bool resolved = false,

@@ -34,6 +34,8 @@ internal sealed class ServiceCheckTools(ServiceCheckReader reader, TargetResolve
         "results of the ping and DNS probes"
     )]
     [OfferedTo(Audiences.LargeInvestigation)]
+    [Headline("{items#service check}[ of {@guest}][: {items.status:tally}].", "No service checks[ for {@guest}].")]
+    [ShowTable("items", "Check: name | vmid | status | Notes: message | checkedAt | certificateExpiresAt")]
     public async Task<Rows<ServiceCheckRow>> GetServiceChecksAsync(
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,
         ClusterKey? cluster = null,

@@ -48,6 +48,11 @@ internal sealed class UpgradeTools(
     [Phrase("check the containers on {node} for updates")]
     [Traits(ToolTraits.Foreground)]
     [OfferedTo(Audiences.LargeInvestigation)]
+    [Headline(
+        "{containers(total)#container has/containers have} updates on {node}.",
+        "No container on {node} has known updates."
+    )]
+    [ShowTable("containers", "vmid | Updates: total??unknown | Security updates: security | Notes: reason")]
     public async Task<ContainerUpdates> GetContainerUpdatesAsync(
         [Target(Kind.Node, Effect = Effect.Reads)] NodeName node,
         ClusterKey? cluster = null,

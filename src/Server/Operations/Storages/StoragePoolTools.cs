@@ -61,6 +61,16 @@ internal sealed class StoragePoolTools(TargetResolver resolver)
         "steps to replace the failed disk of {storage}"
     )]
     [OfferedTo(Audiences.LargeInvestigation)]
+    [Headline("{summary}")]
+    [ShowFacts(
+        "Pool: {name} on {node} | health | Data: dataPercent | Metadata: metadataPercent | Last scan: scan.text"
+    )]
+    [ShowTable(
+        "groups.devices",
+        "Device: name | state | model",
+        "Errors: [{readErrors#} read, ][{writeErrors#} write, ][{checksumErrors#} checksum]"
+    )]
+    [ShowList("steps", "{text}[ {command:raw}]", Title = "Repair steps")]
     public async Task<StoragePool> GetStoragePoolAsync(
         StorageId storage,
         NodeName? node = null,

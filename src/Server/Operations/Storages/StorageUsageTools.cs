@@ -43,9 +43,18 @@ internal sealed class StorageUsageTools(
         "how can I free up space on {storage}",
         "which guest takes the most room on {storage}",
         "what can I delete to reclaim disk space",
-        "break down what fills {storage}"
+        "break down what fills {storage}",
+        "what is taking up space on {storage}",
+        "what uses the most space on {storage} on {node}"
     )]
     [OfferedTo(Audiences.LargeChat | Audiences.SmallChat | Audiences.Investigation)]
+    [Headline("{storage}[ on {@node}] uses {usedBytes/totalBytes}.", "Usage of {storage}[ on {@node}]:")]
+    [ShowTable(
+        "items",
+        "Used by: description | Type: kind | sizeBytes | Created: at | Notes: {?createdByJarvis}created by Jarvis"
+    )]
+    [ShowList("notes")]
+    [ShowList("advice")]
     public async Task<StorageUsage> GetStorageUsageAsync(
         StorageId storage,
         NodeName? node = null,

@@ -59,6 +59,13 @@ internal sealed class UpgradeReadinessTools(
     [ChangesNothing]
     [Phrase("check {node} for the next major version")]
     [Traits(ToolTraits.PublicPlan | ToolTraits.Foreground)]
+    [Headline(
+        "{?isReady}{node} is ready for Proxmox VE {targetVersion}[, with {warnings#warning}].",
+        "{node} is not ready for Proxmox VE {targetVersion}[: {failures#check} failed]."
+    )]
+    [ShowTable("failures", "Failure: message | cause | nextStep")]
+    [ShowTable("warnings", "Warning: message | cause | nextStep")]
+    [ShowFacts("Upgrade guide: guide")]
     public async Task<UpgradeReadiness> CheckUpgradeReadinessAsync(
         [Target(Kind.Node, Effect = Effect.Reads)] NodeName node,
         ClusterKey? cluster = null,

@@ -1,7 +1,4 @@
 using System.Collections.Frozen;
-using System.Reflection;
-using System.Text.Json;
-using System.Text.Json.Serialization.Metadata;
 
 namespace Jarvis.Server.Platform.Tools;
 
@@ -19,7 +16,7 @@ internal static class ResultUnits
         resultType is null ? FrozenDictionary<string, UnitKind>.Empty : Read(resultType);
 
     /// <summary>Lists the numbers of a result type, including those of its nested types and lists.</summary>
-    public static IEnumerable<NumberField> ListNumbers(Type resultType) => ListNumbers(GetItemType(resultType), []);
+    public static IEnumerable<NumberField> ListNumbers(Type resultType) => ListNumbers(new("", resultType), []);
 
     private static FrozenDictionary<string, UnitKind> Read(Type resultType) =>
         ListNumbers(resultType)
@@ -27,42 +24,29 @@ internal static class ResultUnits
             .DistinctBy(field => field.Name)
             .ToFrozenDictionary(field => field.Name, field => field.Unit!.Value, StringComparer.Ordinal);
 
-    private static List<NumberField> ListNumbers(JsonTypeInfo type, HashSet<Type> visited)
+    private static List<NumberField> ListNumbers(ResultMember parent, HashSet<Type> visited)
     {
         List<NumberField> numbers = [];
-        if (!visited.Add(type.Type))
+        if (parent.ItemType is not { } type || !visited.Add(type))
         {
             return numbers;
         }
 
-        foreach (var property in type.Properties.Where(property => property.Get is not null))
+        foreach (var member in parent.Members)
         {
-            var itemType = GetItemType(property.PropertyType);
-            if (IsNumber(itemType.Type))
+            if (IsNumber(member.ItemType!))
             {
-                var unit = FindUnit(property.AttributeProvider)
-                    ?? FindUnit(property.AssociatedParameter?.AttributeProvider);
-                numbers.Add(new(property.Name, type.Type, unit));
+                numbers.Add(new(member.Name, type, member.Unit));
             }
             else
             {
-                numbers.AddRange(ListNumbers(itemType, visited));
+                numbers.AddRange(ListNumbers(member, visited));
             }
         }
 
         return numbers;
     }
 
-    /// <summary>Unwraps nullable values, lists and dictionaries.</summary>
-    private static JsonTypeInfo GetItemType(Type type)
-    {
-        var info = JsonSerializerOptions.Web.GetTypeInfo(Nullable.GetUnderlyingType(type) ?? type);
-        return info.ElementType is { } elementType ? GetItemType(elementType) : info;
-    }
-
     private static bool IsNumber(Type type) =>
         !type.IsEnum && Type.GetTypeCode(type) is >= TypeCode.SByte and <= TypeCode.Decimal;
-
-    private static UnitKind? FindUnit(ICustomAttributeProvider? member) =>
-        member?.GetCustomAttributes(typeof(UnitAttribute), false).Cast<UnitAttribute>().FirstOrDefault()?.Kind;
 }

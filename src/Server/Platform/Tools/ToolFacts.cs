@@ -23,6 +23,11 @@ internal sealed record ToolFacts
 
     public IReadOnlyList<string> Phrases { get; private init; } = [];
 
+    public HeadlineAttribute? Headline { get; private init; }
+
+    /// <summary>The parts of a read's answer, below its headline.</summary>
+    public IReadOnlyList<ResultSectionAttribute> Sections { get; private init; } = [];
+
     public IReadOnlyList<NeedsPrivilegesAttribute> Privileges { get; private init; } = [];
 
     public IReadOnlyList<string> CausedEvents { get; private init; } = [];
@@ -56,6 +61,8 @@ internal sealed record ToolFacts
         {
             Title = method.GetCustomAttribute<TitleAttribute>()?.Text,
             Phrases = method.GetCustomAttribute<PhraseAttribute>()?.Templates ?? [],
+            Headline = method.GetCustomAttribute<HeadlineAttribute>(),
+            Sections = [.. method.GetCustomAttributes<ResultSectionAttribute>()],
             Privileges = [.. method.GetCustomAttributes<NeedsPrivilegesAttribute>()],
             CausedEvents = method.GetCustomAttribute<CausesEventsAttribute>()?.Types ?? [],
             SingleSuccessReason = method.GetCustomAttribute<SucceedsOnceAttribute>()?.Reason,

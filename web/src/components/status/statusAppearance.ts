@@ -29,8 +29,16 @@ const APPEARANCES: Readonly<Record<string, StatusAppearance>> = {
   degraded: { shape: 'triangle', tone: 'warn' },
   unhealthy: { shape: 'cross', tone: 'bad' },
   failed: { shape: 'cross', tone: 'bad' },
+  passing: { shape: 'disc', tone: 'good' },
+  failing: { shape: 'cross', tone: 'bad' },
+  overdue: { shape: 'triangle', tone: 'warn' },
+  damaged: { shape: 'cross', tone: 'bad' },
+  faulted: { shape: 'cross', tone: 'bad' },
 }
 
 const UNKNOWN_STATUS: StatusAppearance = { shape: 'question', tone: 'warn' }
+
+export const hasStatusAppearance = (status: string): boolean =>
+  status === 'unknown' || Object.hasOwn(APPEARANCES, status)
 
 export const statusAppearance = (status: string): StatusAppearance => APPEARANCES[status] ?? UNKNOWN_STATUS

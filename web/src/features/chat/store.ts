@@ -1,5 +1,5 @@
 import type { RunEvent, TurnEvent } from '../../contract/hubs.gen.ts'
-import type { ChatChoice, ChatLine, ChatProposal, ChatToolLine } from '../../contract/rest.gen.ts'
+import type { ChatChoice, ChatLine, ChatProposal, ChatToolLine, ResultView } from '../../contract/rest.gen.ts'
 import type { ErrorDescription } from '../../lib/api/errors.ts'
 import { createStore } from '../../lib/createStore.ts'
 import { formatPercent } from '../../lib/format.ts'
@@ -20,6 +20,7 @@ export interface StreamingReply {
   readonly progress: Readonly<Record<string, string>>
   readonly proposals: readonly ChatProposal[]
   readonly choices: readonly ChatChoice[]
+  readonly results: readonly ResultView[]
   readonly unproven: string | null
   readonly finished: boolean
 }
@@ -91,6 +92,7 @@ export const createStreamingReply = (runId: string, session: string): StreamingR
   progress: {},
   proposals: [],
   choices: [],
+  results: [],
   unproven: null,
   finished: false,
 })
@@ -180,6 +182,7 @@ const reducers: EventReducers = {
     proposals: [...reply.proposals, { tool, args, dialogTitle }],
   }),
   suggested: (reply, { choices }) => ({ ...reply, choices }),
+  presented: (reply, { results }) => ({ ...reply, results }),
   unproven: (reply, { sentence }) => ({ ...reply, unproven: sentence }),
   usage: (reply) => reply,
   timing: (reply) => reply,

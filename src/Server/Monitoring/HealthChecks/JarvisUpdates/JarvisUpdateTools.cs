@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using Jarvis.Safety;
 using Jarvis.Server.Platform.Hosting;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Monitoring.HealthChecks.JarvisUpdates;
 
@@ -19,6 +20,12 @@ internal sealed class JarvisUpdateTools(AptPackageReader apt, TimeProvider time)
         "is a new version of Jarvis available",
         "is Jarvis up to date",
         "am I running the latest release of Jarvis"
+    )]
+    [Headline(
+        "This is Jarvis {version}, and {update} is available. The manual has the steps under Upgrading.",
+        "This is Jarvis {version}. It is unknown whether there is a newer one: {unknownBecause}",
+        "This is Jarvis {version}, the newest version in apt's lists.",
+        IsWholeAnswer = true
     )]
     public async Task<JarvisUpdateStatus> GetJarvisUpdateAsync(CancellationToken cancellationToken = default)
     {

@@ -3,6 +3,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Notifications.Routing;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Monitoring.HealthChecks.Reports;
 
@@ -25,6 +26,20 @@ internal sealed class WeeklyReportTools(WeeklyReportBuilder builder, TargetResol
         "backup success rate of the week",
         "what was the uptime last week"
     )]
+    [Headline(
+        "Weekly report of {cluster}: {newProblems#new problem??no new problems}.",
+        Each = "clusters", Empty = "No cluster is connected yet. Add one under Settings."
+    )]
+    [ShowWarning("notChecked", "Not checked: {source}. {reason}")]
+    [ShowFacts(
+        "Now: health:raw | Backups: backups.summary | Without a good backup: backups.unprotected | Fixes: {fixCount#}",
+        "Unreachable for: {?unreachableSeconds}{unreachableSeconds}"
+    )]
+    [ShowTable("problems", "Problem: title | Started: since | Ended: endedAt??still open", LinksToProblem = true)]
+    [ShowTable("storages", "storage | usage | Change: changeBytes | Full in: daysUntilFull")]
+    [ShowList("topRecommendations", "{summary}", Title = "Recommendations")]
+    [ShowTable("nodes", "Node: name:node | availability??unknown", IsDetail = true)]
+    [ShowTable("services", "Service: name | availability??unknown", IsDetail = true)]
     public async Task<WeeklyReport> GetWeeklyReportAsync(
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default

@@ -7,14 +7,13 @@ import { formatToolArguments, formatToolName } from '../../actions/formatTool.ts
 import { ReadAloudButton } from '../../voice/VoiceControls.tsx'
 import { Choices } from './Choices.tsx'
 import { ToolCard } from './ToolCard.tsx'
+import { splitAnswer } from './transcript.ts'
 import './message.css'
 
 const Markdown = lazy(() => import('./Markdown.tsx'))
+const ReadResult = lazy(() => import('./ReadResult.tsx'))
 
 const BUILT_IN_PROVIDER = 'built-in'
-
-/** Starts the last paragraph of a built-in answer, if that only says what was checked. */
-const DETAILS_MARKER = '\n\nDetails: '
 
 const truncationNotices: Readonly<Record<ChatTruncationReason, string>> = {
   length: 'The answer was cut off at the model’s output limit.',
@@ -60,10 +59,8 @@ export function Message(props: Props) {
 }
 
 function Answer({ line, progress = {}, streaming = false, onReply, onOpenOffer, onRegenerate }: Props) {
-  const { tools, provider, details } = line
-  const [text = '', ...folded] = provider === BUILT_IN_PROVIDER ? line.text.split(DETAILS_MARKER) : [line.text]
+  const { text, tools, provider, details } = line
   const confirmable = details?.proposals.filter(({ dialogTitle }) => !dialogTitle) ?? []
-  const plainText = <p className="chat-plain">{text}</p>
   return (
     <div className="chat-message" data-role="assistant">
       {tools.length > 0 && (
@@ -74,17 +71,7 @@ function Answer({ line, progress = {}, streaming = false, onReply, onOpenOffer, 
         </ul>
       )}
       <div className="chat-text">
-        <ErrorBoundary name="The answer" fallback={plainText}>
-          <Suspense fallback={plainText}>
-            <Markdown text={text} />
-          </Suspense>
-        </ErrorBoundary>
-        {folded.length > 0 && (
-          <details className="dim">
-            <summary>Details</summary>
-            <p>{folded.join(' ')}</p>
-          </details>
-        )}
+        <AnswerText text={text} results={details?.results} />
         {streaming && <p className="dim">{text === '' ? 'Working…' : '…'}</p>}
       </div>
       {details?.cut && <Warning>{truncationNotices[details.cut]}</Warning>}
@@ -105,6 +92,29 @@ function Answer({ line, progress = {}, streaming = false, onReply, onOpenOffer, 
         )}
       </div>
     </div>
+  )
+}
+
+interface AnswerTextProps {
+  readonly text: string
+  readonly results: ChatDetails['results']
+}
+
+function AnswerText({ text, results }: AnswerTextProps) {
+  const plainText = <p className="chat-plain">{text}</p>
+  return (
+    <ErrorBoundary name="The answer" fallback={plainText}>
+      <Suspense fallback={plainText}>
+        {splitAnswer(text, results ?? []).map((part, index) =>
+          typeof part === 'string' ? (
+            // biome-ignore lint/suspicious/noArrayIndexKey: the text of a part grows while it streams
+            <Markdown key={index} text={part} />
+          ) : (
+            <ReadResult key={part.text} result={part} />
+          ),
+        )}
+      </Suspense>
+    </ErrorBoundary>
   )
 }
 

@@ -1,4 +1,4 @@
-import type { ChatLine, ChatToolLine } from '../../../contract/rest.gen.ts'
+import type { ChatLine, ChatToolLine, ResultView } from '../../../contract/rest.gen.ts'
 import type { StreamingReply } from '../store.ts'
 
 const isOpen = ({ status }: ChatToolLine) => status === 'running' || status === 'awaitingApproval'
@@ -48,6 +48,20 @@ export function getLastUserMessage(lines: readonly ChatLine[]): LastUserMessage 
   return { last, replaceable: hasActions(lines.slice(index + 1)) ? null : last }
 }
 
+/** Splits an answer into its Markdown, and the results that replace their own text in it. */
+export function splitAnswer(text: string, results: readonly ResultView[]): readonly (string | ResultView)[] {
+  const parts: (string | ResultView)[] = []
+  let rest = text
+  for (const result of results) {
+    const start = rest.indexOf(result.text)
+    if (start >= 0) {
+      parts.push(rest.slice(0, start).trim(), result)
+      rest = rest.slice(start + result.text.length).trim()
+    }
+  }
+  return [...parts, rest].filter((part) => part !== '')
+}
+
 /** Converts an answer in progress to the shape of a stored line. */
 export const toChatLine = ({
   text,
@@ -59,6 +73,7 @@ export const toChatLine = ({
   unproven,
   proposals,
   choices,
+  results,
 }: StreamingReply): ChatLine => ({
   number: 0,
   role: 'assistant',
@@ -74,6 +89,7 @@ export const toChatLine = ({
     unproven,
     proposals,
     choices,
+    results,
     error: null,
     stopped: false,
     cut: null,

@@ -1,0 +1,58 @@
+using Jarvis.Server.Assistant.Intents;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.LanguageModels.ToolResults;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Assistant.Answers;
+
+/// <summary>Finds the rows of an answer that the next message can refer to, as in "stop the second one".</summary>
+internal static class AnswerRowFinder
+{
+    /// <summary>Returns none if a position is in doubt, because the tables mix kinds or repeat a name.</summary>
+    public static IReadOnlyList<AnswerRow> FindResources(IEnumerable<ResultView> views, IReadOnlyList<ClusterView> clusters)
+    {
+        var firstCells = (
+            from view in views
+            from section in view.Sections
+            where section is { Kind: ResultSectionKind.Table, IsDetail: false }
+            from row in section.Rows
+            select row.Cells[0]
+        ).ToList();
+        var rows = firstCells.Select(cell => Find(cell.Resource, clusters)).OfType<AnswerRow>().ToList();
+        var isClear = rows.DistinctBy(row => row.Name).Count() == firstCells.Count && rows.DistinctBy(row => row.Kind).Count() == 1;
+        return isClear ? rows : [];
+    }
+
+    public static IReadOnlyList<AnswerRow> FindSnapshots(ResultNode result, ResultTemplates templates)
+    {
+        if (templates.Fill("{@guest}", result)?.Resource is not { } guest)
+        {
+            return [];
+        }
+
+        var vmid = ResourceRef.Parse(guest.Target).Id;
+        return
+        [
+            .. from row in result.Json.ReadRows().Take(ResultSectionBuilder.MaxRows)
+            let name = row.ReadString("name") ?? ""
+            select new AnswerRow("snapshot", name, guest.Cluster, $"the snapshot {name} of {vmid}", row.ReadTimestamp("at")),
+        ];
+    }
+
+    private static AnswerRow? Find(ResultResource? resource, IReadOnlyList<ClusterView> clusters)
+    {
+        if (resource is null)
+        {
+            return null;
+        }
+
+        var target = ResourceRef.Parse(resource.Target);
+        var guests = clusters.Where(cluster => cluster.Key == resource.Cluster).SelectMany(cluster => cluster.Guests);
+        return target switch
+        {
+            { NodeName: { } node } => new("node", node, resource.Cluster, node),
+            { StorageParts: { Name: var storage } } => new("storage", storage, resource.Cluster, $"storage {storage}"),
+            _ => new("guest", guests.First(guest => guest.Vmid == target.Vmid).Name, resource.Cluster, target.Id!),
+        };
+    }
+}

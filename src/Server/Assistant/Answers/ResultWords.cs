@@ -1,0 +1,49 @@
+using System.Collections.Frozen;
+using System.Text.RegularExpressions;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Assistant.Answers;
+
+/// <summary>Turns the identifiers in a tool result into words.</summary>
+internal static partial class ResultWords
+{
+    private static readonly FrozenDictionary<string, string> Terms = new Dictionary<string, string>
+    {
+        ["at"] = "time",
+        ["bytes"] = "size",
+        ["gc"] = "garbage collection",
+        ["lxc"] = "container",
+        ["net in"] = "incoming traffic",
+        ["net out"] = "outgoing traffic",
+        ["qemu"] = "VM",
+        ["vmid"] = "guest",
+    }.ToFrozenDictionary(StringComparer.Ordinal);
+
+    [GeneratedRegex(@"\A[A-Za-z][A-Za-z_]*\z")]
+    private static partial Regex Identifier { get; }
+
+    [GeneratedRegex("(?<=[a-z0-9])(?=[A-Z])|_")]
+    private static partial Regex WordBoundary { get; }
+
+    [GeneratedRegex("(?<=.)(?:BytesPerSecond|Bytes|Seconds|Percent|Fraction|Usd|Micros|Celsius|At)$")]
+    private static partial Regex UnitSuffix { get; }
+
+    [GeneratedRegex(@"\b(?:cpu|dns|ha|http|id|ip|iso|mac|mtu|ok|osd|pbs|tcp|ups|url|vlan|vm|zfs)\b")]
+    private static partial Regex Acronym { get; }
+
+    /// <summary>Returns "Last backup" for <c>lastBackupAt</c>.</summary>
+    public static string GetLabel(string name) => DisplayFormat.Capitalize(Split(UnitSuffix.Replace(name, "")));
+
+    /// <summary>Returns "on battery" for <c>onBattery</c>. Text that is no identifier is unchanged.</summary>
+    public static string FromIdentifier(string text) => Identifier.IsMatch(text) ? Split(text) : text;
+
+    /// <summary>Returns a label as it is written within a sentence.</summary>
+    public static string Uncapitalize(string label) =>
+        label.Length > 1 && char.IsLower(label[1]) ? char.ToLowerInvariant(label[0]) + label[1..] : label;
+
+    private static string Split(string identifier)
+    {
+        var words = WordBoundary.Replace(identifier, " ").ToLowerInvariant();
+        return Terms.GetValueOrDefault(words) ?? Acronym.Replace(words, match => match.Value.ToUpperInvariant());
+    }
+}
