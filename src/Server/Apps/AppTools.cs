@@ -108,7 +108,10 @@ internal sealed class AppTools(
         "App: name | vmid | state | Health: {?health!=none,unknown}{health} | version",
         "Update: {?update=available}available | Notes: detail | startError | Address: url"
     )]
-    [ShowText("[An update is available for {items(update=available)#app}. ][Last read {ageSeconds} ago.]")]
+    [ShowText(
+        "[An update is available for {items(update=available)#app}. ][The update status of"
+            + " {items(update=unknown)#app} is unknown. ][Last read {ageSeconds} ago.]"
+    )]
     public async Task<AppReport> GetAppsAsync(
         [Description("name or ID"), Length(1, 300)] string? app = null,
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,

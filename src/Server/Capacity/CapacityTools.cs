@@ -118,8 +118,8 @@ internal sealed class CapacityTools(
     [OfferedTo(Audiences.SmallChat)]
     [Headline(
         "{storages(min daysUntilFull).id:storage} will be full in {storages(min daysUntilFull).daysUntilFull}.",
-        "{?storages(trend=growing)}No storage is forecast to become full.",
-        "{?storages(trend=stable)}No storage with a known trend is growing.",
+        "{?storages(trend!=unknown)}None of these storages is forecast to become full[, but"
+            + " {storages(trend=unknown)#has/have} too little history].",
         "There is not enough history for a forecast."
     )]
     [ShowText(

@@ -254,7 +254,8 @@ internal sealed class HomeTools(
         "{?state=unavailable,unknown}{name} is in an unknown state.",
         "{name}: {state:raw} {attributes.unit_of_measurement}.",
         "{name} is {state}.",
-        Each = "items", IsWholeAnswer = true
+        Each = "items",
+        IsWholeAnswer = true
     )]
     public async Task<Rows<EntityDetail>> GetEntityStateAsync(
         [Description("entity ID or name"), MaxLength(255)] string? entity = null,

@@ -37,26 +37,31 @@ public sealed class AppChatTests
         await rig.AddAppFaultAsync("app-exit", 102, "immich_postgres");
         await rig.RefreshAppsAsync(102);
 
-        await AssertAnswerAsync("is immich running?", "get_apps", "1 of 2 running", "immich_postgres has failed");
+        await AssertAnswerAsync(
+            "is immich running?",
+            "get_apps",
+            "1 running",
+            "- immich_postgres: guest db (102), failed"
+        );
         await AssertAnswerAsync("why is immich down?", "diagnose get_apps", "exit code 1", "connection refused");
         await AssertAnswerAsync("show the logs of immich", "get_app_logs", "immich_postgres in db (102)", "FATAL");
-        await AssertAnswerAsync("which apps have updates?", "get_apps", "No app has a known update", "is unknown");
-        await AssertAnswerAsync("which apps are unhealthy?", "get_apps", "immich_postgres in db (102) has failed");
-        await AssertAnswerAsync("what version is immich?", "get_apps", "immich in db (102)", "Its version is v2.");
-        await AssertAnswerAsync("where does gitea run?", "get_apps", "gitea in ci (104) is running");
+        await AssertAnswerAsync("which apps have updates?", "get_apps", "The update status of ", " is unknown");
+        await AssertAnswerAsync("which apps are unhealthy?", "get_apps", "- immich_postgres: guest db (102), failed");
+        await AssertAnswerAsync("what version is immich?", "get_apps", "guest db (102)", "version v2");
+        await AssertAnswerAsync("where does gitea run?", "get_apps", "- gitea: guest ci (104), running");
         await AssertAnswerAsync(
             "what is running in db?",
             "get_apps",
-            "db (102) has 5 apps",
-            "immich_server is running"
+            "5 apps in db (102)",
+            "- immich_server: guest db (102), running"
         );
-        await AssertAnswerAsync("start gitea", "get_apps", "gitea in ci (104) is running");
+        await AssertAnswerAsync("start gitea", "get_apps", "- gitea: guest ci (104), running");
         await AssertAnswerAsync("stop gitea", "", "I can restart an app, but not stop it");
         await AssertAnswerAsync("update immich", "", "immich is an app in db (102). Nothing has changed yet");
         await AssertAnswerAsync("restart nginx", "", "web (100) and ci (104)", "“restart nginx in web”");
         await AssertAnswerAsync("restart nginx in ci", "restart_app", "Restarted the app nginx in ci (104)");
-        await AssertAnswerAsync("is web running?", "get_guest_status", "web is running on pve1");
-        await AssertAnswerAsync("is the app web running?", "get_apps", "web in db (102) is running");
+        await AssertAnswerAsync("is web running?", "get_guest_status", "web (100) is running on pve1");
+        await AssertAnswerAsync("is the app web running?", "get_apps", "- web: guest db (102), running");
         foreach (
             var message in (string[])
                 ["restart everything", "restart pveproxy", "don't restart immich", "restart immich tomorrow"]

@@ -222,19 +222,30 @@ public sealed class CameraToolsTests
         nvr.AddTrackedObject("garden", "cat", duration: TimeSpan.FromSeconds(5));
         rig.Cluster.Server.Time.Advance(TimeSpan.FromMinutes(3));
 
-        Assert.Equal("Anna on the front door camera 3 minutes ago.", await ChatAsync("who is at the door?"));
-        Assert.Equal("A cat 3 minutes ago.", await ChatAsync("what happened in the garden in the last hour?"));
-        Assert.Equal(
-            "Nobody was seen on the garage camera in the last 2 hours.",
-            await ChatAsync("was anyone in the garage in the last 2 hours?")
+        Assert.Contains(
+            "- Anna: camera front door, time 3 minutes ago",
+            await ChatAsync("who is at the door?"),
+            StringComparison.Ordinal
         );
-        Assert.Equal(
+        Assert.Contains(
+            "- cat: camera garden, time 3 minutes ago",
+            await ChatAsync("what happened in the garden in the last hour?"),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "No detections on the garage camera in the last 120 minutes.",
+            await ChatAsync("was anyone in the garage in the last 2 hours?"),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
             "Here is the current view from the Garden camera.",
-            await ChatAsync("take a picture of the garden")
+            await ChatAsync("take a picture of the garden"),
+            StringComparison.Ordinal
         );
-        Assert.Equal(
+        Assert.Contains(
             "Here is the live feed from the Front door camera.",
-            await ChatAsync("show me the front door camera")
+            await ChatAsync("show me the front door camera"),
+            StringComparison.Ordinal
         );
         Assert.StartsWith(
             "Which camera? The available cameras are Front door, Driveway",

@@ -342,7 +342,7 @@ public sealed class HomeToolsTests(SharedServers shared) : IClassFixture<SharedS
         Assert.Contains("Set the thermostat to 21", warm.GetProperty("text").GetString(), StringComparison.Ordinal);
         Assert.Equal("21", rig.HomeAssistant.GetAttribute("climate.hallway", "temperature"));
         Assert.Contains(
-            "Front door is locked",
+            "- Front door: locked",
             (await ChatTests.AskAsync(rig.Tools, "is the front door locked?")).GetProperty("text").GetString(),
             StringComparison.Ordinal
         );
@@ -372,7 +372,7 @@ public sealed class HomeToolsTests(SharedServers shared) : IClassFixture<SharedS
 
         await WaitForPresenceAsync("Anna", "justArrived");
         Assert.Contains(
-            "Anna (just arrived) is at home.",
+            "- Anna: just arrived",
             (await ChatTests.AskAsync(rig.Tools, "who is home?")).GetProperty("text").GetString(),
             StringComparison.Ordinal
         );

@@ -18,7 +18,7 @@ public sealed class TelegramChatTests
         await using var rig = await StartAsync();
         await rig.AddOlgaAsync();
 
-        await rig.AskAsync(Olga, "is ci running?", "Yes, ci is running");
+        await rig.AskAsync(Olga, "is ci running?", "ci (104) is running");
         var chart = await rig.AskAsync(
             Olga,
             "how has the cpu of web been in the last hour",
@@ -97,7 +97,7 @@ public sealed class TelegramChatTests
     public async Task A_conversation_that_continues_in_the_dashboard_is_no_longer_sent_to_telegram()
     {
         await using var rig = await StartAsync();
-        await rig.AskAsync(Admin, "is ci running?", "Yes, ci is running");
+        await rig.AskAsync(Admin, "is ci running?", "ci (104) is running");
         var conversations = rig.Server.Services.GetRequiredService<ConversationStore>();
         var sessionId = Assert.Single(await conversations.ListAsync("admin", null, Cancellation)).Id;
 
@@ -105,7 +105,7 @@ public sealed class TelegramChatTests
             rig.Lab.SendAsync(HttpMethod.Post, "/api/chat", new { message = "is cache running?", sessionId })
         );
         await rig.Lab.AdvanceAsync(TimeSpan.FromSeconds(10));
-        await rig.AskAsync(Admin, "is web running?", "Yes, web is running");
+        await rig.AskAsync(Admin, "is web running?", "web (100) is running");
 
         Assert.DoesNotContain(rig.Api.Messages, message => message.Text.Contains("cache", StringComparison.Ordinal));
         Assert.Equal(2, (await conversations.ListAsync("admin", null, Cancellation)).Count);
@@ -137,9 +137,9 @@ public sealed class TelegramChatTests
         Assert.Empty(rig.Kernel.Approvals.List());
 
         await rig.AskAsync(Olga, "/stop", "No answer is in progress.");
-        await rig.AskAsync(Olga, "is web running?", "Yes, web is running");
+        await rig.AskAsync(Olga, "is web running?", "web (100) is running");
         await rig.AskAsync(Olga, "/new", "starts a new conversation.");
-        await rig.AskAsync(Olga, "is web running?", "Yes, web is running");
+        await rig.AskAsync(Olga, "is web running?", "web (100) is running");
         var conversations = rig.Server.Services.GetRequiredService<ConversationStore>();
         Assert.Equal(2, (await conversations.ListAsync("olga", null, Cancellation)).Count);
     }

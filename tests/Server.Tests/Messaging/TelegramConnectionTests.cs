@@ -69,7 +69,7 @@ public sealed class TelegramConnectionTests
             var (seconds, question, answer) in new[]
             {
                 (10, "/help", "This chat is linked"),
-                (60, "is ci running?", "Yes, ci is running"),
+                (60, "is ci running?", "ci (104) is running"),
             }
         )
         {
@@ -102,7 +102,7 @@ public sealed class TelegramConnectionTests
             "the refusal"
         );
 
-        await rig.AskAsync(Olga, "is ci running?", "Yes, ci is running");
+        await rig.AskAsync(Olga, "is ci running?", "ci (104) is running");
     }
 
     [Fact]

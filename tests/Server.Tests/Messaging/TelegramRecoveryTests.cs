@@ -42,7 +42,7 @@ public sealed class TelegramRecoveryTests
         rig.Api.Send(Admin, "how has the cpu of web been in the last hour");
         await rig.Lab.WaitUntilAsync(() => rig.Api.GetCallTimes("sendPhoto").Count > 0, "the chart");
         var answer = rig.Api.Messages[^1].Text;
-        await rig.AskAsync(Admin, "is ci running?", "Yes, ci is running");
+        await rig.AskAsync(Admin, "is ci running?", "ci (104) is running");
 
         Assert.Single(rig.Api.GetCallTimes("sendPhoto"));
         Assert.Single(rig.Api.Messages, message => message.Text == answer);

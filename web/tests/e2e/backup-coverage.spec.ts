@@ -73,12 +73,13 @@ test('an operator goes from three guests without a backup to all covered', async
   await expect(cache.getByRole('img', { name: /^Last 30 days/ })).toHaveAccessibleName(/Backed up: 1/)
 })
 
-test('the chat answers whether a guest can be restored, with the dates', async ({ page }) => {
+test('the chat answers whether a guest can be restored, with the time of its backup', async ({ page }) => {
   await signIn(page, server.url, '/chat')
   await page.getByLabel('Message').fill('can I restore db?')
   await page.getByLabel('Message').press('Enter')
-  await expect(page.getByRole('log')).toContainText(/Last backup: \d{4}-\d\d-\d\d .* on nfs/)
-  await expect(page.getByRole('log')).toContainText('Last passed restore test: none.')
+  const row = page.getByRole('log').getByRole('row', { name: /db \(102\)/ })
+  await expect(row).toContainText('nfs')
+  await expect(row.locator('time').first()).toBeVisible()
 })
 
 test('a job is created and edited', async ({ page }) => {

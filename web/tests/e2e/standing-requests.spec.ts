@@ -39,7 +39,7 @@ for (const [size, viewport] of [
     const pageErrors = collectPageErrors(page)
     await page.setViewportSize(viewport)
     await signIn(page, server.url, '/chat')
-    await say(page, 'how is cache?', 'cache is running')
+    await say(page, 'how is cache?', 'cache (103) is running')
     await say(page, 'tell me if its memory goes over 90 % before Monday', '00:00. The report will appear')
     await say(page, 'every Sunday, tell me what needs attention', 'every Sunday at 09:00')
     await say(page, 'remind me in 2 hours to swap the tape', 'Set a reminder')

@@ -47,7 +47,8 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
         {
             _ when answer.Headline is { } headline => $"{headline}.{answer.VerificationNote}",
             ToolStatus.Completed when answer.IsUnconfirmed => $"Tried to {description}.{answer.VerificationNote}",
-            ToolStatus.Completed when answer.Tool is "remember" or "forget" => DescribeMemoryChange(answer, call) + answer.VerificationNote,
+            ToolStatus.Completed when answer.Tool is "remember" or "forget" => DescribeMemoryChange(answer, call)
+                + answer.VerificationNote,
             ToolStatus.Completed =>
                 $"{DisplayFormat.Capitalize(ActionPhrases.ToPast(description))}.{DescribeDetails(answer, call)}{answer.VerificationNote}",
             ToolStatus.AwaitingApproval => DescribeApproval(answer.Approval!),

@@ -9,7 +9,10 @@ namespace Jarvis.Server.Assistant.Answers;
 internal static class AnswerRowFinder
 {
     /// <summary>Returns none if a position is in doubt, because the tables mix kinds or repeat a name.</summary>
-    public static IReadOnlyList<AnswerRow> FindResources(IEnumerable<ResultView> views, IReadOnlyList<ClusterView> clusters)
+    public static IReadOnlyList<AnswerRow> FindResources(
+        IEnumerable<ResultView> views,
+        IReadOnlyList<ClusterView> clusters
+    )
     {
         var firstCells = (
             from view in views
@@ -19,7 +22,9 @@ internal static class AnswerRowFinder
             select row.Cells[0]
         ).ToList();
         var rows = firstCells.Select(cell => Find(cell.Resource, clusters)).OfType<AnswerRow>().ToList();
-        var isClear = rows.DistinctBy(row => row.Name).Count() == firstCells.Count && rows.DistinctBy(row => row.Kind).Count() == 1;
+        var isClear =
+            rows.DistinctBy(row => row.Name).Count() == firstCells.Count
+            && rows.DistinctBy(row => row.Kind).Count() == 1;
         return isClear ? rows : [];
     }
 
@@ -35,7 +40,13 @@ internal static class AnswerRowFinder
         [
             .. from row in result.Json.ReadRows().Take(ResultSectionBuilder.MaxRows)
             let name = row.ReadString("name") ?? ""
-            select new AnswerRow("snapshot", name, guest.Cluster, $"the snapshot {name} of {vmid}", row.ReadTimestamp("at")),
+            select new AnswerRow(
+                "snapshot",
+                name,
+                guest.Cluster,
+                $"the snapshot {name} of {vmid}",
+                row.ReadTimestamp("at")
+            ),
         ];
     }
 

@@ -42,7 +42,8 @@ internal static class GuestTableReader
         if (type.Find(Items) is { IsList: true } items)
         {
             // A guest without items has a row if its result says something beside the list.
-            var ownField = items.Members.Select(member => member.Name).Except(GuestColumns).FirstOrDefault() ?? "result";
+            var ownField = items.Members.Select(member => member.Name).Except(GuestColumns).FirstOrDefault()
+                ?? "result";
             result[Items] = new JsonArray([
                 .. rows.Where(row => row.TryGetProperty(ownField, out _)).Select(row => Nest(row, items)),
             ]);

@@ -38,9 +38,10 @@ internal sealed class ReadPresenter(IReadOnlyList<ClusterView> clusters, DateTim
             .ToList();
         var views = results.ConvertAll(result => CreateView(result.Tool, result.Nodes));
         var others = answers.Where(answer => !HasResult(answer)).Select(DescribeOther).Distinct(StringComparer.Ordinal);
-        var rows = results is [("get_snapshots", [var snapshots])] && !GuestTableReader.IsTable(snapshots.Json)
-            ? AnswerRowFinder.FindSnapshots(snapshots, _templates)
-            : AnswerRowFinder.FindResources(views, clusters);
+        var rows =
+            results is [("get_snapshots", [var snapshots])] && !GuestTableReader.IsTable(snapshots.Json)
+                ? AnswerRowFinder.FindSnapshots(snapshots, _templates)
+                : AnswerRowFinder.FindResources(views, clusters);
         return new(string.Join("\n\n", views.Select(view => view.Text).Concat(others)), views, rows);
     }
 
@@ -85,14 +86,17 @@ internal sealed class ReadPresenter(IReadOnlyList<ClusterView> clusters, DateTim
         results
             .SelectMany(result => result.Arguments.Json.EnumerateObject(), (_, argument) => argument.Name)
             .FirstOrDefault(name =>
-                name is not "cluster" && results.DistinctBy(result => result.Arguments.Json.ReadString(name)).Count() > 1
+                name is not "cluster"
+                && results.DistinctBy(result => result.Arguments.Json.ReadString(name)).Count() > 1
             );
 
     private ResultView CreateView(string tool, List<ResultNode> roots)
     {
         var facts = ToolFacts.Get(tool);
         var declared = ResultLayout.GetSections(facts, roots[0].Member);
-        var sections = new ResultSectionBuilder(_templates, clusters, roots, null).Build(ResultLayout.UnreadSources).ToList();
+        var sections = new ResultSectionBuilder(_templates, clusters, roots, null)
+            .Build(ResultLayout.UnreadSources)
+            .ToList();
         string headline;
         if (roots.TrueForAll(root => GuestTableReader.IsTable(root.Json)))
         {
@@ -100,7 +104,12 @@ internal sealed class ReadPresenter(IReadOnlyList<ClusterView> clusters, DateTim
             var builder = new ResultSectionBuilder(_templates, clusters, guests, "guest");
             headline = DescribeGuestTables(tool, roots, guests);
             sections.AddRange(ListUnreadGuests(roots));
-            sections.AddRange(declared.Prepend(ResultLayout.UnreadSources).Where(section => !section.IsDetail).SelectMany(builder.Build));
+            sections.AddRange(
+                declared
+                    .Prepend(ResultLayout.UnreadSources)
+                    .Where(section => !section.IsDetail)
+                    .SelectMany(builder.Build)
+            );
         }
         else
         {

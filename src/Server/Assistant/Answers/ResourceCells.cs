@@ -71,10 +71,18 @@ internal sealed class ResourceCells(IReadOnlyList<ClusterView> clusters)
         {
             "node" => ForNode(node, id),
             "storage" => ForStorage(node, id),
-            "pool" => new(id),
-            _ => ForGuest(node, id, row.ReadString("name")),
+            "vm" or "guest" => ForGuest(node, id, row.ReadString("name")),
+            _ when ResourceRef.Parse(id).Vmid is not null => ForContent(row.ReadString("name"), ForTarget(node, id)),
+            _ => new(row.ReadString("name") ?? id),
         };
     }
+
+    /// <summary>Returns "immich in db (102)", for something inside a guest.</summary>
+    private static ResultCell ForContent(string? name, ResultCell guest) =>
+        guest with
+        {
+            Text = $"{name} in {guest.Text}",
+        };
 
     private static ResultCell Link(string text, ClusterView cluster, ResourceRef resource) =>
         new(text) { Resource = new(cluster.Key, resource) };

@@ -33,7 +33,9 @@ internal static partial class ResultLayout
 
     /// <summary>Returns the declared sections, or else all fields of the result.</summary>
     public static IReadOnlyList<ResultSectionAttribute> GetSections(ToolFacts facts, ResultMember result) =>
-        facts.Sections.Count > 0 || facts.Headline?.IsWholeAnswer is true ? facts.Sections : [.. CreateSections(result)];
+        facts.Sections.Count > 0 || facts.Headline?.IsWholeAnswer is true
+            ? facts.Sections
+            : [.. CreateSections(result)];
 
     /// <summary>Returns the columns for the simple fields of a type. A VMID is shown with its guest's name.</summary>
     private static string[] CreateColumns(ResultMember row)

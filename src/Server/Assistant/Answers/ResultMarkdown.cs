@@ -40,11 +40,15 @@ internal static class ResultMarkdown
             ),
             ResultSectionKind.List => WriteList(texts),
             // Without backticks, a line cannot end the code block.
-            ResultSectionKind.Log => $"```\n{string.Join('\n', texts).Replace("```", "'''", StringComparison.Ordinal)}\n```",
+            ResultSectionKind.Log =>
+                $"```\n{string.Join('\n', texts).Replace("```", "'''", StringComparison.Ordinal)}\n```",
             _ => string.Join('\n', texts),
         };
         var title = section.Title is null ? "" : $"{section.Title}:\n";
-        var rest = section.NotShown > 0 ? string.Create(CultureInfo.InvariantCulture, $"\n\n{section.NotShown:N0} more not shown.") : "";
+        var rest =
+            section.NotShown > 0
+                ? string.Create(CultureInfo.InvariantCulture, $"\n\n{section.NotShown:N0} more not shown.")
+                : "";
         return title + body + rest;
     }
 
@@ -54,7 +58,8 @@ internal static class ResultMarkdown
         label switch
         {
             "Status" or "State" or "Severity" or "Notes" => text,
-            _ when text is "yes" or "no" || text is [>= 'A' and <= 'Z', ..] => $"{ResultWords.Uncapitalize(label)}: {text}",
+            _ when text is "yes" or "no" || text is [>= 'A' and <= 'Z', ..] =>
+                $"{ResultWords.Uncapitalize(label)}: {text}",
             _ => $"{ResultWords.Uncapitalize(label)} {text}",
         };
 }

@@ -38,7 +38,9 @@ internal sealed record ResultNode(JsonElement Json, ResultMember Member, ResultN
     {
         var call = new ResultNode(JsonElement.Parse(arguments.ToJsonString()), new(""), null);
         var json =
-            result.ValueKind is JsonValueKind.Array ? JsonSerializer.SerializeToElement(new { items = result }) : result;
+            result.ValueKind is JsonValueKind.Array
+                ? JsonSerializer.SerializeToElement(new { items = result })
+                : result;
         return new(json, ResultMember.ForResult(resultType), call);
     }
 

@@ -40,7 +40,12 @@ internal static partial class ResultPath
             var children =
                 from parent in selection.Nodes
                 from child in parent.GetChildren(step.Name)
-                select step.TotalName is null ? child : child with { Total = parent.Json.ReadNumber(step.TotalName) ?? 0 };
+                select step.TotalName is null
+                    ? child
+                    : child with
+                    {
+                        Total = parent.Json.ReadNumber(step.TotalName) ?? 0,
+                    };
             selection = new(
                 [.. children],
                 selection.Nodes.Sum(parent => parent.CountOmitted(step.Name)),

@@ -41,14 +41,23 @@ internal sealed class ResultSectionBuilder(
         IEnumerable<ResultSection> sections = declared.Kind switch
         {
             ResultSectionKind.Table or ResultSectionKind.Facts => [BuildTable(declared)],
-            ResultSectionKind.Log or ResultSectionKind.Markdown => results.Select(result => BuildBlock(declared, result)),
+            ResultSectionKind.Log or ResultSectionKind.Markdown => results.Select(result =>
+                BuildBlock(declared, result)
+            ),
             _ => [BuildLines(declared)],
         };
         return sections.Where(section => section.Rows.Count > 0);
     }
 
     private static ResultSection Create(ResultSectionAttribute declared, IEnumerable<ResultCell> lines, int notShown) =>
-        new(declared.Kind, declared.Title, [], [.. lines.Select(line => new ResultRow([line]))], notShown, declared.IsDetail);
+        new(
+            declared.Kind,
+            declared.Title,
+            [],
+            [.. lines.Select(line => new ResultRow([line]))],
+            notShown,
+            declared.IsDetail
+        );
 
     private ResultSection BuildTable(ResultSectionAttribute declared)
     {
@@ -102,14 +111,21 @@ internal sealed class ResultSectionBuilder(
 
     private ResultCell FillCell(ResultColumn column, ResultNode node)
     {
-        var cell = column == ClusterColumn ? new ResultCell(FindClusterName(node) ?? "") : templates.Fill(column.Template, node);
+        var cell =
+            column == ClusterColumn
+                ? new ResultCell(FindClusterName(node) ?? "")
+                : templates.Fill(column.Template, node);
         return cell is null ? Empty : cell with { Text = ShortText.Truncate(cell.Text, MaxCellLength) };
     }
 
     private ResultSection BuildLines(ResultSectionAttribute declared)
     {
         var (nodes, omitted) = SelectRows(declared);
-        var lines = nodes.Select(node => FillLine(declared.Templates[0], node)).OfType<ResultCell>().Distinct().ToList();
+        var lines = nodes
+            .Select(node => FillLine(declared.Templates[0], node))
+            .OfType<ResultCell>()
+            .Distinct()
+            .ToList();
         var shown = lines.Take(declared.Kind is ResultSectionKind.Warning ? DisplayFormat.MaxListed : MaxRows).ToList();
         // If only some rows have a line, it is unknown whether the omitted ones would.
         return Create(declared, shown, lines.Count - shown.Count + (lines.Count == nodes.Count ? omitted : 0));
@@ -138,7 +154,9 @@ internal sealed class ResultSectionBuilder(
             .SelectMany(text => text.ReplaceLineEndings("\n").Split('\n'))
             .ToList();
         var shown = (texts is [{ IsItem: false }] ? lines.Take(MaxLines) : lines.TakeLast(MaxLines))
-            .Select(line => new ResultCell(PlainText.Shown(line.Replace("\t", "    ", StringComparison.Ordinal), MaxCellLength)))
+            .Select(line => new ResultCell(
+                PlainText.Shown(line.Replace("\t", "    ", StringComparison.Ordinal), MaxCellLength)
+            ))
             .ToList();
         return Create(declared, shown, lines.Count - shown.Count + selection.Omitted) with
         {
@@ -155,5 +173,6 @@ internal sealed class ResultSectionBuilder(
     private string? DescribeOwner(ResultNode node) =>
         subject is null ? FindClusterName(node) : templates.Fill($"{{@{subject}}}", node)?.Text;
 
-    private string? FindClusterName(ResultNode node) => NamesClusters ? ClusterNames.Find(clusters, node.Cluster) : null;
+    private string? FindClusterName(ResultNode node) =>
+        NamesClusters ? ClusterNames.Find(clusters, node.Cluster) : null;
 }

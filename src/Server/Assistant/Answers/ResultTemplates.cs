@@ -7,9 +7,7 @@ namespace Jarvis.Server.Assistant.Answers;
 /// <summary>Fills in the templates that a read declares. <c>docs/development/extending.md</c> lists the placeholders.</summary>
 internal sealed partial class ResultTemplates(ResultValueFormatter values)
 {
-    [GeneratedRegex(
-        @"\A(?<path>(?:[^#:?(]|\([^)]*\))+)(?:#(?<noun>[^?]*)|:(?<format>\w+))?(?:\?\?(?<fallback>.*))?\z"
-    )]
+    [GeneratedRegex(@"\A(?<path>(?:[^#:?(]|\([^)]*\))+)(?:#(?<noun>[^?]*)|:(?<format>\w+))?(?:\?\?(?<fallback>.*))?\z")]
     public static partial Regex Placeholder { get; }
 
     /// <summary>Returns null if a value is missing. A template that yields only one value keeps that value's link.</summary>

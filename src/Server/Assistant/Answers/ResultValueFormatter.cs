@@ -50,7 +50,9 @@ internal sealed partial class ResultValueFormatter(IReadOnlyList<ClusterView> cl
     /// <summary>Returns the data disks in a guest's settings, ordered by key.</summary>
     public static IReadOnlyList<GuestVolume> GetDisks(JsonElement settings)
     {
-        var entries = settings.EnumerateObject().Select(entry => KeyValuePair.Create(entry.Name, entry.Value.ToString()));
+        var entries = settings
+            .EnumerateObject()
+            .Select(entry => KeyValuePair.Create(entry.Name, entry.Value.ToString()));
         return [.. GuestVolume.From(entries).Where(volume => volume.IsDataDisk)];
     }
 
@@ -62,7 +64,9 @@ internal sealed partial class ResultValueFormatter(IReadOnlyList<ClusterView> cl
 
     /// <summary>A row that has a <c>guest</c> uses <c>name</c> for something in the guest, such as an app.</summary>
     private static string? FindGuestName(ResultNode node) =>
-        node.Member.Name is "vmid" ? node.Parent!.Json.ReadString("guest") ?? node.Parent.Json.ReadString("name") : null;
+        node.Member.Name is "vmid"
+            ? node.Parent!.Json.ReadString("guest") ?? node.Parent.Json.ReadString("name")
+            : null;
 
     /// <summary>Proxmox reports a halted VM as running or paused, with the reason in another field.</summary>
     private static string? FindHalt(ResultNode status)
@@ -75,7 +79,9 @@ internal sealed partial class ResultValueFormatter(IReadOnlyList<ClusterView> cl
     {
         var disks = GetDisks(settings.Json)
             .Select(disk =>
-                disk.IsHostPath ? $"{disk.Slot} ({disk.Source})" : $"{disk.Slot} ({Sizes.Format(disk.SizeBytes)} on {disk.Storage})"
+                disk.IsHostPath
+                    ? $"{disk.Slot} ({disk.Source})"
+                    : $"{disk.Slot} ({Sizes.Format(disk.SizeBytes)} on {disk.Storage})"
             )
             .ToList();
         return disks.Count == 0 ? null : new(DisplayFormat.List(disks));

@@ -91,9 +91,7 @@ internal sealed partial class ScheduleCommand
             return new Intent.ToolCalls([new(ListTool, [])], Topic.Memories, IsExact: true) { Target = _target };
         }
 
-        var matches = schedules
-            .Where(s => CoversTarget(s) && _filters.TrueForAll(f => f(s)))
-            .ToList();
+        var matches = schedules.Where(s => CoversTarget(s) && _filters.TrueForAll(f => f(s))).ToList();
         var changed = matches.FindAll(s => _tool is "delete_schedule" || s.Paused == (_tool is "resume_schedule"));
         if (changed.Count == 1 || (_selectsAll && changed.Count is > 0 and <= MaxSchedules))
         {
@@ -118,11 +116,7 @@ internal sealed partial class ScheduleCommand
         };
         return new Intent.DirectReply(reply) { Subject = _target };
 
-        static string List(List<ScheduleSummary> items) =>
-            string.Join(
-                "; ",
-                items.Take(MaxSchedules).Select(Describe)
-            );
+        static string List(List<ScheduleSummary> items) => string.Join("; ", items.Take(MaxSchedules).Select(Describe));
     }
 
     private static string Describe(ScheduleSummary schedule)

@@ -35,7 +35,8 @@ internal static partial class ActionPhrases
 
     /// <summary>Returns the action in the imperative, such as "start immich (111)".</summary>
     public static string Create(string tool, ActionValues values) =>
-        TryCreate(tool, values) ?? $"run “{ToolTitles.Describe(tool)}”{TextTemplate.Fill("[ for {targets}]", values.Get)}";
+        TryCreate(tool, values)
+        ?? $"run “{ToolTitles.Describe(tool)}”{TextTemplate.Fill("[ for {targets}]", values.Get)}";
 
     /// <summary>Returns null if the tool has no phrase for these values.</summary>
     public static string? TryCreate(string tool, ActionValues values) =>

@@ -198,7 +198,8 @@ internal sealed class ClusterTools(TargetResolver resolver)
     )]
     [OfferedTo(Audiences.SmallChat | Audiences.Investigation)]
     [Headline(
-        "{items#storage}[, {items(status!=available)#} not available][, {items(usedBytes/totalBytes>0.9)#}" + " nearly full].",
+        "{items#storage}[, {items(status!=available)#} not available][, {items(usedBytes/totalBytes>0.9)#}"
+            + " nearly full].",
         "No storages found."
     )]
     [ShowTable("items", "Storage: name:storage | node | status | usedBytes/totalBytes | type | unavailableOn:node")]

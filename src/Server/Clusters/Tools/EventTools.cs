@@ -166,7 +166,8 @@ internal sealed class EventTools(
     )]
     [Headline(
         "At {at:time}, the guests of {cluster} were: {guestsByStatus??unknown}.",
-        Each = "items", Empty = "Nothing is recorded for that time."
+        Each = "items",
+        Empty = "Nothing is recorded for that time."
     )]
     [ShowWarning("gaps")]
     [ShowWarning(".", "The cluster had been unreachable since {unreachableSince:time}.")]

@@ -46,8 +46,10 @@ internal sealed class HardwareTools(FanOutQuery fanOut, TimeProvider time)
     )]
     [OfferedTo(Audiences.LargeInvestigation)]
     [Headline(
-        "{?!notShown}{?!items(smartHealth!=PASSED,OK or smartWarnings or poolWarnings)}{items#disk}[ on" + " {@node}], and none fails SMART.",
-        "{items#disk}[ on {@node}][, {items(smartHealth)(smartHealth!=PASSED,OK,UNKNOWN,SMART Disabled)#}" + " failing][, {items(smartWarnings or poolWarnings)#} with warnings].",
+        "{?!notShown}{?!items(smartHealth!=PASSED,OK or smartWarnings or poolWarnings)}{items#disk}[ on"
+            + " {@node}], and none fails SMART.",
+        "{items#disk}[ on {@node}][, {items(smartHealth)(smartHealth!=PASSED,OK,UNKNOWN,SMART Disabled)#}"
+            + " failing][, {items(smartWarnings or poolWarnings)#} with warnings].",
         "No disks found."
     )]
     [ShowWarning("items(lifeLeftPercent<10)", "{device} on {node} is nearly worn out.")]

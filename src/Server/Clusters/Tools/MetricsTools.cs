@@ -52,7 +52,7 @@ internal sealed class MetricsTools(TargetResolver resolver, MetricsReader metric
     [OfferedTo(Audiences.Chat | Audiences.Investigation)]
     [Headline(
         "{?!points}There is no data on {target} ({metric}) for the last {range}.",
-        "Over the last {range}, {target} averaged {mean} ({metric})."
+        "{target}: {metric} averaged {mean} over the last {range}."
     )]
     [ShowFacts(
         "Now: latest | minimum | Maximum: {maximum}[, {maximumAt}] | 95th percentile: percentile95",

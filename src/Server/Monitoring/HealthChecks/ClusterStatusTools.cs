@@ -55,7 +55,8 @@ internal sealed class ClusterStatusTools(TargetResolver resolver, HealthSource h
         "{?health.level=checking}The first checks of {cluster} have not finished yet.",
         "{?health.level=warning,critical}{health.problemCount#problem needs/problems need} attention in {cluster}.",
         "The health of {cluster} is unknown.",
-        Each = "items", Empty = "No cluster is connected yet. Add one under Settings."
+        Each = "items",
+        Empty = "No cluster is connected yet. Add one under Settings."
     )]
     [ShowList("problems")]
     [ShowWarning(".", "{health.uncheckedCount#item} could not be checked.")]

@@ -16,18 +16,17 @@ public sealed class ChatTests(SharedServers shared) : IClassFixture<SharedServer
 
         var answer = await AskAsync(rig, "is vm 104 running?");
 
-        Assert.Contains("running", answer.GetProperty("text").GetString(), StringComparison.Ordinal);
-        Assert.StartsWith("Yes, ", answer.GetProperty("text").GetString(), StringComparison.Ordinal);
+        Assert.StartsWith("ci (104) is running on ", answer.GetProperty("text").GetString(), StringComparison.Ordinal);
         Assert.Equal("get_guest_status", GetSingleTool(answer).GetProperty("name").GetString());
         Assert.Equal("built-in", answer.GetProperty("provider").GetString());
         Assert.Equal(before, await rig.GetGuestStatesAsync());
     }
 
     [Theory]
-    [InlineData("network traffic of web today", "incoming traffic of web was ")]
-    [InlineData("when will tank be full?", "tank is not filling up.")]
-    [InlineData("which guests use more than 20 gb of memory?", "Nothing uses more than 20 GiB of memory")]
-    [InlineData("which isos do I have?", "On pve1/local: debian-13")]
+    [InlineData("network traffic of web today", "web (100): incoming traffic averaged ")]
+    [InlineData("when will tank be full?", "- tank: used ")]
+    [InlineData("which guests use more than 20 gb of memory?", ", memory used ")]
+    [InlineData("which isos do I have?", "local:iso/debian-13")]
     [InlineData("add 10 GB to the disk of web", "Grow scsi0 of web (100) on pve1 by 10 GiB")]
     [InlineData("restart nginx on web", "whole guests and nodes, not “nginx”")]
     public async Task The_answer_addresses_the_question(string question, string expected)

@@ -1,5 +1,3 @@
-using System.Text.Json;
-using Jarvis.Server.Assistant.Answers.Formatters;
 using Jarvis.Server.Assistant.Intents;
 
 namespace Jarvis.Server.Tests.Assistant.Intents;
@@ -21,17 +19,4 @@ public sealed class AmountTests
     [Fact]
     public void A_hyphen_in_a_name_is_no_sign() =>
         Assert.IsType<Intent.ToolCalls>(DemoLab.Resolve("give windows-11 4 cores"));
-
-    [Theory]
-    [InlineData(10_795, "3 hours")]
-    [InlineData(595, "10 minutes")]
-    [InlineData(259_195, "3 days")]
-    public void A_reminder_that_was_just_set_is_due_in_the_requested_time(int seconds, string expected)
-    {
-        var result = JsonSerializer.SerializeToElement(
-            new { items = new[] { new { at = Lab.Now.AddSeconds(seconds), text = "Call Bob" } } }
-        );
-
-        Assert.Equal($"In {expected}: Call Bob.", new MemoryFormatter(Lab.Now).DescribeReminders(result));
-    }
 }

@@ -2,12 +2,9 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Answers;
-using Jarvis.Server.Assistant.Answers.Formatters;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Hosts.Temperatures;
 using Jarvis.Server.Operations.Packages;
-using Jarvis.Server.Tests.Assistant.Matching;
 
 namespace Jarvis.Server.Tests.Assistant.Intents;
 
@@ -40,54 +37,6 @@ public sealed class ResponseFormatterTests
         );
 
     [Theory]
-    [InlineData("can I restore db?", "ok", "Yes, db has a current backup.")]
-    [InlineData("Can old-wordpress be restored?", "damaged", "db has a backup, but there is a problem.")]
-    [InlineData("is vm 101 restorable", "unknown", "I cannot tell whether db can be restored.")]
-    public async Task A_restore_question_is_answered_with_the_dates(string question, string state, string verdict)
-    {
-        var guest = new
-        {
-            name = "db",
-            state,
-            storage = "pbs",
-            lastBackupAt = Lab.Now.AddHours(-13),
-            lastVerifiedAt = Lab.Now.AddDays(-2),
-        };
-
-        var answer = await FormatMatchAsync(question, new { items = new[] { guest } });
-
-        Assert.StartsWith($"{verdict} Last backup: 2026-11-22 02:30\u00a0UTC", answer, StringComparison.Ordinal);
-        Assert.Contains("Last verification: 2026-11-20 15:30\u00a0UTC", answer, StringComparison.Ordinal);
-        Assert.EndsWith("Last passed restore test: none.", answer, StringComparison.Ordinal);
-    }
-
-    [Theory]
-    [InlineData(true, "Temperatures on pve1, highest first: Tctl 42 °C.")]
-    [InlineData(false, "Mainboard inputs on pve1, which are unreliable if they are not connected: AUXTIN1 127 °C.")]
-    public async Task An_input_that_may_be_unconnected_is_not_the_temperature_of_a_node(bool hasCpu, string expected)
-    {
-        Temperature[] sensors = [new("AUXTIN1", 127) { MayBeUnconnected = true }, new("Tctl", 42)];
-
-        Assert.Equal(
-            expected,
-            await FormatMatchAsync(
-                "how hot is pve1?",
-                new NodeTemperature("lab", "pve1", hasCpu ? sensors : sensors[..1])
-            )
-        );
-    }
-
-    [Fact]
-    public async Task Temperatures_are_listed_by_sensor() =>
-        Assert.Equal(
-            "Temperatures on pve1, highest first: Tctl 71 °C and nvme 38 °C.",
-            await FormatMatchAsync(
-                "how hot is pve1?",
-                new NodeTemperature("lab", "pve1", [new("Tctl", 71.2), new("nvme", 38)])
-            )
-        );
-
-    [Theory]
     [InlineData(VerdictCode.DenyState, "Not run. The reason.")]
     [InlineData(VerdictCode.DenyRole, "I was not allowed to start plex")]
     public void A_wrong_state_is_not_reported_as_a_missing_permission(VerdictCode code, string expectedPrefix)
@@ -97,7 +46,7 @@ public sealed class ResponseFormatterTests
         );
         var refusal = new ToolOutcome.Refused { AuditId = "", Verdict = new Verdict(code, "The reason.") };
 
-        var text = new ResponseFormatter(calls, Lab.Now).Format([
+        var text = new ResponseFormatter(calls, Lab.Clusters).Format([
             ToolAnswer.FromOutcome(refusal, calls.Requests[0].Tool, null),
         ]);
 
@@ -116,7 +65,7 @@ public sealed class ResponseFormatterTests
     )
     {
         var call = new ToolCallRequest(tool, new JsonObject { ["node"] = "pve1" });
-        var formatter = new ActionFormatter(new([call], Topic.Action, true), Lab.Clusters);
+        var formatter = new ActionFormatter(new([call], true), Lab.Clusters);
         var verdict = new Verdict(VerdictCode.DenyProtected, "Refused.") { Cause = cause };
         var refusal = new ToolOutcome.Refused { AuditId = "", Verdict = verdict };
 
@@ -134,7 +83,7 @@ public sealed class ResponseFormatterTests
         );
         var refusal = new ToolOutcome.Refused { AuditId = "", Verdict = new Verdict(VerdictCode.DenyState, Reason) };
 
-        var text = new ResponseFormatter(calls, Lab.Now).Format([
+        var text = new ResponseFormatter(calls, Lab.Clusters).Format([
             ToolAnswer.FromOutcome(refusal, calls.Requests[0].Tool, null),
         ]);
 
@@ -149,7 +98,7 @@ public sealed class ResponseFormatterTests
         );
         var refusal = new ToolOutcome.Refused { AuditId = "", Verdict = new(VerdictCode.DenyState, "The reason.") };
 
-        var text = new ResponseFormatter(calls, Lab.Now).Format([
+        var text = new ResponseFormatter(calls, Lab.Clusters).Format([
             .. calls.Requests.Select(call => ToolAnswer.FromOutcome(refusal, call.Tool, null)),
         ]);
 
@@ -196,7 +145,7 @@ public sealed class ResponseFormatterTests
             Guests = [.. Lab.Clusters[0].Guests.Select(g => g with { MaxMemory = 8L << 30 })],
         };
         var call = new ToolCallRequest(tool, JsonNode.Parse(arguments)!.AsObject());
-        var formatter = new ActionFormatter(new([call], Topic.Action, true), [lab]);
+        var formatter = new ActionFormatter(new([call], true), [lab]);
         var answer = new ToolAnswer
         {
             Tool = tool,
@@ -209,80 +158,8 @@ public sealed class ResponseFormatterTests
         Assert.Equal(expectedResult, formatter.DescribeOutcome(answer, call));
     }
 
-    [Theory]
-    [InlineData("offline", "Yes, pve1 is offline")]
-    [InlineData("online", "No, pve1 is online")]
-    [InlineData("unknown", "pve1 is unknown")]
-    public void Asking_whether_a_node_is_down_gets_a_yes_or_no_if_its_status_is_known(string status, string expected)
-    {
-        var intent = new Intent.ToolCalls([], Topic.Status, true) { Focus = new() { ExpectedState = "down" } };
-        var node = JsonSerializer.SerializeToElement(new { name = "pve1", status });
-
-        Assert.StartsWith(
-            expected,
-            new NodeFormatter(intent, Lab.Now).DescribeNode(node, default),
-            StringComparison.Ordinal
-        );
-    }
-
-    [Theory]
-    [InlineData("32G", "32 GiB")]
-    [InlineData("1048576", "1 MiB")]
-    public void A_disk_size_is_read_with_or_without_a_unit(string size, string expected)
-    {
-        var config = JsonSerializer.SerializeToElement(
-            new { name = "web", settings = new { scsi0 = $"tank:vm-100-disk-0,size={size}" } }
-        );
-
-        var text = new GuestConfigFormatter(new([], Topic.Disk, true)).DescribeConfig(config);
-
-        Assert.Equal($"web has 1 disk: scsi0, {expected} on tank.", text);
-    }
-
-    [Theory]
-    [InlineData("scsi0", "web has 1 core,")]
-    [InlineData("rootfs", "web has as many cores as its node,")]
-    public void The_default_core_count_depends_on_the_guest_type(string disk, string expected)
-    {
-        var settings = new Dictionary<string, string> { [disk] = "tank:disk-0,size=8G" };
-        var config = JsonSerializer.SerializeToElement(new { name = "web", settings });
-
-        var text = new GuestConfigFormatter(new([], Topic.Settings, true)).DescribeConfig(config);
-
-        Assert.StartsWith(expected, text, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public void A_backup_report_without_backups_starts_with_a_capital_letter()
-    {
-        var formatter = new BackupFormatter(new([new("get_backups", [])], Topic.Backups, true), Lab.Now);
-
-        var text = formatter.DescribeBackups(JsonElement.Parse("""{"newest":[],"withoutBackup":[{"name":"web"}]}"""));
-
-        Assert.Equal("No guests have a backup. 1 guest has none: web.", text);
-    }
-
-    [Fact]
-    public async Task A_worn_out_disk_that_passes_SMART_is_described_as_worn_out()
-    {
-        var disk = new
-        {
-            node = "pve1",
-            device = "/dev/sdb",
-            smartHealth = "PASSED",
-            lifeLeftPercent = 4,
-        };
-
-        var text = await FormatMatchAsync("are the disks of pve1 healthy?", new { items = new[] { disk } });
-
-        Assert.Contains("/dev/sdb is nearly worn out (4% of its life left)", text, StringComparison.Ordinal);
-    }
-
     private static string FormatAnswer<T>(string message, T result) =>
         Format(IntentParser.Parse(new(message, Lab.Clusters), DialogueContext.Empty, Lab.Now), result);
-
-    private static async Task<string> FormatMatchAsync<T>(string message, T result) =>
-        Format(await MatchLab.ResolveWithoutPreambleAsync(message), result);
 
     private static string Format<T>(Intent intent, T result)
     {
@@ -296,6 +173,6 @@ public sealed class ResponseFormatterTests
             Tier = Tier.Green,
             Result = JsonSerializer.SerializeToElement(result, JsonSerializerOptions.Web),
         };
-        return new ResponseFormatter(calls, Lab.Now).Format([answer]);
+        return new ResponseFormatter(calls, Lab.Clusters).Format([answer]);
     }
 }

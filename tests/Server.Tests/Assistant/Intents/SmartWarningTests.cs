@@ -50,7 +50,8 @@ public sealed class SmartWarningTests
         var answer = await rig.AskAsync("are the disks of pve1 healthy?", provider: "built-in");
 
         var text = answer.GetProperty("text").GetString();
-        Assert.Contains("/dev/sdb has a SMART warning (24 pending sectors)", text, StringComparison.Ordinal);
-        Assert.DoesNotContain("healthy", text, StringComparison.Ordinal);
+        Assert.Contains(", 1 with warnings.", text, StringComparison.Ordinal);
+        Assert.Matches("- /dev/sdb: .*24 pending sectors", text);
+        Assert.DoesNotContain("none fails", text, StringComparison.Ordinal);
     }
 }

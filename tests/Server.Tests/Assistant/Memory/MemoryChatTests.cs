@@ -39,9 +39,10 @@ public sealed class MemoryChatTests
             (await rig.AskAsync("forget that", recalled)).GetProperty("text").GetString(),
             StringComparison.Ordinal
         );
-        Assert.Equal(
-            "I have no memories about that.",
-            (await rig.AskAsync("what do you remember about the backups of db?")).GetProperty("text").GetString()
+        Assert.StartsWith(
+            "No memories about that.",
+            (await rig.AskAsync("what do you remember about the backups of db?")).GetProperty("text").GetString(),
+            StringComparison.Ordinal
         );
         Assert.Equal(
             "Restored that memory. Verified: the memory is stored.",
@@ -95,7 +96,7 @@ public sealed class MemoryChatTests
         Assert.StartsWith("I found “Water the plants”.", offer, StringComparison.Ordinal);
         Assert.DoesNotContain("I ignored", offer, StringComparison.Ordinal);
         Assert.Contains(
-            ": Look at the backup.",
+            "- Look at the backup: due in ",
             Text(await rig.AskAsync("what reminders do I have?")),
             StringComparison.Ordinal
         );

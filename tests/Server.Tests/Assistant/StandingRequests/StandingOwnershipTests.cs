@@ -30,11 +30,7 @@ public sealed class StandingOwnershipTests
             ["Swap the tape", "Report if cache (103) goes down", "Report if node pve2 goes down"],
             await ListAsync(null)
         );
-        Assert.Contains(
-            $"Number {first}: Report if cache (103)",
-            await rig.SayAsync("what are you watching?"),
-            StringComparison.Ordinal
-        );
+        Assert.Matches($@"- Report if cache \(103\).*, number {first}\b", await rig.SayAsync("what are you watching?"));
         Assert.Empty(await ListAsync(bob));
         Assert.Empty(
             (await rig.Tools.ReadAsync("list_standing_requests", bearer: bob)).GetProperty("items").EnumerateArray()

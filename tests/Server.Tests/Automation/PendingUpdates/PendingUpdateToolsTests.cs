@@ -86,9 +86,9 @@ public sealed class PendingUpdateToolsTests
 
         Assert.Equal(["pve1", "pve3"], GetRows(report).Keys.Order(StringComparer.Ordinal));
         Assert.Contains("lab1: pve2", GetUnknown(report));
-        Assert.EndsWith("\npve1 is up to date.", await AskAsync("updates on pve1"), StringComparison.Ordinal);
-        Assert.EndsWith(
-            "\nIt is unknown whether pve2 is up to date. No Proxmox VE repository is enabled. "
+        Assert.StartsWith("pve1 is up to date.", await AskAsync("updates on pve1"), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "It is unknown whether pve2 is up to date. No Proxmox VE repository is enabled. "
                 + "Enable one, and refresh the package lists.",
             await AskAsync("updates on pve2"),
             StringComparison.Ordinal

@@ -87,7 +87,7 @@ public sealed class BackupAgreementTests
         );
         Assert.Contains(121, await AssertMissingBackupsAgreeAsync(lab));
         var answer = await lab.ChatAsync("can I restore postgres?");
-        Assert.StartsWith("I looked up “Backup coverage: postgres (121)”.\n\nNo, ", answer, StringComparison.Ordinal);
+        Assert.StartsWith("postgres (121) has no usable backup.", answer, StringComparison.Ordinal);
         Assert.Contains("encryption key", answer, StringComparison.Ordinal);
 
         lab.Simulator.Cluster.Read(cluster =>
@@ -261,16 +261,15 @@ public sealed class BackupAgreementTests
         string[] questions = ["are my backups ok?", "how are my backups?", "which guests have no backup?"];
         foreach (var question in questions)
         {
-            Assert.EndsWith(
-                " The last backup failed for db (102). Backups are damaged for dns (101). "
-                    + "Backups are overdue for db (102) and web (100).",
+            Assert.Contains(
+                "Backup problems:\n- db (102): failed, protection overdue\n- dns (101): damaged\n- web (100): overdue",
                 await lab.ChatAsync(question),
                 StringComparison.Ordinal
             );
         }
 
-        Assert.EndsWith(
-            " The last backup attempt failed. A new backup is overdue.",
+        Assert.Contains(
+            "Backup problems:\n- db (102): failed, protection overdue",
             await lab.ChatAsync("is db backed up?"),
             StringComparison.Ordinal
         );

@@ -120,7 +120,7 @@ public sealed class LiveDiagnosisTests
             .GetRequiredService<EventLog>()
             .ReadAsync(new() { Type = "node.reboot-classified" }, ToolRig.Cancellation);
 
-        Assert.Contains("Jarvis recently ran “Reboot node”", answer, StringComparison.Ordinal);
+        Assert.Contains("Recently run by Jarvis:\n- “Reboot node”", answer, StringComparison.Ordinal);
         Assert.StartsWith(summary, answer, StringComparison.Ordinal);
         Assert.Contains($"Node {summary}", timeline.GetRawText(), StringComparison.Ordinal);
         Assert.Equal($"Node {summary}.", Assert.Single(events.Items).Event.Summary);
@@ -141,7 +141,7 @@ public sealed class LiveDiagnosisTests
 
         Assert.Contains("cache (103) reached its memory limit", answer, StringComparison.Ordinal);
         Assert.Matches(@"This happened 4\d minutes ago", answer);
-        Assert.Contains("journal of pve2 (since 24 hours ago)", answer, StringComparison.Ordinal);
+        Assert.Contains("journal of pve2 (from 24 hours ago until ", answer, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -176,7 +176,7 @@ public sealed class LiveDiagnosisTests
             incident.LikelyCause,
             StringComparison.Ordinal
         );
-        Assert.Matches("Open problem: .*Runner.* Jarvis recently ran “Run shell command in guest”", answer);
+        Assert.Matches("(?s)Open problems:.*Runner.*Recently run by Jarvis:.*“Run shell command in guest”", answer);
         Assert.StartsWith(incident.LikelyCause!, answer, StringComparison.Ordinal);
     }
 

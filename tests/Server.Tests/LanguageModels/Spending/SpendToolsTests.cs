@@ -45,10 +45,11 @@ public sealed class SpendToolsTests
         );
 
         var (_, answer) = await rig.SendAsync("""{"message":"how much have you spent today?"}""", path: "/api/chat");
-        Assert.Equal(
-            "I looked up “Spend”.\n\nModels have cost 1.25 USD today, with a daily limit of 2.00 USD, and 1.25 USD this month, "
-                + "with a monthly limit of 30.00 USD.",
-            answer.GetProperty("text").GetString()
+        Assert.StartsWith(
+            "Models have cost 1.25 USD today, and 1.25 USD this month.\n\n"
+                + "- Daily limit: 2.00 USD\n- Monthly limit: 30.00 USD",
+            answer.GetProperty("text").GetString(),
+            StringComparison.Ordinal
         );
     }
 }

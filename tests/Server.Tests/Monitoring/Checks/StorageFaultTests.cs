@@ -125,7 +125,8 @@ public sealed class StorageFaultTests
 
         var answer = await lab.ChatAsync("is the disk of pve2 dying, and what would I lose?");
 
-        Assert.Contains("/dev/nvme0n1 is FAILED", answer, StringComparison.Ordinal);
+        Assert.Contains(", 1 failing", answer, StringComparison.Ordinal);
+        Assert.Matches("- /dev/nvme0n1: .*SMART failed", answer);
         Assert.Contains("with disks of db (102), cache (103)", answer, StringComparison.Ordinal);
     }
 
@@ -137,7 +138,8 @@ public sealed class StorageFaultTests
 
         var answer = await lab.ChatAsync("is a disk of pve1 dying?");
 
-        Assert.Matches(@"/dev/sd[ab] has a fault \(0 read, 0 write, \d+ checksum errors in ZFS pool tank\)", answer);
+        Assert.Matches(@"- /dev/sd[ab]: .*0 read, 0 write, \d+ checksum errors in ZFS pool tank", answer);
+        Assert.DoesNotContain("none fails", answer, StringComparison.Ordinal);
     }
 
     [Theory]

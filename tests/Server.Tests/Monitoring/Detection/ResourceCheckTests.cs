@@ -142,11 +142,9 @@ public sealed class ResourceCheckTests
 
         Assert.True(lab.Cluster.Current.Guest(102) is { } db && db.Memory > db.MaxMemory);
         Assert.Empty(lab.EvaluateThresholds());
-        Assert.Contains(
-            "its memory usage is not reported",
-            await lab.ChatAsync("why is db slow?"),
-            StringComparison.Ordinal
-        );
+        var answer = await lab.ChatAsync("is db running?");
+        Assert.Contains("- Host memory: ", answer, StringComparison.Ordinal);
+        Assert.DoesNotContain("- Memory: ", answer, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -96,7 +96,7 @@ public sealed class HealthScanTests
             response.EnsureSuccessStatusCode();
         }
 
-        Assert.Contains($"{groups.Count - 1} recommendations are open:", await AskAsync(), StringComparison.Ordinal);
+        Assert.Contains($"{groups.Count - 1} recommendations are open.", await AskAsync(), StringComparison.Ordinal);
 
         async Task<string?> AskAsync() =>
             (await ChatTests.AskAsync(rig, "show the recommendations")).GetProperty("text").GetString();

@@ -112,7 +112,7 @@ public sealed class JarvisUpdateTests : IDisposable
         {
             Cluster = await ClusterRig.StartAsync([1], [], builder => builder.Services.AddSingleton(reader)),
         };
-        await ExpectAsync("I cannot tell whether there is a newer one: apt has never reached its repository.");
+        await ExpectAsync("It is unknown whether there is a newer one: apt has never reached its repository.");
 
         await machine.UpdateAsync();
         Assert.Equal("1.10.0", (await rig.ReadAsync("get_jarvis_update")).GetProperty("update").GetString());

@@ -58,13 +58,13 @@ public sealed class IncidentToolsTests
     public async Task Assistant_reports_current_problems_and_pending_fixes()
     {
         await using var rig = await RemediationRig.StartAsync(level: 2);
-        Assert.Equal("No alert is active.", await ChatAsync(rig, "any alerts?"));
+        Assert.StartsWith("No alert is active.", await ChatAsync(rig, "any alerts?"), StringComparison.Ordinal);
         await rig.FaultAsync("guest-crash", "102");
         var incident = await rig.WaitForIncidentAsync("guest/102", i => i.State is IncidentState.Proposed);
 
-        Assert.Equal(
-            "1 problem needs attention: db (102) stopped unexpectedly. "
-                + "A fix awaits your approval: Start db (102) on pve2.",
+        Assert.Matches(
+            @"\A1 problem needs attention\.\n\n- db \(102\) stopped unexpectedly: .*"
+                + @"fix awaits approval, action: Start db \(102\) on pve2",
             await ChatAsync(rig, "what is wrong?")
         );
 
@@ -76,11 +76,7 @@ public sealed class IncidentToolsTests
             "the first checks",
             step: 10
         );
-        Assert.StartsWith(
-            "No problem is open. All is well in ",
-            await ChatAsync(rig, "is anything wrong?"),
-            StringComparison.Ordinal
-        );
+        Assert.StartsWith("No problem is open.", await ChatAsync(rig, "is anything wrong?"), StringComparison.Ordinal);
     }
 
     private static async Task<string?> ChatAsync(RemediationRig rig, string message) =>

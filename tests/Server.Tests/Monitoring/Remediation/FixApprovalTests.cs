@@ -14,11 +14,7 @@ public sealed class FixApprovalTests
         await using var rig = await RemediationRig.StartAsync(level: 2);
         var kernel = rig.Cluster.Server.Services.GetRequiredService<SafetyKernel>();
         kernel.Options = kernel.Options with { TwoPersons = [new TargetRule { Kind = Kind.Guest, Id = "101" }] };
-        Assert.StartsWith(
-            "No proposed fix awaits",
-            await ChatAsync(rig, "pending approvals"),
-            StringComparison.Ordinal
-        );
+        Assert.StartsWith("No incident is open.", await ChatAsync(rig, "pending approvals"), StringComparison.Ordinal);
         Dictionary<int, string> incidents = [];
         int[] guests = [101, 102, 103];
         foreach (var vmid in guests)
@@ -35,7 +31,7 @@ public sealed class FixApprovalTests
 
         Assert.Equal(incidents.Values.Select(id => $"fix-{id}").Order(), await ListAsync(rig));
         var answer = await ChatAsync(rig, "What is waiting for my approval?");
-        Assert.StartsWith("3 proposed fixes await approval: ", answer, StringComparison.Ordinal);
+        Assert.StartsWith("3 incidents, 3 with a fix that awaits approval.", answer, StringComparison.Ordinal);
         Assert.Contains("Start db (102) on pve2", answer, StringComparison.Ordinal);
         var details = await rig.SendAsync(HttpMethod.Get, $"/api/incidents/{incidents[102]}");
         Assert.Contains(details.GetProperty("events").EnumerateArray(), e =>

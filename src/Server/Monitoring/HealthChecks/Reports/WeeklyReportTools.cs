@@ -28,7 +28,8 @@ internal sealed class WeeklyReportTools(WeeklyReportBuilder builder, TargetResol
     )]
     [Headline(
         "Weekly report of {cluster}: {newProblems#new problem??no new problems}.",
-        Each = "clusters", Empty = "No cluster is connected yet. Add one under Settings."
+        Each = "clusters",
+        Empty = "No cluster is connected yet. Add one under Settings."
     )]
     [ShowWarning("notChecked", "Not checked: {source}. {reason}")]
     [ShowFacts(
