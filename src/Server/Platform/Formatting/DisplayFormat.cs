@@ -1,5 +1,4 @@
 using System.Globalization;
-using Jarvis.Safety;
 
 namespace Jarvis.Server.Platform.Formatting;
 
@@ -56,7 +55,4 @@ internal static class DisplayFormat
 
     public static string Capitalize(string text) =>
         text.Length == 0 ? text : char.ToUpperInvariant(text[0]) + text[1..];
-
-    /// <summary>Sanitizes and shortens untrusted text, and ends it with a period.</summary>
-    public static string Sentence(string? text) => $"{PlainText.Shown(text ?? "", 200).TrimEnd('.')}.";
 }
