@@ -71,14 +71,18 @@ internal static class Product
     /// Builds the application without starting it. If the configuration is invalid, writes the reason to
     /// <paramref name="output"/> and returns null.
     /// </summary>
-    public static Task<WebApplication?> BuildAsync(
+    public static async Task<WebApplication?> BuildAsync(
         string[] args,
         TextWriter output,
         Action<WebApplicationBuilder>? configure = null
     )
     {
         AppDbContext.StartWarmUp();
-        return BuildAsync(HostingSetup.CreateBuilder(args), output, configure);
+        var app = await BuildAsync(HostingSetup.CreateBuilder(args), output, configure);
+        app?.Lifetime.ApplicationStarted.Register(() =>
+            app.Services.GetRequiredService<CapabilityIndex>().StartWarmUp()
+        );
+        return app;
     }
 
     /// <summary>Builds the application from a builder whose configuration sources are already set up.</summary>

@@ -85,6 +85,7 @@ internal sealed class AppTools(
         "which apps have an image update",
         "show the Compose stacks",
         "is {app} running",
+        "why is {app} down",
         "{app}",
         "status of {app}",
         "how is {app} doing",

@@ -32,6 +32,7 @@ internal static class AssistantSetup
             .AddSingleton<ChatOrchestrator>()
             .AddSingleton<ChatMessageInterpreter>()
             .AddSingleton<CapabilityMatcher>()
+            .AddSingleton<QuestionResolver>()
             .AddSingleton<GuestUpdateOfferCheck>()
             .AddSingleton<DialogueContextStore>()
             .AddSingleton<GateTurnFactory>()
@@ -53,6 +54,7 @@ internal static class AssistantSetup
             .AddSingleton<LastActionFinder>()
             .AddSingleton<ChatApprovalService>()
             .AddSingleton<IIntentSource, AppIntentSource>()
+            .AddSingleton<AppMentionFinder>()
             .AddSingleton(_ => new CommonWords(Vocabulary.GetKnownWords()))
             .AddSingleton<ImageAnalyzer>();
         builder

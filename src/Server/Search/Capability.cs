@@ -42,6 +42,9 @@ internal sealed record Capability(
     /// <summary>The integration without which the entry is of no use.</summary>
     public Integration? Requires { get; init; }
 
+    /// <summary>Whether the entry is a tool that answers a question, and neither changes nor sends anything.</summary>
+    public bool IsRead { get; init; }
+
     /// <summary>Whether the entry is a tool that is always refused.</summary>
     public bool IsForbidden { get; init; }
 }

@@ -1,13 +1,12 @@
 using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Outbound;
 using Jarvis.Server.Search.Embeddings;
 using Jarvis.Server.Search.Ranking;
 
 namespace Jarvis.Server.Search;
 
 /// <summary>
-/// Searches the tools, pages, settings and manual by words and by meaning. Nothing is read or loaded before the first
-/// search. Without the embedding model, it searches by words only.
+/// Searches the tools, pages, settings and manual by words and by meaning. The embedding model is loaded in the
+/// background on demand. Until then, and without the model, it searches by words only.
 /// </summary>
 internal sealed class CapabilityIndex : IDisposable
 {
@@ -18,7 +17,6 @@ internal sealed class CapabilityIndex : IDisposable
     private const int MinSentenceWords = 3;
 
     private readonly CancellationTokenSource _disposal = new();
-    private readonly TaskCompletionSource _embeddingStarted = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly EmbeddingModel _model;
     private readonly Lazy<CapabilityRanker> _ranker;
     private readonly Lazy<Task<VectorIndex?>> _vectors;
@@ -30,7 +28,7 @@ internal sealed class CapabilityIndex : IDisposable
         _ranker = new(createRanker);
         _vectors = new(() =>
             Task.Factory.StartNew(
-                () => VectorIndex.Create(Capabilities, cache, () => _embeddingStarted.TrySetResult(), disposal),
+                () => LoadVectors(cache, disposal),
                 disposal,
                 TaskCreationOptions.LongRunning | TaskCreationOptions.RunContinuationsAsynchronously,
                 TaskScheduler.Default
@@ -44,31 +42,25 @@ internal sealed class CapabilityIndex : IDisposable
     public Task PrepareAsync(CancellationToken cancellationToken) =>
         _model.IsAvailable ? _vectors.Value.WaitAsync(cancellationToken) : Task.CompletedTask;
 
-    /// <summary>
-    /// Returns the best matches for a message. It waits for stored embeddings to be read, but searches by words while
-    /// any are being computed.
-    /// </summary>
+    /// <summary>Builds the word index in the background, so that the first chat message does not wait for it.</summary>
+    public void StartWarmUp() => _ = Task.Run(() => SearchByWords("status", _ => true, 1), _disposal.Token);
+
+    /// <summary>Starts to load the embeddings in the background, and returns whether they are ready.</summary>
+    public bool TryUseEmbeddings() => _model.IsAvailable && _vectors.Value.IsCompletedSuccessfully;
+
+    /// <summary>Returns the best matches for a message by words alone. It never loads the embedding model.</summary>
+    public IReadOnlyList<CapabilityMatch> SearchByWords(string text, Func<Capability, bool> isAllowed, int limit) =>
+        Rank(text, null, completesWords: false, isAllowed, limit);
+
+    /// <summary>Returns the best matches for a message. It searches by meaning only once the embeddings are ready.</summary>
     /// <param name="text">The message, preferably with names replaced by the placeholders of the examples.</param>
     /// <param name="isAllowed">Selects the entries to search. See <see cref="CapabilityFilter"/>.</param>
     /// <param name="limit">The maximum number of matches.</param>
-    /// <param name="cancellationToken">Cancels the wait.</param>
     public async ValueTask<IReadOnlyList<CapabilityMatch>> SearchAsync(
         string text,
         Func<Capability, bool> isAllowed,
-        int limit,
-        CancellationToken cancellationToken
-    )
-    {
-        VectorIndex? vectors = null;
-        if (_model.IsAvailable)
-        {
-            using var work = ExternalWork.Begin();
-            await Task.WhenAny(_vectors.Value, _embeddingStarted.Task).WaitAsync(cancellationToken);
-            vectors = _vectors.Value.IsCompleted ? await _vectors.Value : null;
-        }
-
-        return Rank(text, vectors, completesWords: false, isAllowed, limit);
-    }
+        int limit
+    ) => Rank(text, TryUseEmbeddings() ? await _vectors.Value : null, completesWords: false, isAllowed, limit);
 
     /// <summary>
     /// Returns the best matches for keywords or unfinished input. It never waits: a sentence is searched by meaning only
@@ -81,7 +73,7 @@ internal sealed class CapabilityIndex : IDisposable
     )
     {
         var isSentence = Terms.SplitWords(text).Count() >= MinSentenceWords;
-        var usesVectors = isSentence && _model.IsAvailable && _vectors.Value.IsCompletedSuccessfully;
+        var usesVectors = isSentence && TryUseEmbeddings();
         return Rank(text, usesVectors ? await _vectors.Value : null, completesWords: true, isAllowed, limit);
     }
 
@@ -92,6 +84,13 @@ internal sealed class CapabilityIndex : IDisposable
             _disposal.Cancel();
             _disposal.Dispose();
         }
+    }
+
+    private VectorIndex? LoadVectors(EmbeddingCache cache, CancellationToken cancellationToken)
+    {
+        var vectors = VectorIndex.Create(Capabilities, cache, cancellationToken);
+        // Stored embeddings are read without the model, which the next search would then have to wait for.
+        return _model.Encode("") is null ? null : vectors;
     }
 
     private List<CapabilityMatch> Rank(

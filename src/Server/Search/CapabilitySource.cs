@@ -4,6 +4,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Tools;
 using Jarvis.Server.Search.Manual;
+using Jarvis.Server.Search.Ranking;
 
 namespace Jarvis.Server.Search;
 
@@ -36,6 +37,7 @@ internal static class CapabilitySource
             MinRole = GetMinRole(tool),
             Scope = tool.Scope,
             Requires = GetIntegration(tool),
+            IsRead = tool.Tier is Tier.Green && !tool.Sends && tool.Examples.Any(RequestClassifier.IsQuestion),
             IsForbidden = tool.Tier is Tier.Black,
         };
     }

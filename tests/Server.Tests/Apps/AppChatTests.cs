@@ -43,7 +43,7 @@ public sealed class AppChatTests
             "1 running",
             "- immich_postgres: guest db (102), failed"
         );
-        await AssertAnswerAsync("why is immich down?", "diagnose get_apps", "exit code 1", "connection refused");
+        await AssertAnswerAsync("why is immich down?", "diagnose", "exit code 1", "connection refused");
         await AssertAnswerAsync("show the logs of immich", "get_app_logs", "immich_postgres in db (102)", "FATAL");
         await AssertAnswerAsync("which apps have updates?", "get_apps", "The update status of ", " is unknown");
         await AssertAnswerAsync("which apps are unhealthy?", "get_apps", "- immich_postgres: guest db (102), failed");
@@ -55,7 +55,7 @@ public sealed class AppChatTests
             "5 apps in db (102)",
             "- immich_server: guest db (102), running"
         );
-        await AssertAnswerAsync("start gitea", "get_apps", "- gitea: guest ci (104), running");
+        await AssertAnswerAsync("start gitea", "", "nothing was started");
         await AssertAnswerAsync("stop gitea", "", "I can restart an app, but not stop it");
         await AssertAnswerAsync("update immich", "", "immich is an app in db (102). Nothing has changed yet");
         await AssertAnswerAsync("restart nginx", "", "web (100) and ci (104)", "“restart nginx in web”");

@@ -247,7 +247,7 @@ public sealed class CameraToolsTests
             await ChatAsync("show me the front door camera"),
             StringComparison.Ordinal
         );
-        Assert.StartsWith(
+        Assert.Contains(
             "Which camera? The available cameras are Front door, Driveway",
             await ChatAsync("show me the camera"),
             StringComparison.Ordinal

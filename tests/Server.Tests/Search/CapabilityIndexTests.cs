@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Jarvis.Safety;
 using Jarvis.Server.Search;
 using Jarvis.Server.Search.Manual;
 
@@ -8,10 +9,13 @@ namespace Jarvis.Server.Tests.Search;
 public sealed partial class CapabilityIndexTests(WordIndexFixture fixture) : IClassFixture<WordIndexFixture>
 {
     [Fact]
-    public void Every_tool_has_4_to_8_examples_with_known_placeholders() =>
+    public void Every_tool_has_enough_examples_with_known_placeholders() =>
         Assert.All(ProductCatalogue.Instance.Tools, tool =>
         {
-            Assert.True(tool.Examples.Distinct().Count() is >= 4 and <= 12, $"Give {tool.Name} 4 to 12 [Examples].");
+            // Only the examples choose a read, so a read that answers many questions needs many.
+            var max = tool.Tier is Tier.Green ? 100 : 12;
+            var count = tool.Examples.Distinct().Count();
+            Assert.True(count >= 4 && count <= max, $"Give {tool.Name} 4 to {max} [Examples].");
             Assert.All(tool.Examples, example => Assert.DoesNotMatch(UnknownPlaceholder, example));
         });
 
@@ -85,8 +89,8 @@ public sealed partial class CapabilityIndexTests(WordIndexFixture fixture) : ICl
     private async Task<IReadOnlyList<CapabilityMatch>> SearchAsync(
         string text,
         Func<Capability, bool>? filter = null
-    ) => await fixture.Index.SearchAsync(text, filter ?? (_ => true), 3, TestContext.Current.CancellationToken);
+    ) => await fixture.Index.SearchAsync(text, filter ?? (_ => true), 3);
 
-    [GeneratedRegex(@"\{(?!(guest|node|storage|name|number)\})")]
+    [GeneratedRegex(@"\{(?!(guest|node|storage|app|camera|device|name|number|clock|address)\})")]
     private static partial Regex UnknownPlaceholder { get; }
 }

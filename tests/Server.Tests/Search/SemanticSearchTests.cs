@@ -37,21 +37,21 @@ public sealed class SemanticSearchTests(ITestOutputHelper output)
         string[] texts = ["first", "second"];
         using var data = new TestFolder();
         using var first = new IndexRig(TestEncoderModel.Folder, Entries, data.Path);
-        var computed = first.Cache.GetOrCompute(texts, () => { }, Cancellation);
+        var computed = first.Cache.GetOrCompute(texts, Cancellation);
 
         using var restarted = new IndexRig(TestEncoderModel.Folder, Entries, data.Path);
-        Assert.Equal(computed, restarted.Cache.GetOrCompute(texts, () => { }, Cancellation));
+        Assert.Equal(computed, restarted.Cache.GetOrCompute(texts, Cancellation));
         Assert.False(restarted.Model.IsLoaded);
 
         var bytes = File.ReadAllBytes(data.File(EmbeddingCache.FileName));
         bytes[100] ^= 0xFF;
         File.WriteAllBytes(data.File(EmbeddingCache.FileName), bytes[..^7]);
-        Assert.Equal(computed, restarted.Cache.GetOrCompute(texts, () => { }, Cancellation));
+        Assert.Equal(computed, restarted.Cache.GetOrCompute(texts, Cancellation));
         Assert.True(restarted.Model.IsLoaded);
     }
 
     [Fact]
-    public async Task A_search_uses_words_while_entries_are_embedded_and_stored_embeddings_at_once()
+    public async Task A_search_never_waits_for_the_embedding_model()
     {
         using var data = new TestFolder();
         using var release = new ManualResetEventSlim();
@@ -67,15 +67,18 @@ public sealed class SemanticSearchTests(ITestOutputHelper output)
             new(model, new(data.Path), NullLogger<EmbeddingCache>.Instance)
         );
 
-        var byWords = await index.SearchAsync("show my bill", _ => true, 1, Cancellation);
-        var byMeaning = await index.SearchAsync("too hot in there", _ => true, 1, Cancellation);
+        var byWords = await index.SearchAsync("show my bill", _ => true, 1);
+        var byMeaning = await index.SearchAsync("too hot in there", _ => true, 1);
         release.Set();
         await index.PrepareAsync(Cancellation);
         using var restarted = new IndexRig(TestEncoderModel.Folder, Entries, data.Path);
-        var afterRestart = await restarted.Index.SearchAsync("too hot in there", _ => true, 1, Cancellation);
+        await restarted.Index.PrepareAsync(Cancellation);
+        var isLoaded = restarted.Model.IsLoaded;
+        var afterRestart = await restarted.Index.SearchAsync("too hot in there", _ => true, 1);
 
         Assert.Equal("spend", Assert.Single(byWords).Capability.Id);
         Assert.Empty(byMeaning);
+        Assert.True(isLoaded);
         Assert.Equal("temperature", Assert.Single(afterRestart).Capability.Id);
     }
 
@@ -111,7 +114,7 @@ public sealed class SemanticSearchTests(ITestOutputHelper output)
         var results = new List<(bool HasTool, int Rank, bool IsConfident)>();
         foreach (var cells in lines.Skip(1).Select(line => line.Split('\t')))
         {
-            var found = await rig.Index.SearchAsync(cells[1], IsToolForVms, 3, Cancellation);
+            var found = await rig.Index.SearchAsync(cells[1], IsToolForVms, 3);
             var rank = found.Select(match => match.Capability.Id).ToList().IndexOf(cells[0]);
             results.Add((cells[0] != "-", rank, found[0].IsConfident));
             if (rank != 0 && found[0].IsRelevant)
@@ -152,7 +155,7 @@ public sealed class SemanticSearchTests(ITestOutputHelper output)
     private static async Task<string> FindAsync(IndexRig rig, string text)
     {
         await rig.Index.PrepareAsync(Cancellation);
-        return Assert.Single(await rig.Index.SearchAsync(text, _ => true, 1, Cancellation)).Capability.Id;
+        return Assert.Single(await rig.Index.SearchAsync(text, _ => true, 1)).Capability.Id;
     }
 
     private sealed class BlockingClock(ManualResetEventSlim release) : FakeTimeProvider

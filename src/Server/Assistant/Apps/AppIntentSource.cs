@@ -1,27 +1,20 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Server.Apps;
-using Jarvis.Server.Apps.Alerts;
-using Jarvis.Server.Apps.Catalog;
-using Jarvis.Server.Assistant.Answers.Formatters;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Assistant.Apps;
 
-/// <summary>Turns messages about apps into tool calls.</summary>
-internal sealed class AppIntentSource(AppNameSource source, AppReader reader, LiveClusters clusters, TimeProvider time)
-    : IIntentSource
+/// <summary>Turns requests to restart, start or update an app into tool calls.</summary>
+internal sealed class AppIntentSource(AppNameSource source, LiveClusters clusters) : IIntentSource
 {
     private const int MaxChoices = 4;
     private const int MaxRestarts = 10;
-    private const int LogLines = 20;
-    private const int CauseLogLines = 5;
 
     public async Task<Intent?> ResolveAsync(
         Utterance message,
@@ -37,38 +30,19 @@ internal sealed class AppIntentSource(AppNameSource source, AppReader reader, Li
 
         List<CurrentGuestApps> guests =
         [
-            .. (await source.ListAppsAsync(clusters.All, cancellationToken)).Where(request.Includes),
+            .. (await source.ListAppsAsync(clusters.All, cancellationToken)).Where(request.Places.Includes),
         ];
-        if (request.Kind is AppRequestKind.Updates)
-        {
-            return guests.Count == 0
-                ? null
-                : Lookup([new("get_apps", [])], answers => AppAnswers.DescribeUpdates(answers[0], guests));
-        }
-
-        if (request.Kind is AppRequestKind.Problems)
-        {
-            return guests.Count == 0
-                ? null
-                : Lookup([new("get_apps", [])], answers => AppAnswers.DescribeProblems(answers[0], guests));
-        }
-
-        if (request.Kind is AppRequestKind.Contents)
-        {
-            return request.Guests.Count > 0 && guests is [{ Apps.Count: > 0 } only] ? CreateContentsLookup(only) : null;
-        }
-
         var name = request.Name;
         var isGuestName = false;
-        if (name is "it" && context.Previous?.Requests is [{ Arguments: var last }, ..] && last["app"] is { } previous)
+        var isAnswered = parsed is Intent.ToolCalls { Action: not null, IsExact: true };
+        if (name is "it" && AppSubject.FindPrevious(context, guests) is { } previous)
         {
-            name = previous.ToString();
-            guests.RemoveAll(g => g.Cluster.Key != $"{last["cluster"]}" || $"{g.Guest.Vmid}" != $"{last["guest"]}");
+            name = previous;
         }
-        else if (!request.IsExplicit && MeansSomethingElse(message.WithText(name), parsed))
+        else if (!request.IsExplicit && (isAnswered || AppSubject.HasOtherMeaning(message.WithText(name))))
         {
-            // A guest is often named after its app. Its own logs, and a VM's updates, have no answer.
-            if (request.Kind is not (AppRequestKind.Logs or AppRequestKind.Update) || IsAnswered(parsed))
+            // A guest is often named after its app, and the parser has no update for a VM.
+            if (request.Kind is not AppRequestKind.Update || isAnswered)
             {
                 return null;
             }
@@ -78,7 +52,7 @@ internal sealed class AppIntentSource(AppNameSource source, AppReader reader, Li
         }
 
         List<CurrentApp> apps = [.. guests.SelectMany(guest => guest.Apps)];
-        if (FindSpelling(apps, name) is not { } spelling)
+        if (FindSpelling(guests, name) is not { } spelling)
         {
             return null;
         }
@@ -105,33 +79,20 @@ internal sealed class AppIntentSource(AppNameSource source, AppReader reader, Li
             // The VM of that name can still be updated.
             AppRequestKind.Update when isGuestName && named[0].App.Container is { Compose: null } => null,
             AppRequestKind.Update => OfferUpdate(subject),
-            AppRequestKind.Logs => Lookup([CreateLogsCall(subject, LogLines)], answers =>
-                AppAnswers.DescribeLog(answers[0], subject.Focus)
+            _ => new Intent.DirectReply(
+                $"{spelling} in {host.Guest.DisplayName} is not a single stopped app, so nothing was started. "
+                    + $"To restart it, say “restart {spelling}”."
             ),
-            AppRequestKind.Cause => CreateCauseLookup(subject),
-            _ => Lookup([CreateCall("get_apps", host, spelling)], answers => DescribeStatus(answers[0], subject)),
         };
-        return intent is null ? null : intent with { ModelHint = CreateHint(request.Name, host) };
+        return intent is null ? null : intent with { ModelHint = AppSubject.CreateHint(request.Name, host) };
     }
 
-    /// <summary>A guest, node, node service or storage keeps its name, and no app takes over a word such as "everything".</summary>
-    private static bool MeansSomethingElse(Utterance name, Intent parsed) =>
-        name.NamedResources.Any(resource => resource.Length == name.Tokenized.Words.Count)
-        || name.Tokenized.Words.All(Vocabulary.IsCoreWord)
-        || name.Tokenized.Words.All(Vocabulary.IsService)
-        || IsAnswered(parsed);
-
-    private static bool IsAnswered(Intent parsed) =>
-        parsed is Intent.ToolCalls { IsExact: true, IsDeadEnd: false, Topic: not Topic.SearchResults };
-
     /// <summary>Returns the name, title or Compose name that differs from the user's words only in case and separators.</summary>
-    private static string? FindSpelling(List<CurrentApp> apps, string name)
+    private static string? FindSpelling(List<CurrentGuestApps> guests, string name)
     {
         var wanted = FuzzyMatcher.Normalize(name);
-        return apps.SelectMany(app => new[] { app.Item.Name, app.Item.Project, app.App.Container?.Compose?.Service })
-            .OfType<string>()
-            .Where(AppText.IsSafeName)
-            .Concat(apps.Select(app => AppCatalog.Find(app.App)?.Title).OfType<string>())
+        return AppSubject
+            .ListSpellings(guests)
             .Where(candidate => wanted.Length > 0 && FuzzyMatcher.Normalize(candidate) == wanted)
             .OrderBy(candidate => !candidate.Equals(name, StringComparison.OrdinalIgnoreCase))
             .FirstOrDefault();
@@ -173,7 +134,7 @@ internal sealed class AppIntentSource(AppNameSource source, AppReader reader, Li
         }
 
         var calls = targets.ConvertAll(app => CreateCall("restart_app", subject.Guest, subject.GetArgument(app)));
-        return new(calls, Topic.Action, IsExact: true) { Action = ActionKind.Restart, HasOwnSubject = true };
+        return new(calls, IsExact: true) { Action = ActionKind.Restart, HasOwnSubject = true };
     }
 
     /// <summary>An app that is neither a Compose service nor a community script is updated with its guest's packages.</summary>
@@ -204,54 +165,6 @@ internal sealed class AppIntentSource(AppNameSource source, AppReader reader, Li
         };
     }
 
-    private Intent.ToolCalls CreateContentsLookup(CurrentGuestApps guest) =>
-        Lookup([new("get_apps", new() { ["guest"] = guest.Guest.Vmid, ["cluster"] = guest.Cluster.Key })], answers =>
-            AppAnswers.DescribeContents(answers[0], reader.GetLatest(guest), time.GetUtcNow())
-        );
-
-    private Intent.ToolCalls CreateCauseLookup(AppSubject subject)
-    {
-        var host = subject.Guest;
-        var status = CreateCall("get_apps", host, subject.Name);
-        var isRunning = host.Guest.Status is GuestStatus.Running;
-        var brokenInGuest = host.Apps.Count(app => AppProblemRules.FindKind(host, app) is not null);
-        // The diagnosis is about a whole guest, and reads journals that a narrower scope may not see.
-        if (host.Cluster.CanSeeAll() && (!isRunning || brokenInGuest > 0 && brokenInGuest == subject.Broken.Count))
-        {
-            var arguments = new JsonObject
-            {
-                ["target"] = host.Guest.Ref.ToString(),
-                ["symptom"] = isRunning ? "service_down" : "unspecified",
-                ["cluster"] = host.Cluster.Key,
-            };
-            var diagnosis = Lookup([new("diagnose", arguments)], null);
-            return Lookup([status, .. diagnosis.Requests], answers =>
-                $"{DescribeStatus(answers[0], subject)}\n\n{DiagnosisFormatter.Describe(diagnosis, [answers[1]], time.GetUtcNow())}"
-            );
-        }
-
-        return isRunning
-            ? Lookup([status, CreateLogsCall(subject, CauseLogLines)], answers =>
-                $"{DescribeStatus(answers[0], subject)}\n\n{AppAnswers.DescribeLog(answers[1], subject.Focus)}"
-            )
-            : Lookup([status], answers => DescribeStatus(answers[0], subject));
-    }
-
-    /// <summary>The lookup has read the guest again, so the subject's own state is out of date.</summary>
-    private string DescribeStatus(ToolAnswer answer, AppSubject subject) =>
-        AppAnswers.DescribeStatus(
-            answer,
-            AppSubject.Find(subject.Name, reader.GetLatest(subject.Guest)),
-            time.GetUtcNow()
-        );
-
-    private static ToolCallRequest CreateLogsCall(AppSubject subject, int lines)
-    {
-        var call = CreateCall("get_app_logs", subject.Guest, subject.GetArgument(subject.Focus));
-        call.Arguments["lines"] = lines;
-        return call;
-    }
-
     private static ToolCallRequest CreateCall(string tool, CurrentGuestApps host, string app) =>
         new(
             tool,
@@ -262,15 +175,4 @@ internal sealed class AppIntentSource(AppNameSource source, AppReader reader, Li
                 ["cluster"] = host.Cluster.Key,
             }
         );
-
-    private static Intent.ToolCalls Lookup(
-        IReadOnlyList<ToolCallRequest> calls,
-        Func<IReadOnlyList<ToolAnswer>, string>? describe
-    ) => new(calls, Topic.Lookup, IsExact: true) { Describe = describe, HasOwnSubject = true };
-
-    /// <summary>It quotes only the user's own words, so it needs no tags for untrusted text.</summary>
-    private static string CreateHint(string name, CurrentGuestApps host) =>
-        $"# App in the question (from the server)\n\"{name}\" is an app inside {host.Guest.DisplayName} in the cluster with "
-        + $"key {host.Cluster.Key}. Do not restart that guest for it. Use get_apps, get_app_logs and restart_app with the "
-        + $"arguments app and guest, and {host.Guest.Ref} as the target of a diagnosis.";
 }

@@ -4,6 +4,7 @@ using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Assistant.Intents.Parsing.Subjects;
+using Jarvis.Server.Assistant.Matching;
 using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Clusters.State;
 
@@ -15,7 +16,11 @@ internal sealed record ParsedMessage(
     Intent Intent,
     DialogueContext Context,
     HomeEntityNames HomeNames
-);
+)
+{
+    /// <summary>The app that a question names.</summary>
+    public AppMention? App { get; init; }
+}
 
 /// <summary>Parses a chat message. A message that confirms or retracts an earlier request takes effect here.</summary>
 internal sealed class ChatMessageInterpreter(
@@ -26,7 +31,8 @@ internal sealed class ChatMessageInterpreter(
     ChatApprovalService approvals,
     ActiveRequests activeRequests,
     HomeDeviceDirectory homeDevices,
-    IEnumerable<IIntentSource> intentSources,
+    QuestionResolver questions,
+    CapabilityMatcher matcher,
     ScheduleService schedules,
     ToolCatalogue catalog,
     TimeProvider time
@@ -61,6 +67,11 @@ internal sealed class ChatMessageInterpreter(
         }
 
         activeRequests.Supersede(id);
+        if (await EditPlanAsync() is { } edited)
+        {
+            return new(message, edited, context, homeNames);
+        }
+
         var retraction = Retraction.Find(message);
         if (retraction is not null)
         {
@@ -86,9 +97,16 @@ internal sealed class ChatMessageInterpreter(
         var intent = Parse(message);
         if (context.Withdrawn.Count == 0 && ScheduleCommand.Parse(message, context.Target) is { } command)
         {
-            intent = command.Resolve(await schedules.ListSummariesAsync(caller, cancellationToken));
+            var resolved = command.Resolve(await schedules.ListSummariesAsync(caller, cancellationToken));
+            return new(
+                message,
+                request.IsGuessed ? ReadBack(resolved, message, context) : resolved,
+                context,
+                homeNames
+            );
         }
-        else if (retraction is null)
+
+        if (retraction is null)
         {
             var canCreateJobs = caller.Access?.HasWholeClusters() is not false;
             // A schedule's time is expected at the start or the end, where a cluster's name can also be.
@@ -96,13 +114,29 @@ internal sealed class ChatMessageInterpreter(
             intent = ScheduleIntentParser.Parse(timed, intent, Parse, now, canCreateJobs) is { } scheduled
                 ? ClusterScope.RequireChosenCluster(timed, scheduled)
                 : ClusterScope.RequireChosenCluster(message, intent);
-            foreach (var source in intent.BypassesModel ? [] : intentSources)
-            {
-                intent = await source.ResolveAsync(message, intent, context, cancellationToken) ?? intent;
-            }
         }
 
-        return new(message, request.IsGuessed ? ReadBack(intent, message, context) : intent, context, homeNames);
+        var parsed = new ParsedMessage(message, intent, context, homeNames);
+        parsed = await questions.ResolveAsync(parsed, caller, isRetraction: retraction is not null, cancellationToken);
+        return request.IsGuessed ? parsed with { Intent = ReadBack(parsed.Intent, message, context) } : parsed;
+
+        // The edited plan replaces the approval request. A request that is already decided cannot be edited.
+        async Task<Intent?> EditPlanAsync()
+        {
+            var edit = request.From is null ? matcher.EditPlan(message, context) : null;
+            if (edit is null || context.Proposal is not null || context.AwaitingApproval is null)
+            {
+                return edit;
+            }
+
+            var withdrawn = approvals.Withdraw(caller, id, new() { Rest = [] }, context, await GetLinesAsync());
+            return withdrawn.Count == 0
+                ? null
+                : edit with
+                {
+                    Notice = Retraction.DescribeEffect(context with { Withdrawn = withdrawn }),
+                };
+        }
 
         Intent Parse(Utterance text) => IntentParser.Parse(text, context, now, homeNames);
 

@@ -8,12 +8,11 @@ using Jarvis.Server.Platform.Tools;
 namespace Jarvis.Server.Assistant.Chat;
 
 /// <summary>
-/// A request to list, pause, resume or delete schedules, such as "pause the nightly snapshot of web". Every word must
+/// A request to pause, resume or delete schedules, such as "pause the nightly snapshot of web". Every word must
 /// narrow the selection or be a filler.
 /// </summary>
 internal sealed partial class ScheduleCommand
 {
-    private const string ListTool = "get_schedules";
     private const int MaxSchedules = 20;
     private const RegexOptions Options = RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture;
 
@@ -55,11 +54,6 @@ internal sealed partial class ScheduleCommand
 
         // A storage or tag can have the name of an action, such as "backup".
         text = string.Join(' ', message.Tokenized.MaskNames(names).Words.Where(word => word.Length > 0));
-        if (ListRequest.IsMatch(text))
-        {
-            return new(ListTool, target);
-        }
-
         var request = ChangeRequest.Match(text);
         var (verb, rest) = (request.Groups["verb"].Value, request.Groups["rest"].Value);
         var tool = verb switch
@@ -86,18 +80,12 @@ internal sealed partial class ScheduleCommand
 
     public Intent Resolve(IReadOnlyList<ScheduleSummary> schedules)
     {
-        if (_tool is ListTool)
-        {
-            return new Intent.ToolCalls([new(ListTool, [])], Topic.Memories, IsExact: true) { Target = _target };
-        }
-
         var matches = schedules.Where(s => CoversTarget(s) && _filters.TrueForAll(f => f(s))).ToList();
         var changed = matches.FindAll(s => _tool is "delete_schedule" || s.Paused == (_tool is "resume_schedule"));
         if (changed.Count == 1 || (_selectsAll && changed.Count is > 0 and <= MaxSchedules))
         {
             return new Intent.ToolCalls(
                 [.. changed.Select(s => new ToolCallRequest(_tool, new() { ["id"] = s.Id }))],
-                Topic.Action,
                 IsExact: true
             )
             {
@@ -156,16 +144,6 @@ internal sealed partial class ScheduleCommand
 
         return matchesTiming is not null || word is TokenizedText.NamePlaceholder || Filler.IsMatch(word);
     }
-
-    [GeneratedRegex(
-        @"\A(?:(?:can|could) you )?(?:(?:list|show|display|view|what|which|what (?:is|are)"
-            + "|(?:are|is) there|do (?:i|we) have|is anything) )?"
-            + "(?:(?:me|all|the|my|our|any|its|active|current|·) )*"
-            + "(?:schedules|scheduled(?: (?:actions|tasks|jobs))?|schedule(?= (?:for|of) ·))"
-            + @"(?: (?:are there|exist|do (?:i|we) have|does · have|are (?:set up|active)|(?:for|of|on) (?:·|it)))*\z",
-        Options
-    )]
-    private static partial Regex ListRequest { get; }
 
     [GeneratedRegex(
         @"\A(?<courtesy>(?:can|could|would) you )?"

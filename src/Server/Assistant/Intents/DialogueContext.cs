@@ -16,11 +16,15 @@ internal sealed record DialogueContext
     /// <summary>The guest or node whose page the user was viewing when sending the last message.</summary>
     public Mention? PageSubject { get; init; }
 
-    /// <summary>The last lookup, which a follow-up can repeat with other arguments.</summary>
-    public Intent.ToolCalls? LastRead { get; init; }
-
     /// <summary>The action that the last answer offered and that awaits confirmation.</summary>
     public Intent.ToolCalls? Proposal { get; init; }
+
+    /// <summary>The last answer, if it offered a change with a button or asked for the amount of one.</summary>
+    public Intent? PendingReply { get; init; }
+
+    /// <summary>The change of the last answer, if that answer requested an approval.</summary>
+    public Intent.ToolCalls? AwaitingApproval =>
+        Approvals.Count > 0 && Previous is { Action: not null } ? Previous : null;
 
     /// <summary>The ID of the most recently mentioned memory.</summary>
     public long? LastMemoryId { get; init; }
@@ -60,6 +64,7 @@ internal sealed record DialogueContext
         this with
         {
             Proposal = null,
+            PendingReply = null,
             Previous = null,
             IncompleteTemplate = null,
             Message = null,
@@ -77,7 +82,14 @@ internal sealed record DialogueContext
         var keepsRows =
             intent is Intent.DirectReply { Template: not null }
             || intent is Intent.ToolCalls { Target: { } target } && Rows.Any(row => row.Name == target.Called);
-        var next = ForNextMessage() with { Match = intent.Match, Rows = keepsRows ? Rows : [] };
+        var isPending =
+            intent is Intent.Suggestion { Offer: not null } or Intent.DirectReply { IncompleteCall: not null };
+        var next = ForNextMessage() with
+        {
+            Match = intent.Match,
+            Rows = keepsRows ? Rows : [],
+            PendingReply = isPending ? intent : null,
+        };
         return intent switch
         {
             Intent.ToolCalls { Action: not null, IsExact: false } offer => next.After(offer) with { Proposal = offer },
@@ -112,20 +124,8 @@ internal sealed record DialogueContext
                 && (target.Guest?.Vmid != last.Guest?.Vmid || target.Node?.Name != last.Node?.Name)
                     ? last
                     : PreviousTarget,
-            LastRead = calls.Action is null ? GetRepeatable(calls) : LastRead,
             Previous = calls with { IgnoredWords = null },
             IncompleteTemplate = null,
             Proposal = null,
         };
-
-    // A computed answer cannot be repeated by swapping a tool argument.
-    private static Intent.ToolCalls? GetRepeatable(Intent.ToolCalls read) =>
-        read is { Parts.Count: 0, Topic: not (Topic.GuestQuery or Topic.Capacity or Topic.Lookup) }
-            ? read with
-            {
-                Notice = null,
-                IgnoredWords = null,
-                ExtraFacets = [],
-            }
-            : null;
 }

@@ -40,9 +40,6 @@ internal abstract record Intent
     /// <summary>The request with a placeholder for a name, for follow-ups such as "same for paperless".</summary>
     public string? Template { get; init; }
 
-    /// <summary>The message that the parser understood, which a follow-up can repeat for another period.</summary>
-    public Utterance? Source { get; init; }
-
     /// <summary>Whether the parser has no way to do what was asked, so that a match from the index is preferred.</summary>
     public bool IsDeadEnd { get; init; }
 
@@ -52,20 +49,13 @@ internal abstract record Intent
     /// <summary>Set if the intent comes from the capability index instead of the parser.</summary>
     public MatchState? Match { get; init; }
 
-    /// <summary>
-    /// Tool calls and the topic to report from their results. <c>Exact</c> is false if a name or the request itself was
-    /// guessed.
-    /// </summary>
-    public sealed record ToolCalls(IReadOnlyList<ToolCallRequest> Requests, Topic Topic, bool IsExact) : Intent
+    /// <summary>Tool calls. <c>IsExact</c> is false if a name or the request itself was guessed.</summary>
+    public sealed record ToolCalls(IReadOnlyList<ToolCallRequest> Requests, bool IsExact) : Intent
     {
         public Mention? Target { get; init; }
 
         /// <summary>The further targets that "they" refers to in the next message.</summary>
         public IReadOnlyList<Mention> OtherTargets { get; init; } = [];
-        public AnswerFocus Focus { get; init; } = new();
-
-        /// <summary>The symptom to diagnose after the lookups, if the message asks for a cause.</summary>
-        public string? Symptom { get; init; }
 
         /// <summary>The GiB to add to the guest's disk after its configuration has been read.</summary>
         public int? GrowByGib { get; init; }
@@ -76,13 +66,19 @@ internal abstract record Intent
         /// <summary>Text that precedes the answer, such as a note that a misspelled name was guessed.</summary>
         public string? Preamble { get; init; }
 
-        /// <summary>The questions that a combined lookup answers one by one; <c>All</c> holds their calls in order.</summary>
-        public IReadOnlyList<ToolCalls> Parts { get; init; } = [];
+        /// <summary>The sentence after the result of a read, which names the read and its filters.</summary>
+        public string? Footer { get; init; }
+
+        /// <summary>The names that are no arguments of a read, and select the rows of its result.</summary>
+        public IReadOnlyList<(string Tool, Mention Name)> RowNames { get; init; } = [];
+
+        /// <summary>The next best matches, which are shown as buttons.</summary>
+        public IReadOnlyList<ChatChoice> Choices { get; init; } = [];
 
         /// <summary>Creates the answer from the results, if the lookup only finds an argument for an offer.</summary>
         public Func<IReadOnlyList<ToolAnswer>, Suggestion>? Then { get; init; }
 
-        /// <summary>Formats the results of an <see cref="IIntentSource"/>'s calls.</summary>
+        /// <summary>Formats the results of an <see cref="IIntentSource"/>'s change.</summary>
         public Func<IReadOnlyList<ToolAnswer>, string>? Describe { get; init; }
 
         /// <summary>The calls are about something that is no <see cref="Mention"/>, so "it" stops meaning an earlier one.</summary>
@@ -94,6 +90,9 @@ internal abstract record Intent
     {
         /// <summary>Whether a cluster's name alone answers the reply.</summary>
         public bool AsksForCluster { get; init; }
+
+        /// <summary>The change for which the reply asks for an amount.</summary>
+        public ToolCallRequest? IncompleteCall { get; init; }
 
         /// <summary>The words of the message that the reply accounts for by quoting them, such as an unknown name.</summary>
         public IReadOnlyList<string> QuotedWords { get; init; } = [];
@@ -113,7 +112,7 @@ internal abstract record Intent
 
     public sealed record Greeting : Intent;
 
-    /// <summary>No interpretation accounts for the whole message.</summary>
+    /// <summary>The message is no change that the parser accounts for completely. The index may answer it.</summary>
     public sealed record Unrecognized : Intent
     {
         /// <summary>The answer if no model is available.</summary>
@@ -122,6 +121,9 @@ internal abstract record Intent
         /// <summary>The rejected interpretation. It is used for routing and must never run.</summary>
         public Intent? Partial { get; init; }
         public MissReply? Miss { get; init; }
+
+        /// <summary>Whether the words are close to the examples of a tool, so that a model needs tools to answer.</summary>
+        public bool ResemblesTool { get; init; }
 
         /// <summary>Whether the message is only "yes" or "thanks".</summary>
         public bool IsSmallTalk { get; init; }

@@ -1,5 +1,4 @@
 using System.Collections.Frozen;
-using Jarvis.Server.Assistant.Intents.Calls;
 using Jarvis.Server.Assistant.Intents.Coverage;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Assistant.Intents.Parsing.Subjects;
@@ -7,13 +6,11 @@ using Jarvis.Server.Assistant.Intents.Parsing.Subjects;
 namespace Jarvis.Server.Assistant.Intents;
 
 /// <summary>
-/// Determines the intent of a message from its words, the known resources and the conversation context. The result is
-/// deterministic.
+/// Determines the change that a message asks for, from its words, the known resources and the conversation context. The
+/// result is deterministic. A question stays unrecognized, because the capability index chooses its read.
 /// </summary>
 internal static class IntentParser
 {
-    private const int MaxFollowUpWords = 6;
-
     private static readonly string[] HelpPhrases = WordLists.Get("help-phrases");
     private static readonly FrozenSet<string> GreetingWords = WordLists.GetSet("greeting-words");
     private static readonly string[] HypotheticalPhrases = WordLists.Get("hypothetical-phrases");
@@ -51,19 +48,9 @@ internal static class IntentParser
             return conversationalIntent;
         }
 
-        if (PendingApprovals.Parse(original) is { } approvals)
-        {
-            return approvals;
-        }
-
         if (HomeIntentParser.Parse(original) is { } homeIntent)
         {
             return homeIntent;
-        }
-
-        if (CameraIntentParser.Parse(original, homeNames, clusters, now) is { } cameraIntent)
-        {
-            return cameraIntent;
         }
 
         if (HomeDeviceIntentParser.Parse(original, homeNames, clusters) is { } deviceIntent)
@@ -128,7 +115,7 @@ internal static class IntentParser
                 case Intent.ToolCalls { Action: not null } action:
                     return action;
                 case { } incomplete when sentenceType is not SentenceType.Question:
-                    var actionFacet = incomplete is Intent.ToolCalls { Topic: Topic.Disk }
+                    var actionFacet = incomplete is Intent.ToolCalls { Requests: [{ Tool: "get_guest_config" }] }
                         ? "resize_disk"
                         : $"request.{Facets.Format(Vocabulary.FindAction(request.Words, requestStart)!.Value.Action)}";
                     return incomplete with
@@ -139,83 +126,19 @@ internal static class IntentParser
             }
         }
 
-        var queryBuilder = new QueryCallBuilder(input, mentions, clusters, now);
-        if (
-            original.IsFollowUp
-            && context.LastRead is { } previousRead
-            && original.Words.Count <= MaxFollowUpWords
-            && (
-                queryBuilder.RepeatWithChanges(previousRead)
-                ?? (input.Words.Any(IsContentWord) ? null : queryBuilder.BuildFollowUp(previousRead.Topic))
-            )
-                is { } followUp
-        )
-        {
-            return followUp;
-        }
-
-        if (queryBuilder.Build() is { } query)
-        {
-            // "Install htop on pve1" must not be answered with the status of pve1.
-            if (
-                query is { Topic: Topic.Status, Target: not null }
-                && Vocabulary.FindAction(input.Words) is null
-                && message.SentenceType is SentenceType.Request
-            )
+        // "Don't stop nas" asks for nothing. In "don't stop nas, is it up?", the question is not accounted for.
+        var isProhibition =
+            sentenceType is SentenceType.Question
+            && mentions.Count > 0
+            && message.Lexicon.Matches("prohibition", Token.Split(message, mentions));
+        return isProhibition && !input.HasQuestionMark
+            ? new Intent.DirectReply("All right, no action was taken.")
             {
-                var miss = new MissReply(message, WordCoverage.Check(message, query, mentions, homeNames));
-                return new Intent.DirectReply(
-                    $"I can't do that without a language model: I did not understand {miss.Quotes}, so nothing "
-                        + $"was done. Say “help” for what I can do."
-                )
-                {
-                    IsDeadEnd = true,
-                };
+                Subject = mentions[0],
+                ExtraFacets = ["prohibition"],
             }
-
-            var isProhibition = message.Lexicon.Matches("prohibition", Token.Split(message, mentions));
-            if (sentenceType is not SentenceType.Question || !isProhibition || query.Preamble is not null)
-            {
-                return query;
-            }
-
-            // "Don't stop nas" asks for nothing. "Don't stop nas, is it up?" also asks a question.
-            const string NoAction = "All right, no action was taken.";
-            return
-                input.HasQuestionMark
-                || input.Words.Any(w => w is "is" or "how" or "what" or "show" or "tell" or "list")
-                ? query with
-                {
-                    Preamble = NoAction,
-                    ExtraFacets = ["prohibition"],
-                }
-                : new Intent.DirectReply(NoAction)
-                {
-                    Subject = query.Target,
-                    ExtraFacets = [.. Facets.FromIntent(query), "prohibition"],
-                };
-        }
-
-        // "Snapshots?" after a message about nas asks for the snapshots of nas.
-        if (
-            mentions.Count == 0
-            && context.Target is { } previousSubject
-            && original.Words.Count <= MaxFollowUpWords
-            && new QueryCallBuilder(input, [previousSubject with { At = 0, Length = 0 }], clusters, now).Build()
-                is { Topic: not Topic.Status } subjectQuery
-        )
-        {
-            return subjectQuery;
-        }
-
-        return new Intent.Unrecognized();
+            : new Intent.Unrecognized();
     }
-
-    /// <summary>
-    /// Whether every word of the message is a name or a known word, so that the parser ignored nothing.
-    /// </summary>
-    public static bool HasOnlyKnownWords(Utterance message) =>
-        message.Masked.Words.All(w => !IsContentWord(w) || Vocabulary.IsKnownWord(w) || w.All(c => !char.IsLetter(c)));
 
     private static Intent? ParseConversational(TokenizedText input, DialogueContext context)
     {
@@ -270,6 +193,4 @@ internal static class IntentParser
 
     // "What if I rebooted pve2?" is hypothetical. "When was it restarted?" asks about a past action.
     private static bool IsHypothetical(TokenizedText input) => input.HasPhrase(HypotheticalPhrases);
-
-    private static bool IsContentWord(string word) => word.Length > 0 && word != "·" && !Vocabulary.IsStopWord(word);
 }

@@ -1,4 +1,3 @@
-using Jarvis.Server.Assistant.Intents.Calls;
 using Jarvis.Server.Assistant.Intents.Coverage;
 using Jarvis.Server.Assistant.Intents.Parsing;
 
@@ -8,33 +7,19 @@ namespace Jarvis.Server.Assistant.Intents;
 /// is <see cref="Intent.Unrecognized"/> with a reply that names the part that was not understood.</summary>
 internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNames)
 {
-    /// <summary>The agent loop refuses more calls in one answer.</summary>
-    [Limit("Guests in a question that needs one lookup for each guest")]
-    public const int MaxCalls = 32;
     private const int MaxMessageLength = 2_000;
-
-    [Limit("Questions in one message to the built-in assistant")]
-    private const int MaxQuestions = 4;
 
     public Intent Resolve(Utterance message, DialogueContext context)
     {
         var intent = ResolveRetraction(message, context)
-            ?? ResolveCauseQuestion(message, context)
             ?? ResolveFollowUp(message, context, isCorrection: false)
-            ?? ResolvePeriod(message, context)
             ?? ResolveRequest(message, context);
         if (LacksSubject(intent) && RowReference.AskWhichOne(message, context) is { } question)
         {
             return question with { Notice = intent.Notice };
         }
 
-        return intent is Intent.ToolCalls { Requests.Count: > MaxCalls }
-            ? new Intent.Unrecognized
-            {
-                Partial = intent,
-                Reply = $"That takes more than {MaxCalls} lookups. Limit it to one node, tag or pool.",
-            }
-            : DiagnosisQuery.Mark(intent, message, context);
+        return intent;
     }
 
     private Intent ResolveRequest(Utterance message, DialogueContext context)
@@ -45,7 +30,7 @@ internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNam
             return intent;
         }
 
-        if ((ResolveWithoutDismissal(message, context) ?? ResolveQuestions(message, context)) is { } partialIntent)
+        if (ResolveWithoutDismissal(message, context) is { } partialIntent)
         {
             return partialIntent;
         }
@@ -56,15 +41,11 @@ internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNam
         };
     }
 
-    private Intent ResolveWhole(Utterance message, DialogueContext context) =>
-        new ClusterScope(message).ResolveRead(context, ResolveUnscoped) ?? ResolveUnscoped(message, context);
-
-    private Intent ResolveUnscoped(Utterance message, DialogueContext context)
+    private Intent ResolveWhole(Utterance message, DialogueContext context)
     {
         var referents = ReferenceResolver.Resolve(message, context);
         var mentions = referents ?? [];
-        var reads = new ReadCandidates(message, mentions, now);
-        var intent = reads.Refine(IntentParser.Interpret(message, referents, context, now, homeNames));
+        var intent = IntentParser.Interpret(message, referents, context, now, homeNames);
         var scope = IsClusterAction(intent) ? new ClusterScope(message) : null;
         if ((scope?.AskForKey() ?? scope?.AskForGroupCluster(intent)) is { } question)
         {
@@ -88,43 +69,19 @@ internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNam
         var coverage = WordCoverage.Check(message, intent, mentions, homeNames);
         if (coverage.IsComplete && intent is not Intent.Unrecognized)
         {
-            return Accept(intent, message, coverage);
+            return FollowUpParser.AddTemplate(intent, message, coverage.Tokens);
         }
 
         var miss = new MissReply(message, coverage);
-        var closest = coverage;
-        var isSmallTalk = ConfirmationParser.IsYes(message.Tokenized) || IsThanks(message);
-        var skipReads = miss.DefersAction || coverage.IsAction && IsCommand(message) || isSmallTalk;
-        foreach (var candidate in skipReads ? [] : reads.List(context))
-        {
-            var other = WordCoverage.Check(message, candidate, mentions, homeNames);
-            if (other is { IsComplete: true, HasKeyWord: true })
-            {
-                return Accept(candidate, message, other);
-            }
-
-            if (!coverage.IsAction && other.HasKeyWord && other.Unaccounted.Count < closest.Unaccounted.Count)
-            {
-                closest = other;
-            }
-        }
-
         return new Intent.Unrecognized
         {
             Partial = intent,
-            Miss = closest == coverage ? miss : new(message, closest),
+            Miss = miss,
             DefersAction = miss.DefersAction,
-            IsSmallTalk = isSmallTalk,
+            IsSmallTalk = ConfirmationParser.IsYes(message.Tokenized) || IsThanks(message),
             Subject = FindSubject(message, mentions, context),
         };
     }
-
-    private static Intent Accept(Intent intent, Utterance message, WordCoverage coverage) =>
-        FollowUpParser.AddTemplate(intent, message, coverage.Tokens) with
-        {
-            IgnoredWords = Quotation.Create(coverage.Tokens, coverage.Unanswered),
-            Source = message,
-        };
 
     private string DescribeMiss(
         Utterance message,
@@ -152,14 +109,7 @@ internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNam
         var hasRemainder =
             miss.Kind is MissKind.Time or MissKind.Condition
             && ResolveWhole(message.WithText(miss.Remainder), context) is Intent.ToolCalls { Action: not null };
-        var reply = miss.Describe(isAction, hasRemainder ? miss.Remainder : null);
-        return
-            unrecognized.Partial is Intent.Unrecognized
-            && miss.Kind is MissKind.Words
-            && message.NamedResources.Count == 0
-            && UnknownGuestId.Find(message) is null
-            ? $"{reply} I am the built-in assistant, not a language model."
-            : reply;
+        return miss.Describe(isAction, hasRemainder ? miss.Remainder : null);
     }
 
     private Intent? ResolveRetraction(Utterance message, DialogueContext context)
@@ -221,7 +171,7 @@ internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNam
     }
 
     // In "don't restart pihole, just tell me if it is okay", the retraction names the subject of the question.
-    private Intent.ToolCalls? ResolveQuestionAboutRetracted(
+    private Intent.Unrecognized? ResolveQuestionAboutRetracted(
         Utterance message,
         Utterance rest,
         DialogueContext context
@@ -229,74 +179,12 @@ internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNam
         message.NamedResources is [var name]
         && rest.NamedResources.Count == 0
         && ResolveRequest(rest, context with { Target = name, OtherTargets = [], Proposal = null })
-            is Intent.ToolCalls { Action: null, GrowByGib: null } read
-            ? read
+            is Intent.Unrecognized { Partial: Intent.Unrecognized } question
+            ? question with
+            {
+                Subject = name,
+            }
             : null;
-
-    // "What about last week?" repeats the previous question, and never starts another one.
-    private Intent? ResolvePeriod(Utterance message, DialogueContext context)
-    {
-        if (context.Previous is not { Action: null } previous || FollowUpParser.FindPeriod(message) is not { } period)
-        {
-            return null;
-        }
-
-        if (ResolveWhole(message, context) is Intent.ToolCalls own && own.Topic == previous.Topic)
-        {
-            return own;
-        }
-
-        if (
-            previous.Source is { } question
-            && ResolveWhole(
-                message.WithText(FollowUpParser.ChangePeriod(question, period), question.ChosenCluster),
-                context
-            )
-                is Intent.ToolCalls { Action: null, GrowByGib: null } repeated
-        )
-        {
-            return repeated;
-        }
-
-        return new Intent.Unrecognized
-        {
-            Reply = $"I cannot look that up for “{period}”. Try “what happened {period}?”.",
-            Subject = context.Target,
-        };
-    }
-
-    // "Why?" asks for the cause of the previous answer. The load of a guest or node only explains its state.
-    private static Intent? ResolveCauseQuestion(Utterance message, DialogueContext context)
-    {
-        if (context.Previous is not { } previous)
-        {
-            return null;
-        }
-
-        var tokens = Token.Split(message, message.NamedResources);
-        if (!message.Lexicon.Find("follow-up.why", tokens).Exists(m => m.Start == 0 && m.End == tokens.Count))
-        {
-            return null;
-        }
-
-        return previous switch
-        {
-            { Topic: Topic.FailedTasks, Parts.Count: 0 } => previous with
-            {
-                Focus = previous.Focus with { Details = [.. previous.Focus.Details.Union(["cause"])] },
-                Preamble = null,
-                Notice = null,
-            },
-            { Topic: Topic.FailureCause } => previous with { Notice = null },
-            { Topic: Topic.Status or Topic.Slow or Topic.Cpu or Topic.Memory } => null,
-            _ when tokens.Any(t => t.Text is "fail") => null,
-            _ => new Intent.Unrecognized
-            {
-                Reply = "I cannot explain that without a language model. Try “what happened today?”.",
-                Subject = context.Target,
-            },
-        };
-    }
 
     // "Same for paperless", "and hermes?", or the name that the last answer asked for.
     private Intent? ResolveFollowUp(Utterance message, DialogueContext context, bool isCorrection)
@@ -353,36 +241,6 @@ internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNam
         return calls.Action is null && calls.GrowByGib is null || !isSameTarget || isAnotherAction ? calls : null;
     }
 
-    // "How is atlas, and how full is tank?" Every part has to be a complete question.
-    private Intent.ToolCalls? ResolveQuestions(Utterance message, DialogueContext context)
-    {
-        var tokens = Token.Split(message, message.NamedResources);
-        var starts = message.Lexicon.Find("question.start", tokens).Select(m => m.Start).Append(0).Distinct().Order();
-        List<int> bounds = [.. starts, tokens.Count];
-        if (bounds.Count is < 3 or > MaxQuestions + 1)
-        {
-            return null;
-        }
-
-        var parts = new List<Intent.ToolCalls>();
-        foreach (var (start, end) in bounds.Zip(bounds.Skip(1)))
-        {
-            var words = tokens.Take(end).Skip(start).SkipWhile(t => t.Text is "and" or "also");
-            if (
-                ResolveWhole(message.WithText($"{Token.Join(words)}?"), context)
-                is not Intent.ToolCalls { Action: null, ExtraFacets: not [Facets.Action, ..] } part
-            )
-            {
-                return null;
-            }
-
-            parts.Add(part);
-            context = context.After(part);
-        }
-
-        return ReadCandidates.Combine(parts);
-    }
-
     // An action must not fall back on the subject of an earlier message.
     private static bool LacksSubject(Intent intent) =>
         intent is Intent.Unrecognized or { IsDeadEnd: true } or Intent.ToolCalls { Action: not null, Target.Length: 0 }
@@ -403,13 +261,6 @@ internal sealed class IntentResolver(DateTimeOffset now, HomeEntityNames homeNam
 
         return ConfirmationParser.IsYes(message.Tokenized) || IsThanks(message) ? context.Target : null;
     }
-
-    // "Bring up the config", "take a look" and "boot order of gitea" start with an action verb, but ask for information.
-    private static bool IsCommand(Utterance message) =>
-        message.SentenceType is SentenceType.Request
-        && message.Corrected.Words is [not ("bring" or "take"), var next, ..]
-        && (next is TokenizedText.NamePlaceholder || Vocabulary.IsStopWord(next) || Vocabulary.IsGuestNoun(next))
-        && Vocabulary.StartsAction(message.Corrected.Words, 0);
 
     private static bool IsThanks(Utterance message)
     {

@@ -48,5 +48,9 @@ internal sealed class ModelRouter(IReadOnlyList<ProviderChainEntry> models, IEnu
     private static bool MayNeedTools(Utterance message, Intent intent) =>
         message.NamedResources.Count > 0
         || message.SentenceType is SentenceType.Request
-        || intent is not (Intent.Unrecognized { Partial: null or Intent.Unrecognized } or Intent.Greeting);
+        || intent
+            is not (
+                Intent.Unrecognized { Partial: null or Intent.Unrecognized, ResemblesTool: false }
+                or Intent.Greeting
+            );
 }

@@ -55,7 +55,7 @@ internal sealed class ProviderSelector(ProviderList providerList, ProviderChain 
         }
 
         var followed = resumed ?? FindFollowedModel(message, intent, history);
-        if (request.Provider is null && followed is null && options.Value.FastPath && IsExactMatch(message, intent))
+        if (request.Provider is null && followed is null && options.Value.FastPath && IsExactMatch(intent))
         {
             return (
                 new([builtInCandidate], ["The built-in assistant matched the message exactly, so no model is needed."]),
@@ -117,19 +117,9 @@ internal sealed class ProviderSelector(ProviderList providerList, ProviderChain 
         return FollowUpDetector.IsFollowUp(message, intent, text) ? answer.Provider : null;
     }
 
-    // An exact action is always fully parsed. A question must have no unknown words, because one of them may be the
-    // important one.
-    internal static bool IsExactMatch(Utterance message, Intent intent) =>
-        intent switch
-        {
-            { IgnoredWords: not null } => false,
-            // A model can investigate a why-question further. Without a model, the built-in assistant still answers.
-            Intent.ToolCalls { Symptom: not null } => false,
-            Intent.ToolCalls { IsExact: true, Action: not null } or Intent.Help or Intent.Greeting => true,
-            Intent.ToolCalls { IsExact: true, Topic: Topic.Memories or Topic.Home } => true,
-            Intent.ToolCalls { IsExact: true } => IntentParser.HasOnlyKnownWords(message),
-            _ => false,
-        };
+    // An exact read has no unknown words, because one of them may be the important one.
+    internal static bool IsExactMatch(Intent intent) =>
+        intent is Intent.ToolCalls { IsExact: true, IgnoredWords: null } or Intent.Help or Intent.Greeting;
 
     // Only operators may see key locations and spending.
     private static string? GetSkipReason(ProviderChainEntry entry, Role role) =>

@@ -1,11 +1,10 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
 using Jarvis.Server.Assistant.Answers;
-using Jarvis.Server.Assistant.Answers.Formatters;
 using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Calls;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Assistant.Intents.Parsing.Subjects;
+using Jarvis.Server.Assistant.Matching.Reads;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.LanguageModels.Selection;
@@ -34,7 +33,13 @@ internal sealed class RuleBasedChatClient(
     public Intent.ToolCalls? Proposal { get; private set; }
 
     /// <summary>The answer's buttons, if it has any.</summary>
-    public Intent.Suggestion? Suggestion => _intent as Intent.Suggestion;
+    public Intent.Suggestion? Suggestion =>
+        _intent is Intent.ToolCalls { Choices.Count: > 0 } read
+            ? new("") { Choices = read.Choices }
+            : _intent as Intent.Suggestion;
+
+    /// <summary>The results of the answer's reads, for the web UI.</summary>
+    public IReadOnlyList<ResultView> Results { get; private set; } = [];
 
     public async Task<ChatResponse> GetResponseAsync(
         IEnumerable<ChatMessage> messages,
@@ -82,7 +87,7 @@ internal sealed class RuleBasedChatClient(
                 // The guest has only one disk, so resize that one.
                 var arguments = (JsonObject)pendingCalls.Requests[0].Arguments.DeepClone();
                 (arguments["disk"], arguments["add_gib"]) = (disk.Slot, addGib);
-                _intent = new Intent.ToolCalls([new("resize_disk", arguments)], Topic.Action, IsExact: true)
+                _intent = new Intent.ToolCalls([new("resize_disk", arguments)], IsExact: true)
                 {
                     Target = guest,
                     Action = ActionKind.Resize,
@@ -91,34 +96,7 @@ internal sealed class RuleBasedChatClient(
                 yield break;
             }
 
-            if (TaskQuery.Continue(pendingCalls, answers, GetViews(clusters), time.GetUtcNow()) is { } lookup)
-            {
-                _intent = lookup;
-                yield return CreateToolCalls(lookup);
-                yield break;
-            }
-
-            var text = FormatResults(answers);
-            // The diagnosis reads journals, which a user with a narrower scope may not see.
-            var next = clusters.All.All(c => c.CanSeeAll())
-                ? DiagnosisQuery.Continue(pendingCalls, text)
-                : DiagnosisQuery.ContinueWithProblems(pendingCalls, text);
-            if (next is { } diagnosis)
-            {
-                _intent = diagnosis;
-                yield return CreateToolCalls(diagnosis);
-                yield break;
-            }
-
-            if (
-                pendingCalls is { Action: null, Symptom: null }
-                && AnswerRow.List(pendingCalls, answers, text, GetViews(clusters)) is { Count: > 0 } rows
-            )
-            {
-                NextContext = NextContext with { Rows = rows };
-            }
-
-            yield return CreateText(text);
+            yield return CreateText(FormatResults(pendingCalls, answers));
             yield break;
         }
 
@@ -126,8 +104,7 @@ internal sealed class RuleBasedChatClient(
         NextContext = previousContext.AfterAnswer(_intent);
         if (_intent is Intent.ToolCalls calls && (calls.Action is null || calls.IsExact))
         {
-            _intent = ExpandPerNode(calls);
-            yield return CreateToolCalls((Intent.ToolCalls)_intent);
+            yield return CreateToolCalls(calls);
             yield break;
         }
 
@@ -140,52 +117,6 @@ internal sealed class RuleBasedChatClient(
     public void Dispose()
     {
         // Nothing to dispose.
-    }
-
-    private Intent.ToolCalls ExpandPerNode(Intent.ToolCalls calls) =>
-        calls with
-        {
-            Requests = [.. calls.Requests.SelectMany(call => ExpandPerNode(call))],
-            Parts = [.. calls.Parts.Select(part => ExpandPerNode(part))],
-        };
-
-    // If several nodes or clusters have a storage of this name, list its content on each of them.
-    private IEnumerable<ToolCallRequest> ExpandPerNode(ToolCallRequest call)
-    {
-        if (call.Tool is not ("get_storage_content" or "get_storage_usage") || call.Arguments.ContainsKey("node"))
-        {
-            return [call];
-        }
-
-        var views = GetViews(clusters);
-        var storages =
-            from view in views
-            where call.Arguments["cluster"] is not { } clusterKey || $"{clusterKey}" == view.Key
-            from storage in view.Storages
-            where storage is { Missing: false, Status: StorageStatus.Available }
-            where storage.Name == $"{call.Arguments["storage"]}"
-            select (Cluster: view.Key, Node: storage.Shared ? null : storage.Node);
-        var places = storages.Distinct().Take(8).ToList();
-        return places.Count < 2 ? [call] : places.Select(CreateCall);
-
-        ToolCallRequest CreateCall((string Cluster, string? Node) place)
-        {
-            var arguments = (JsonObject)call.Arguments.DeepClone();
-            if (place.Node is not null)
-            {
-                arguments["node"] = place.Node;
-            }
-
-            if (views.Count > 1)
-            {
-                arguments["cluster"] = place.Cluster;
-            }
-
-            return call with
-            {
-                Arguments = arguments,
-            };
-        }
     }
 
     private static ChatResponseUpdate CreateToolCalls(Intent.ToolCalls calls) =>
@@ -216,25 +147,30 @@ internal sealed class RuleBasedChatClient(
         };
     }
 
-    private string FormatResults(IReadOnlyList<ToolAnswer> answers)
+    private string FormatResults(Intent.ToolCalls calls, IReadOnlyList<ToolAnswer> answers)
     {
-        if (_intent is not Intent.ToolCalls calls)
-        {
-            return "";
-        }
-
         if (MemoryIntentParser.GetMemoryId(answers) is { } memory)
         {
             NextContext = NextContext with { LastMemoryId = memory };
         }
 
-        return calls.Topic switch
+        if (calls.Action is not null)
         {
-            _ when calls.Describe is { } describe => describe(answers),
-            Topic.FailureCause => TaskQuery.DescribeCauses(calls, answers, GetViews(clusters)),
-            Topic.Diagnosis => DiagnosisFormatter.Describe(calls, answers, time.GetUtcNow()),
-            _ => new ResponseFormatter(calls, time.GetUtcNow()) { Clusters = GetViews(clusters) }.Format(answers),
-        };
+            return calls.Describe?.Invoke(answers) ?? new ResponseFormatter(calls, GetViews(clusters)).Format(answers);
+        }
+
+        var (shown, note) = RowFilter.Apply(answers, calls.RowNames);
+        var reply = new ReadPresenter(GetViews(clusters), time.GetUtcNow()).Present(calls.Requests, shown);
+        Results = reply.Views;
+        // A list stays the subject while the user asks about one of its rows: "how is the second one?", "and the third?".
+        var rows = reply.Rows.Where(row => row.Name != calls.Target?.Called).ToList();
+        if (rows.Count > 0)
+        {
+            NextContext = NextContext with { Rows = rows };
+        }
+
+        string?[] paragraphs = [calls.Preamble, reply.Text, $"{calls.Footer} {note}".Trim()];
+        return string.Join("\n\n", paragraphs.Where(paragraph => !string.IsNullOrEmpty(paragraph)));
     }
 
     private string BuildReply()
@@ -262,8 +198,7 @@ internal sealed class RuleBasedChatClient(
     }
 
     private string DescribeProposal(Intent.ToolCalls calls) =>
-        new ResponseFormatter(calls, time.GetUtcNow()) { Clusters = GetViews(clusters) }.FormatProposal()
-        + " Say yes to confirm.";
+        new ResponseFormatter(calls, GetViews(clusters)).FormatProposal() + " Say yes to confirm.";
 
     private static IReadOnlyList<ClusterView> GetViews(LiveClusters clusters) =>
         [.. clusters.All.Select(c => c.Current.View)];

@@ -1,61 +1,85 @@
 using System.Text.Json.Nodes;
-using Jarvis.Server.Assistant.Intents.Calls;
+using Jarvis.Safety;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.LanguageModels.ToolResults;
 
 namespace Jarvis.Server.Assistant.Matching;
 
-/// <summary>The arguments that a message gives for a tool.</summary>
-/// <param name="Values">The arguments, which may be incomplete.</param>
-/// <param name="Missing">The required parameters without a value.</param>
-/// <param name="Targets">The names that became arguments.</param>
-/// <param name="UsedTokens">The indexes of the other tokens that became arguments.</param>
-internal sealed record FilledArguments(
-    JsonObject Values,
-    IReadOnlyList<ToolParameter> Missing,
-    IReadOnlyList<Mention> Targets,
-    IReadOnlySet<int> UsedTokens
-);
-
 /// <summary>Fills a tool's arguments from a message, using only what its parameters declare. Use one instance per tool.</summary>
-internal sealed class ArgumentFiller(MatchRequest request, CapabilityVocabulary vocabulary)
+internal sealed class ArgumentFiller
 {
-    private readonly List<Mention> _targets = [];
+    private readonly MatchRequest _request;
+    private readonly CapabilityVocabulary _vocabulary;
+    private readonly Tool _tool;
+    private readonly bool _isLookup;
     private readonly HashSet<int> _used = [];
+    private readonly TargetReader _targets;
+    private bool _usesPeriod;
+    private bool _usesSelector;
+
+    public ArgumentFiller(MatchRequest request, CapabilityVocabulary vocabulary, Tool tool)
+    {
+        _request = request;
+        _vocabulary = vocabulary;
+        _tool = tool;
+        _isLookup = tool.Tier is Tier.Green && !tool.Sends;
+        _targets = new(request, _used);
+    }
+
+    /// <summary>Whether a value that equals the default is returned too, so that it can replace an earlier one.</summary>
+    public bool KeepsDefaults { get; init; }
 
     public FilledArguments Fill(List<ToolParameter> parameters)
     {
         var values = FillObject(parameters);
-        var clusters = request.Message.Clusters;
         if (
             parameters.Find(p => p.Kind is ParameterKind.Cluster) is { } parameter
-            && (clusters.Count > 1 || parameter.IsRequired)
+            && (_request.Message.Clusters.Count > 1 || parameter.IsRequired)
             && FindCluster() is { } cluster
         )
         {
             values[parameter.Name] = cluster;
         }
 
-        return new(values, parameters.FindAll(p => p.IsRequired && !values.ContainsKey(p.Name)), _targets, _used);
+        return new(
+            values,
+            parameters.FindAll(p => p.IsRequired && !values.ContainsKey(p.Name)),
+            _targets.Targets,
+            _used
+        )
+        {
+            Bindings = _targets.Bindings,
+            UsesPeriod = _usesPeriod,
+            UsesSelector = _usesSelector,
+        };
     }
 
     private JsonObject FillObject(List<ToolParameter> parameters)
     {
-        var quantities = new QuantityReader(request, _used);
-        var texts = new TextValueReader(request, vocabulary, _used);
+        var quantities = new QuantityReader(_request, _used);
+        var texts = new TextValueReader(_request, _vocabulary, _used, _isLookup);
         var found = new Dictionary<string, JsonNode>(StringComparer.Ordinal);
+        var others = parameters.FindAll(p => p.Kind is ParameterKind.Other);
         // A destination goes first, so that the node in "to pve2" is not taken for the source.
-        Fill(parameters.OrderByDescending(IsDestination), FindTargets);
-        Fill(parameters, p => p.Type is "string" && p.Item.ReadElement("enum") is null ? texts.FindMarked(p) : null);
-        Fill(parameters, p => p.Type is "integer" or "number" ? quantities.FindLabelled(p) : null);
-        Fill(parameters, p => p.Type is "integer" or "number" ? quantities.FindByUnit(p) : null);
-        Fill(parameters, p => p.Type is "boolean" ? FindFlag(p) : FindEnumValue(p));
-        Fill(parameters, p => p.Type is "object" && found.Count <= 1 ? FindObject(p) : null);
-        Fill(parameters, p => p.Type is "integer" or "number" ? quantities.FindUnlabelled(p, parameters) : null);
-        Fill(parameters, p => p.Type is "string" && p.Item.ReadElement("enum") is null ? texts.FindRemaining(p) : null);
+        Fill(parameters.OrderByDescending(TargetReader.IsDestination), FindTargets);
+        Fill(parameters, FindSelector);
+        Fill(others, p => p.IsText ? FindText(p, texts) : null);
+        Fill(others, p => p.IsNumber ? quantities.FindLabelled(p) : null);
+        Fill(others, p => p.IsNumber ? quantities.FindByUnit(p) : null);
+        Fill(others, p => p.Type is "boolean" ? FindFlag(p) : FindEnumValue(p));
+        Fill(others, p => p.Type is "object" && found.Count <= 1 ? FindObject(p) : null);
+        Fill(others, p => p.IsNumber ? quantities.FindUnlabelled(p, parameters) : null);
+        Fill(others, p => p.IsText ? texts.FindRemaining(p) : null);
+        Fill(others, p =>
+            _isLookup && p is { IsRequired: true, Name: "memory_mib" } ? _targets.FindMemoryOfGuest() : null
+        );
+        _usesPeriod |= parameters.Exists(p => p.IsPeriod && found.ContainsKey(p.Name));
         return new(
             parameters
-                .Where(p => found.TryGetValue(p.Name, out var value) && $"{value}" != p.Schema.ReadString("default"))
+                .Where(p =>
+                    found.TryGetValue(p.Name, out var value)
+                    && (KeepsDefaults || $"{value}" != p.Schema.ReadString("default"))
+                )
                 .Select(p => KeyValuePair.Create(p.Name, (JsonNode?)found[p.Name]))
         );
 
@@ -63,8 +87,7 @@ internal sealed class ArgumentFiller(MatchRequest request, CapabilityVocabulary 
         {
             foreach (var parameter in candidates.Where(p => !found.ContainsKey(p.Name)))
             {
-                var isApplicable = parameter.Kind is ParameterKind.Other || find == FindTargets;
-                if (isApplicable && find(parameter) is { } value)
+                if (find(parameter) is { } value)
                 {
                     found[parameter.Name] = parameter.IsList && value is not JsonArray ? new JsonArray(value) : value;
                 }
@@ -72,56 +95,46 @@ internal sealed class ArgumentFiller(MatchRequest request, CapabilityVocabulary 
         }
     }
 
-    private static bool IsDestination(ToolParameter parameter) => parameter.Words is ["target", _, ..];
-
     private JsonObject? FindObject(ToolParameter parameter) =>
         !parameter.IsList && FillObject(parameter.ListMembers()) is { Count: > 0 } value ? value : null;
 
-    private JsonNode? FindTargets(ToolParameter parameter)
+    private JsonNode? FindTargets(ToolParameter parameter) =>
+        _isLookup && !parameter.IsList ? _targets.FindAll(parameter) : _targets.FindUnambiguous(parameter);
+
+    private JsonNode? FindSelector(ToolParameter parameter)
     {
-        var matches = request
-            .Mentions.Where(m => m.Or.Count == 0 && !_targets.Contains(m))
-            .Where(m => !IsDestination(parameter) || IsAfterTo(m))
-            .Select(m => (Mention: m, Value: ToValue(parameter, m)))
-            .Where(m => m.Value is not null)
-            .Take(parameter.IsList ? int.MaxValue : 1)
-            .ToList();
-        _targets.AddRange(matches.Select(m => m.Mention));
-        return parameter.IsList && matches.Count > 0
-            ? new JsonArray([.. matches.Select(m => m.Value)])
-            : matches.FirstOrDefault().Value;
+        var isApplicable = _isLookup && _tool.AcceptsSelector && parameter is { Name: "guest", IsRequired: true };
+        var selector = isApplicable ? _targets.FindSelector() : null;
+        _usesSelector |= selector is not null;
+        return selector;
     }
 
-    private bool IsAfterTo(Mention mention) =>
-        request.Message.Tokenized.Words.Take(mention.At).LastOrDefault(w => w is not ("node" or "host" or "the"))
-            is "to"
-                or "onto"
-        || request.Mentions.Any(m => m.Guest is not null);
-
-    private JsonNode? ToValue(ToolParameter parameter, Mention mention) =>
-        (parameter.Kind, mention) switch
-        {
-            (ParameterKind.Guest, { Guest: { } guest }) when parameter.Type is "integer" => guest.Vmid,
-            (ParameterKind.Guest, { Guest: not null }) => TargetArguments.ForGuest(mention, request.Message.Clusters)[
-                "guest"
-            ]!.DeepClone(),
-            (ParameterKind.Node, _) => mention.Node?.Name,
-            (ParameterKind.Storage, _) => mention.Storage?.Name,
-            (ParameterKind.Resource, _) => (
-                mention.Guest?.Ref ?? mention.Node?.Ref ?? mention.Storage?.Ref
-            )?.ToString(),
-            _ when parameter.Name is "tag" => mention.Tag,
-            _ when parameter.Name is "pool" => mention.Pool,
-            _ => null,
-        };
+    // A list of fields keeps the table of many guests narrow. The answer about one guest shows all fields.
+    private JsonNode? FindText(ToolParameter parameter, TextValueReader texts) =>
+        _isLookup && parameter is { IsList: true, IsRequired: false } && !_usesSelector
+            ? null
+            : texts.FindMarked(parameter);
 
     private string? FindCluster()
     {
-        var clusters = request.Message.Clusters;
-        return _targets.FirstOrDefault()?.Cluster
+        var clusters = _request.Message.Clusters;
+        var target = _targets
+            .Bindings.Select(binding => binding.Resource)
+            .Concat(_targets.Targets)
+            .FirstOrDefault(m => m is not null);
+        if (_isLookup && clusters.Count > 1)
+        {
+            // A tag or pool can exist in several clusters.
+            var isResource =
+                target is not null
+                && (target.Guest is not null || target.Node is not null || target.Storage is not null);
+            return isResource ? target!.Cluster : _request.Clusters.ElementAtOrDefault(0);
+        }
+
+        return target?.Cluster
             ?? clusters
                 .FirstOrDefault(c =>
-                    clusters.Count == 1 || ClusterMention.Find(request.Message.Tokenized, c, clusters) is not null
+                    clusters.Count == 1 || ClusterMention.Find(_request.Message.Tokenized, c, clusters) is not null
                 )
                 ?.Key;
     }
@@ -129,22 +142,22 @@ internal sealed class ArgumentFiller(MatchRequest request, CapabilityVocabulary 
     // A flag is set by the words of its name, as in "show hidden files".
     private JsonNode? FindFlag(ToolParameter parameter)
     {
-        var lexicon = request.Message.Lexicon;
-        if (lexicon.Mark(request.Tokens, $"value.no-{parameter.Name}") is { Count: > 0 } marked)
+        if (_request.Mark($"value.no-{parameter.Name}") is { Count: > 0 } marked)
         {
             _used.UnionWith(marked);
             return false;
         }
 
         var words = parameter.Words.Where(w => w is not ("only" or "with" or "if" or "show")).ToList();
-        var isSet = parameter.Schema.ReadBoolean("default") is not true && !words.TrueForAll(vocabulary.IsInName);
-        if (!isSet || !FindWords(words, $"value.{parameter.Name}"))
+        var canBeSet = parameter.Schema.ReadBoolean("default") is not true && !words.TrueForAll(_vocabulary.IsInName);
+        var indexes = canBeSet ? FindWords(parameter, words, $"value.{parameter.Name}") : [];
+        if (indexes.Count == 0)
         {
             return null;
         }
 
-        var switchOff = lexicon.Mark(request.Tokens, "match.switch-off");
-        _used.UnionWith(switchOff);
+        var switchOff = _request.Mark("match.switch-off");
+        _used.UnionWith(indexes.Concat(switchOff));
         return switchOff.Count == 0;
     }
 
@@ -157,31 +170,65 @@ internal sealed class ArgumentFiller(MatchRequest request, CapabilityVocabulary 
             return "auto";
         }
 
-        var value = values.Contains("week") ? QuantityParser.ParseMetricRange(request.Message.Corrected) : null;
-        // "Disk write" is more specific than "disk", and "outgoing traffic" than "traffic".
-        value ??= values
-            .OrderByDescending(v => v.Count(c => c == '_'))
-            .ThenByDescending(v => v.EndsWith("_out", StringComparison.Ordinal))
-            .FirstOrDefault(v => !vocabulary.IsInName(v) && FindWords(v.Split('_'), $"value.{v}"));
-        return values.Contains(value ?? "") ? value : null;
+        if (values.Contains("week") && QuantityParser.ParseMetricRange(_request.Message.Corrected) is { } range)
+        {
+            return values.Contains(range) ? range : null;
+        }
+
+        var value = TakeEnumValue(parameter, values);
+        if (!_isLookup || !parameter.IsRequired)
+        {
+            return value;
+        }
+
+        if (value is null)
+        {
+            // A storage has only one metric.
+            var isStorage = _targets.Targets.Exists(name => name is { Guest: null, Storage: not null });
+            return isStorage && values.Contains("disk") ? "disk" : null;
+        }
+
+        // "CPU and memory of web" takes two calls.
+        if (_request.Message.Tokenized.HasAny("and") && TakeEnumValue(parameter, values) is { } second)
+        {
+            _targets.Bindings.Add(new(parameter.Name, value, null));
+            _targets.Bindings.Add(new(parameter.Name, second, null));
+        }
+
+        return value;
     }
 
-    /// <summary>Whether the message has all the words, or a synonym from the section of the lexicon.</summary>
-    private bool FindWords(IReadOnlyList<string> words, string synonyms)
+    /// <summary>The longest wording wins, as "not running" does over "running", and then the earliest.</summary>
+    private string? TakeEnumValue(ToolParameter parameter, List<string> values)
     {
-        var stems = request.Tokens.Select(t => t.Name is null ? CapabilityVocabulary.Stem(t.Text) : "").ToList();
-        var indexes = words.Select(w => stems.IndexOf(CapabilityVocabulary.Stem(w))).ToList();
-        if (indexes.Contains(-1))
+        var matches =
+            from value in values
+            where !_vocabulary.IsInName(value)
+            let indexes = FindWords(parameter, value.Split('_'), $"value.{value}", $"value.{parameter.Name}.{value}")
+            where indexes.Count > 0
+            orderby indexes.Count descending, value.EndsWith("_out", StringComparison.Ordinal) descending, indexes.Min()
+            select (Value: value, Indexes: indexes);
+        if (matches.ToList() is not [var best, ..])
         {
-            indexes = [.. request.Message.Lexicon.Mark(request.Tokens, synonyms)];
+            return null;
         }
 
-        if (indexes.Count == 0 || indexes.Exists(_used.Contains))
-        {
-            return false;
-        }
+        _used.UnionWith(best.Indexes);
+        return best.Value;
+    }
 
-        _used.UnionWith(indexes);
-        return true;
+    /// <summary>Returns the unused tokens of the longest match: all the words, or a synonym from the lexicon.</summary>
+    private IReadOnlyList<int> FindWords(ToolParameter parameter, IReadOnlyList<string> words, params string[] sections)
+    {
+        var stems = _request.Tokens.Select(t => t.Name is null ? CapabilityVocabulary.Stem(t.Text) : "").ToList();
+        IReadOnlyList<int> literal = [.. words.Select(word => stems.IndexOf(CapabilityVocabulary.Stem(word)))];
+        var excluded = _request.Mark($"not:value.{parameter.Name}");
+        return sections
+            .SelectMany(section => _request.Message.Lexicon.Find(section, _request.Tokens))
+            .Select(match => match.Marked)
+            .Prepend(literal)
+            .Where(indexes => indexes.All(index => index >= 0 && !_used.Contains(index) && !excluded.Contains(index)))
+            .MaxBy(indexes => indexes.Count)
+            ?? [];
     }
 }

@@ -1,5 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Assistant.Matching.Reads;
 using Jarvis.Server.Platform.Tools;
 using Jarvis.Server.Search;
 using Jarvis.Server.Search.Ranking;
@@ -10,12 +11,16 @@ namespace Jarvis.Server.Assistant.Matching;
 internal sealed class Candidate
 {
     private const double IgnoredNamePenalty = 0.12;
-    private const double RowFilterPenalty = 0.06;
     private const double MissingTargetPenalty = 0.06;
     private const double MissingValuePenalty = 0.04;
+    private const double IncompleteReadPenalty = 0.15;
+    private const double FanOutPenalty = 0.02;
+    private const double AssumedSubjectPenalty = 0.01;
+    private const double DroppedSubjectPenalty = 0.1;
     private const double WrongSentenceTypePenalty = 0.08;
     private const double UnknownWordsPenalty = 0.12;
     private const double GuessedNamePenalty = 0.03;
+    private const double ExampleSimilarity = 0.95;
     private const double PlaceBonus = 0.08;
     private const double ParserAgreementBonus = 0.03;
 
@@ -26,21 +31,27 @@ internal sealed class Candidate
     /// <param name="tool">The capability's tool, or null for a page, a setting or a manual page.</param>
     /// <param name="request">The message.</param>
     /// <param name="parsedTool">The tool of the parser's interpretation, which did not account for every word.</param>
+    /// <param name="previous">The read that the message follows up on, if any.</param>
     public Candidate(
         CapabilityMatch match,
         CapabilityVocabulary vocabulary,
         Tool? tool,
         MatchRequest request,
-        string? parsedTool
+        string? parsedTool,
+        Candidate? previous = null
     )
     {
         (Capability, Tool, Request) = (match.Capability, tool, request);
         Vocabulary = vocabulary;
         var parameters = tool is null ? [] : ToolParameter.List(tool);
         Parameters = parameters;
-        Arguments = tool is null
-            ? new([], [], [], new HashSet<int>())
-            : new ArgumentFiller(request, Vocabulary).Fill(parameters);
+        Question = previous?.Question ?? request;
+        Arguments = tool switch
+        {
+            null => new([], [], [], new HashSet<int>()),
+            { Name: Complaint.Tool } => Complaint.Fill(request, parameters),
+            _ => new ArgumentFiller(request, vocabulary, tool).Fill(parameters),
+        };
         _reversals = IsChange && !Vocabulary.IsUndoing ? request.FindReversals(Arguments.UsedTokens) : [];
         if (_reversals.Count > 0)
         {
@@ -56,9 +67,17 @@ internal sealed class Candidate
         [
             .. request.Message.NamedResources.Where(name =>
                 !Arguments.Targets.Any(target => target.At == name.At && target.Length > 0)
+                && !request.IsClusterAt(name.At)
+                && request.Value?.Covers(name.At) is not true
                 && !Vocabulary.Contains(string.Join(' ', words.Skip(name.At).Take(name.Length)))
             ),
         ];
+        if (previous is not null)
+        {
+            Arguments = Arguments.Inherit(previous.Arguments, parameters);
+        }
+
+        RowNames = previous is not null && request.Mentions.Count == 0 ? previous.RowNames : FindRowNames();
         Similarity = match.Score;
         Score = match.Score - GetPenalty() + (parsedTool == Capability.Id ? ParserAgreementBonus : 0);
         Score += IsRequestedPlace ? PlaceBonus : 0;
@@ -72,6 +91,9 @@ internal sealed class Candidate
 
     public MatchRequest Request { get; }
 
+    /// <summary>The message that chose the capability. After a follow-up, it differs from <see cref="Request"/>.</summary>
+    public MatchRequest Question { get; }
+
     public CapabilityVocabulary Vocabulary { get; }
 
     public IReadOnlyList<ToolParameter> Parameters { get; }
@@ -81,6 +103,9 @@ internal sealed class Candidate
     /// <summary>The resources that the message names and that are neither arguments nor words of the capability.</summary>
     public IReadOnlyList<Mention> UnusedNames { get; }
 
+    /// <summary>The names that are no arguments of a read, and select the rows of its result.</summary>
+    public IReadOnlyList<Mention> RowNames { get; }
+
     public double Similarity { get; }
 
     /// <summary>The similarity, lowered for every part of the message that does not fit.</summary>
@@ -88,6 +113,25 @@ internal sealed class Candidate
 
     /// <summary>Whether a user has to start the tool. Similarity alone must not send text to other systems either.</summary>
     public bool IsChange => Tool is { Tier: not Tier.Green } or { Sends: true };
+
+    public bool IsRead => Capability.IsRead;
+
+    /// <summary>Whether the message says what it is about, or is as short as an example: "what is down?".</summary>
+    public bool HasSubject => Request.HasTopic || Similarity >= ExampleSimilarity;
+
+    /// <summary>Whether a read has its required arguments, or can run for every node or every storage with some content.</summary>
+    public bool IsComplete =>
+        Arguments.Missing is [] or [{ Kind: ParameterKind.Node }]
+        || (Arguments.Missing is [{ Kind: ParameterKind.Storage }] && Arguments.Values.ContainsKey("content"));
+
+    /// <summary>Only a tool that changes nothing gets a corrected word or a guessed value, and only if it takes one.</summary>
+    public bool FitsReading =>
+        Request.Value switch
+        {
+            null => IsLookup || !Request.UsesCorrections,
+            { Placeholder: MatchRequest.AnyName } name when !HasValue(name.Value) => false,
+            var value => IsLookup && Vocabulary.HasPlaceholder(value.Placeholder),
+        };
 
     public MatchCoverage Coverage => field ??= new(this);
 
@@ -103,10 +147,6 @@ internal sealed class Candidate
 
     /// <summary>Whether a period of the message becomes an argument.</summary>
     public bool TakesPeriod => !IsChange && Parameters.Any(parameter => parameter.IsPeriod);
-
-    /// <summary>Whether this is a read without a target, in whose result a name still selects the rows.</summary>
-    public bool ReadsAllRows =>
-        Tool is not null && !IsChange && Arguments.Targets.Count == 0 && Arguments.Missing.Count == 0;
 
     /// <summary>
     /// Whether this is a section of the manual about a special case. Without examples, only its heading says what it
@@ -130,17 +170,18 @@ internal sealed class Candidate
         Capability.Kind switch
         {
             CapabilityKind.Manual => Request.IsHowTo || Request.Matches("match.manual"),
+            CapabilityKind.Tool when Capability.Id is Complaint.Tool && Request.Matches("not:diagnosis") => false,
             CapabilityKind.Tool when Request.IsHowTo => !IsChange && Arguments.Targets.Count > 0,
             CapabilityKind.Tool when IsChange => !Request.IsQuestion || AnswersQuestions,
             _ => true,
         };
 
-    /// <summary>Whether a change of the previous subject has a word that may be its real target: "clone foobar".</summary>
+    /// <summary>Whether a message about the previous subject has a word that may be its real target: "clone foobar".</summary>
     public bool MayHaveWrongTarget
     {
         get
         {
-            if (!IsChange || !Request.IsSubjectAssumed)
+            if (Tool is null || !Request.IsSubjectAssumed)
             {
                 return false;
             }
@@ -152,19 +193,21 @@ internal sealed class Candidate
         }
     }
 
-    /// <summary>Whether a read that lacks only a node can be run for every node.</summary>
-    public bool CoversAllNodes =>
-        !IsChange && Arguments.Missing is [{ Kind: ParameterKind.Node }] && UnusedNames.Count == 0;
-
     /// <summary>Whether a name of the message would have no effect on the call.</summary>
-    public bool IgnoresName => UnusedNames.Count > 0 && !MatchAnswerFactory.SelectsRow(this) && !RepeatsForNodes;
+    public bool IgnoresName => !UnusedNames.All(IsExpected) && !MatchAnswerFactory.SelectsRow(this);
 
-    /// <summary>Whether a read for one node also has to run for the other nodes of the message.</summary>
-    public bool RepeatsForNodes =>
-        !IsChange
-        && Arguments.Values.ContainsKey("node")
-        && UnusedNames.Count > 0
-        && UnusedNames.All(m => m.Node is not null);
+    /// <summary>The share of the message's content words that the capability neither describes nor takes as a value.</summary>
+    public double UnknownShare
+    {
+        get
+        {
+            var used = IsLookup ? Arguments.UsedTokens.Select(index => Request.Tokens[index].Text) : [];
+            var unknown = Request.ContentWords.Count(word => Lacks(word) && !used.Contains(word));
+            return (double)unknown / Math.Max(1, Request.ContentWords.Count);
+        }
+    }
+
+    private bool IsLookup => Tool is not null && !IsChange;
 
     private bool AnswersQuestions => Tool is { Tier: Tier.Yellow } && RequestClassifier.AnswersQuestions(Capability);
 
@@ -207,41 +250,58 @@ internal sealed class Candidate
         && Request.Mentions.Count == 0
         && Request.Matches("match.place");
 
-    /// <summary>The share of the message's content words that the capability neither describes nor takes as a value.</summary>
-    private double UnknownShare
-    {
-        get
-        {
-            var values = Arguments.Values.ToJsonString();
-            var unknown = Request.ContentWords.Count(word =>
-                !Vocabulary.Contains(word) && !values.Contains(word, StringComparison.OrdinalIgnoreCase)
-            );
-            return (double)unknown / Math.Max(1, Request.ContentWords.Count);
-        }
-    }
-
     // A tool that schedules another tool is left to the schedule parser, which can fill in that tool.
     private ToolParameter? OwnSchedule =>
         Parameters.Any(p => p.Type is "object") ? null : Parameters.FirstOrDefault(p => p.Name is "schedule");
 
+    /// <summary>Whether the word is neither one of the capability nor part of an argument. False for null.</summary>
+    public bool Lacks(string? word) => word is not null && !Vocabulary.Contains(word) && !HasValue(word);
+
     private static bool IsOptionalValue(ToolParameter parameter) =>
         parameter is { IsRequired: false, Kind: not ParameterKind.Cluster };
 
-    private double GetPenalty()
+    private bool HasValue(string word) =>
+        Arguments.Values.ToJsonString().Contains(word, StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>Whether the examples of a read have such a name, although it has no parameter for it.</summary>
+    private bool IsExpected(Mention name) =>
+        IsLookup
+        && Request.Mentions.FirstOrDefault(m => m.Length > 0 && m.At == name.At) is { } reading
+        && !Request.IsNegated(reading)
+        && Vocabulary.HasPlaceholder(MatchRequest.GetPlaceholder(reading));
+
+    private List<Mention> FindRowNames()
     {
-        var missingTargets = CoversAllNodes ? 0 : Arguments.Missing.Count(p => p.Kind is not ParameterKind.Other);
-        var lacksValue = Arguments.Missing.Any(p => p.Kind is ParameterKind.Other);
-        // In the result of a read for the whole cluster, a name still selects the rows.
-        var filtersRows =
-            Tool is not null
-            && !IsChange
-            && Parameters.All(p => p.Kind is ParameterKind.Other or ParameterKind.Cluster);
-        var namePenalty = filtersRows ? RowFilterPenalty : IgnoredNamePenalty;
-        return (IgnoresName ? namePenalty : 0)
-            + MissingTargetPenalty * Math.Min(1, missingTargets)
-            + (lacksValue ? MissingValuePenalty : 0)
-            + (FitsSentenceType ? 0 : WrongSentenceTypePenalty)
-            + (Request.Mentions.All(m => m.Exact) ? 0 : GuessedNamePenalty)
-            + UnknownWordsPenalty * UnknownShare;
+        var readsOneGuest = Arguments.Bindings.Any(binding => binding.Resource is { Guest: not null, Storage: null });
+        if (!IsLookup || Request.IsSubjectAssumed || readsOneGuest)
+        {
+            return [];
+        }
+
+        return
+        [
+            .. from name in Request.Mentions
+            where !Arguments.Targets.Contains(name) && !Request.IsNegated(name)
+            where name is { Exact: true, Length: > 0 } || Vocabulary.HasPlaceholder(MatchRequest.GetPlaceholder(name))
+            select name,
+        ];
     }
+
+    private double GetPenalty() =>
+        (IgnoresName ? IgnoredNamePenalty : 0)
+        + (IsLookup ? GetLookupPenalty() : GetMissingPenalty())
+        + (FitsSentenceType ? 0 : WrongSentenceTypePenalty)
+        + (Request.Mentions.All(m => m.Exact) ? 0 : GuessedNamePenalty)
+        + (UnknownWordsPenalty * UnknownShare);
+
+    private double GetMissingPenalty() =>
+        (Arguments.Missing.Any(p => p.Kind is not ParameterKind.Other) ? MissingTargetPenalty : 0)
+        + (Arguments.Missing.Any(p => p.Kind is ParameterKind.Other) ? MissingValuePenalty : 0);
+
+    // The previous subject only replaces a read of all nodes or guests, and a guest keeps the name that its app shares.
+    private double GetLookupPenalty() =>
+        (IsComplete ? 0 : IncompleteReadPenalty)
+        + (Arguments.Missing.Count > 0 || Arguments.UsesSelector ? FanOutPenalty : 0)
+        + (Request.IsSubjectAssumed ? AssumedSubjectPenalty : 0)
+        + (Request.IsSubjectDropped || Request.App is { IsGuestName: true } ? DroppedSubjectPenalty : 0);
 }

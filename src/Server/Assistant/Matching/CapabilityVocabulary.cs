@@ -84,11 +84,18 @@ internal sealed partial class CapabilityVocabulary
 
     public bool IsInExamples(string word) => _examples.SelectMany(Split).Contains(Stem(word));
 
-    /// <summary>Whether an example uses the word alone, or together with one of the other words.</summary>
-    public bool IsInExampleWith(string word, IEnumerable<string> others) =>
-        _examples
-            .Select(example => GetWords(example).Where(w => !Vocabulary.IsStopWord(w)).Select(Stem).ToHashSet())
-            .Any(stems => stems.Contains(Stem(word)) && (stems.Count == 1 || stems.Overlaps(others.Select(Stem))));
+    /// <summary>Whether an example has the placeholder, so that the tool answers questions about such a name.</summary>
+    public bool HasPlaceholder(string placeholder) =>
+        _examples.Any(example => example.Contains(placeholder, StringComparison.Ordinal));
+
+    /// <summary>Whether an example has the word after a negation, as in "which guests have no backup".</summary>
+    public bool IsNegatedInExample(string word) =>
+        _examples.Any(example =>
+            GetWords(example)
+                .SkipWhile(other => other is not ("no" or "not" or "never" or "without"))
+                .Skip(1)
+                .Any(other => Stem(other) == Stem(word))
+        );
 
     public bool IsInName(string word) => _name.Contains(Stem(word));
 

@@ -7,10 +7,9 @@ using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Calls;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Assistant.Matching.Reads;
 using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Tools;
 using Jarvis.Server.Search;
 
 namespace Jarvis.Server.Assistant.Matching;
@@ -18,10 +17,9 @@ namespace Jarvis.Server.Assistant.Matching;
 /// <summary>Turns candidates into answers for one caller: a read, an offer, a link or buttons.</summary>
 internal sealed class MatchAnswerFactory(ToolCatalogue catalog, Caller caller, Func<Capability, bool> isUsable)
 {
+    public const double MinChoiceScore = 0.35;
     private const string Volume = "volume";
-
-    [Limit("Nodes that a lookup reads if the message names none")]
-    private const int MaxNodes = 8;
+    private const int MaxAlternatives = 2;
     private const int MaxRowChoices = 3;
     private const int MaxRowLabelLength = 80;
 
@@ -32,6 +30,7 @@ internal sealed class MatchAnswerFactory(ToolCatalogue catalog, Caller caller, F
     /// <summary>Whether the candidate may be shown as a button. Buttons are guesses, so a deletion never is one.</summary>
     public bool IsChoice(Candidate candidate) =>
         isUsable(candidate.Capability)
+        && candidate.Score >= MinChoiceScore
         && candidate is { IsRuledOut: false, IsDeletion: false, IsUnrequested: false }
         && (!candidate.IsChange || candidate.FitsSentenceType);
 
@@ -61,7 +60,7 @@ internal sealed class MatchAnswerFactory(ToolCatalogue catalog, Caller caller, F
                     ? $"{summary}\n\nSee {link} in the manual."
                     : $"Open {link}.";
             var related = ranked
-                .Skip(1)
+                .Where(c => c != best)
                 .Take(2)
                 .Where(c => c.Tool is not null && c.Similarity >= best.Similarity && IsChoice(c));
             return CreateChoices(text.TrimEnd(), [.. related]) with
@@ -76,7 +75,7 @@ internal sealed class MatchAnswerFactory(ToolCatalogue catalog, Caller caller, F
             return new Intent.DirectReply($"Nothing was done. {title}: {tool.Description}") { Subject = subject };
         }
 
-        return best.IsChange ? CreateOffer(best) : CreateRead(best, isFollowUp: false);
+        return best.IsChange ? CreateOffer(best) : CreateRead(best, ranked);
     }
 
     public static Intent.Suggestion CreateChoices(string text, IReadOnlyList<Candidate> candidates)
@@ -96,85 +95,12 @@ internal sealed class MatchAnswerFactory(ToolCatalogue catalog, Caller caller, F
             {
                 Choices = choices
                     .Where(c => c is { Tool: not null, IsChange: false })
-                    .ToDictionary(GetLabel, c => CreateRead(c, isFollowUp: false), StringComparer.OrdinalIgnoreCase),
+                    .ToDictionary(GetLabel, StringComparer.OrdinalIgnoreCase),
             },
         };
     }
 
-    public static Intent CreateRead(Candidate read, bool isFollowUp)
-    {
-        var state = new MatchState { Read = read };
-        var (values, missing, targets, _) = read.Arguments;
-        var others = isFollowUp ? [] : read.UnusedNames;
-        var target = targets.Concat(others).FirstOrDefault();
-        var clusters = read.Request.Message.Clusters;
-        var nodes = clusters
-            .Where(c => values["cluster"] is not { } key || $"{key}" == c.Key)
-            .SelectMany(c => c.Nodes.Where(n => !n.Missing).Select(n => (Cluster: c.Key, n.Name)))
-            .ToList();
-        List<JsonObject> calls = [values];
-        if (read.CoversAllNodes && nodes.Count is > 0 and <= MaxNodes)
-        {
-            calls =
-            [
-                .. nodes.Select(n =>
-                    With(values, (missing[0].Name, n.Name), ("cluster", clusters.Count > 1 ? n.Cluster : null))
-                ),
-            ];
-        }
-        else if (missing is [var parameter, ..])
-        {
-            var question =
-                parameter.Facts.Format is ValueFormat.TaskId
-                    ? "Open the task on the Activity page to see its log."
-                    : $"Which {parameter.Label}?";
-            return new Intent.DirectReply($"{read.Title}: {question}") { Match = state, Subject = target };
-        }
-        else if (read.RepeatsForNodes && others.Count < MaxNodes)
-        {
-            calls.AddRange(
-                others.Select(m =>
-                    With(values, ("node", m.Node!.Name), ("cluster", clusters.Count > 1 ? m.Cluster : null))
-                )
-            );
-            others = [];
-        }
-
-        var lookup = $"I looked up “{GetLabel(read)}”.{DescribeIgnoredClusters(read.Request.Message, calls)}";
-        return new Intent.ToolCalls(
-            [.. calls.Select(c => new ToolCallRequest(read.Capability.Id, c))],
-            Topic.Lookup,
-            true
-        )
-        {
-            Target = target,
-            Match = state,
-            IgnoredWords = isFollowUp ? null : read.Coverage.IgnoredWords,
-            Preamble = $"{TargetArguments.DescribeGuess(targets)} {lookup}\n\n".TrimStart(),
-            Focus = new()
-            {
-                Storage = others.FirstOrDefault(m => m.Storage is not null)?.Storage?.Name,
-                UsedNames = [.. others.Select(m => m.Called)],
-            },
-        };
-    }
-
-    /// <summary>Returns a sentence if the calls do not read exactly the clusters that the message names.</summary>
-    private static string DescribeIgnoredClusters(Utterance message, List<JsonObject> calls)
-    {
-        var named = new ClusterScope(message).Clusters.Select(c => c.Key).ToList();
-        var requested = calls.Select(call => call["cluster"]?.ToString() ?? "").ToHashSet();
-        if (named.Count == 0 || requested.SetEquals(named))
-        {
-            return "";
-        }
-
-        var labels = named.Select(key => ClusterNames.Find(message.Clusters, key)!).ToList();
-        var missing = labels.Where((_, index) => !requested.Contains(named[index]));
-        return requested.Contains("") || requested.IsSupersetOf(named)
-            ? $" The result is not limited to {DisplayFormat.List(labels)}."
-            : $" The result does not cover {DisplayFormat.List(missing)}.";
-    }
+    public bool IsPermitted(Candidate candidate) => CapabilityFilter.IsPermitted(candidate.Capability, caller);
 
     private static JsonObject With(JsonObject values, params ReadOnlySpan<(string Name, JsonNode? Value)> changes)
     {
@@ -248,16 +174,14 @@ internal sealed class MatchAnswerFactory(ToolCatalogue catalog, Caller caller, F
             return Offer(change, values);
         }
 
-        var renderer = new ResultRenderer(change.Request.Message.Clusters, change.Request.Now, answers[0].ResultType);
+        var presenter = new ReadPresenter(change.Request.Message.Clusters, change.Request.Now);
         var words = change.Request.Tokens.Where(t =>
             t.Name is not null || !Vocabulary.IsStopWord(t.Text) && !change.Vocabulary.IsInName(t.Text)
         );
-        var rows = result
-            .ReadRows()
-            .Where(row => row.ReadElement("id") is not null)
-            .Select(row =>
-                (Id: row.GetProperty("id"), Text: renderer.DescribeRow(row), Label: renderer.GetRowLabel(row))
-            )
+        var rows = presenter
+            .DescribeRows(answers[0])
+            .Where(row => row.Row.ReadElement("id") is not null)
+            .Select(row => (Id: row.Row.GetProperty("id"), row.Text, row.Label))
             .Where(row =>
                 change.UnusedNames.All(m => row.Text.Contains(m.Called, StringComparison.OrdinalIgnoreCase))
                 || id.Name is not "id"
@@ -325,6 +249,24 @@ internal sealed class MatchAnswerFactory(ToolCatalogue catalog, Caller caller, F
         );
     }
 
+    /// <summary>The next best reads and links become buttons, in case the best match is the wrong one.</summary>
+    private Intent CreateRead(Candidate read, IReadOnlyList<Candidate> ranked)
+    {
+        var intent = ReadIntents.Create(read);
+        if (intent is not Intent.ToolCalls calls)
+        {
+            return intent;
+        }
+
+        var others = ranked
+            .Where(c => c.Title != read.Title && IsChoice(c) && c.FitsSentenceType)
+            .Where(c => c.Tool is null || c is { IsRead: true, IsComplete: true, IgnoresName: false })
+            .DistinctBy(GetLabel)
+            .Take(MaxAlternatives);
+        var buttons = CreateChoices("", [.. others]);
+        return calls with { Choices = buttons.Choices, Match = buttons.Match! with { Read = read } };
+    }
+
     private Intent CreateOffer(Candidate change)
     {
         if (
@@ -333,7 +275,7 @@ internal sealed class MatchAnswerFactory(ToolCatalogue catalog, Caller caller, F
         )
         {
             var arguments = TargetArguments.ForGuest(guest, change.Request.Message.Clusters);
-            return new Intent.ToolCalls([new("get_backups", arguments)], Topic.Lookup, true)
+            return new Intent.ToolCalls([new("get_backups", arguments)], true)
             {
                 Then = answers => OfferForBackup(change, guest, answers),
             };
@@ -348,7 +290,7 @@ internal sealed class MatchAnswerFactory(ToolCatalogue catalog, Caller caller, F
                 && source.Scope.Allows(caller.Access)
             )
             {
-                return new Intent.ToolCalls([new(source.Name, [])], Topic.Lookup, true)
+                return new Intent.ToolCalls([new(source.Name, [])], true)
                 {
                     Then = answers => OfferForRow(change, parameter, answers),
                 };
@@ -357,6 +299,4 @@ internal sealed class MatchAnswerFactory(ToolCatalogue catalog, Caller caller, F
 
         return Offer(change, change.Arguments.Values);
     }
-
-    private bool IsPermitted(Candidate candidate) => CapabilityFilter.IsPermitted(candidate.Capability, caller);
 }

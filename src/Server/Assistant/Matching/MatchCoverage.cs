@@ -8,8 +8,8 @@ using Jarvis.Server.Search;
 namespace Jarvis.Server.Assistant.Matching;
 
 /// <summary>
-/// The parser's <see cref="WordCoverage"/> for a match from the index, whose own words and arguments account for
-/// further words.
+/// The parser's <see cref="WordCoverage"/> for a change or a link from the index, whose own words and arguments
+/// account for further words.
 /// </summary>
 internal sealed class MatchCoverage
 {
@@ -21,7 +21,7 @@ internal sealed class MatchCoverage
     public MatchCoverage(Candidate match)
     {
         var request = match.Request;
-        var call = new Intent.ToolCalls([new(match.Capability.Id, match.Arguments.Values)], Topic.Lookup, true)
+        var call = new Intent.ToolCalls([new(match.Capability.Id, match.Arguments.Values)], true)
         {
             Action = match.IsChange ? ActionKind.Change : null,
         };
@@ -66,15 +66,10 @@ internal sealed class MatchCoverage
     {
         var lexicon = Message.Lexicon;
         var fillers = lexicon.Mark(_tokens, "any", "read", "match.how-to", "match.manual", "match.place");
-        if (_match.TakesPeriod || _match.IsChange)
+        if (_match.IsChange)
         {
             // A time that a change would ignore has already ruled it out.
             fillers.UnionWith(lexicon.Mark(_tokens, "time"));
-        }
-
-        if (_match.TakesPeriod)
-        {
-            fillers.UnionWith(lexicon.Mark(_tokens, "period"));
         }
 
         return fillers;
@@ -91,7 +86,6 @@ internal sealed class MatchCoverage
                 is true
         );
 
-    // A report has its period in its description. "Today" fits any lookup of the present state.
     private IEnumerable<int> FindUnusedPeriods() =>
         Message
             .Lexicon.Find("period", _tokens)
@@ -102,7 +96,7 @@ internal sealed class MatchCoverage
 
     // The manual explains things in general, so a name in the question is only an example.
     private bool IsUnusedName(Token token) =>
-        _match is { IgnoresName: true, ReadsAllRows: false, Capability.Kind: not CapabilityKind.Manual }
+        _match is { IgnoresName: true, Capability.Kind: not CapabilityKind.Manual }
         && _match.UnusedNames.Any(name => name.At == token.Position);
 
     private bool IsUnusedVerb(Token token)
@@ -116,16 +110,7 @@ internal sealed class MatchCoverage
             return false;
         }
 
-        if (_match.IsChange)
-        {
-            return IsUnknown(token);
-        }
-
-        // "Does it need a restart?" is not "where would HA restart the guests?".
-        var others = _match.Request.ContentWords.Where(word => word != token.Text);
-        // "Give" and "set" are too general to say what a question is about.
-        return Vocabulary.FindAction(Message.Corrected.Words, token.Position)?.Action is not ActionKind.Change
-            && !_match.Vocabulary.IsInExampleWith(token.Corrected, others);
+        return IsUnknown(token);
     }
 
     private bool IsUnknown(Token token) =>

@@ -1,3 +1,4 @@
+using System.Net;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Coverage;
 using Jarvis.Server.Assistant.Intents.Parsing;
@@ -12,17 +13,63 @@ internal sealed record MatchRequest(
     DateTimeOffset Now
 )
 {
-    private const int MaxFollowUpWords = 4;
+    public const string AnyName = "{name}";
+
+    private readonly ClusterScope _scope = new(Message);
 
     public IReadOnlyList<Token> Tokens { get; } = Token.Split(Message, Mentions);
 
     /// <summary>Whether the subject is that of the previous message, although no word refers to it.</summary>
     public bool IsSubjectAssumed { get; init; }
 
+    /// <summary>Whether this reading leaves out the previous subject, to which the message may refer.</summary>
+    public bool IsSubjectDropped { get; init; }
+
+    public bool UsesCorrections { get; init; }
+
+    /// <summary>The words that this reading takes for the name of an app, a camera, a device or anything else.</summary>
+    public NamedValue? Value { get; init; }
+
+    public AppMention? App { get; init; }
+
+    /// <summary>The keys of the clusters to which the message is limited. Empty if only one cluster exists.</summary>
+    public IReadOnlyList<string> Clusters
+    {
+        get => field ?? [.. _scope.Clusters.Select(cluster => cluster.Key)];
+        init;
+    }
+
     public Mention? FirstMention => Mentions.Count > 0 ? Mentions[0] : null;
 
     /// <summary>The message with its names and numbers replaced by the placeholders that the examples use.</summary>
-    public string SearchText => string.Join(' ', Tokens.Select(ToSearchWord));
+    public string SearchText
+    {
+        get
+        {
+            var fillers = Mark("match.filler");
+            var words = Tokens.Where((_, index) => !fillers.Contains(index)).Select(ToSearchWord).ToList();
+            // "And the disks?" has no pronoun that stands for its subject.
+            if (
+                !IsSubjectAssumed
+                && App is null
+                && ImplicitSubject is { } subject
+                && !words.Contains(GetPlaceholder(subject))
+            )
+            {
+                words.Add(GetPlaceholder(subject));
+            }
+
+            return string.Join(' ', words.Where(word => word.Length > 0));
+        }
+    }
+
+    public bool HasUnknownWord => Tokens.Any(token => token.Classes.Contains("<unknown>"));
+
+    /// <summary>Whether the message has more than question words and a time, unlike "how are you" and "what day is it".</summary>
+    public bool HasTopic =>
+        Tokens.Any(token =>
+            token.Name is not null || !Vocabulary.IsStopWord(token.Text) && !Vocabulary.IsUnit(token.Text)
+        );
 
     /// <summary>The words that are neither names nor fillers.</summary>
     public IReadOnlyList<string> ContentWords => field ??= FindContentWords();
@@ -35,45 +82,47 @@ internal sealed record MatchRequest(
 
     public bool IsHowTo => Matches("match.how-to");
 
-    /// <summary>
-    /// Returns every reading of the names: as the parser resolved them, with a name that a guest and a storage share
-    /// as the storage, and as ordinary words ("backup server", or a word that only resembles a name).
-    /// </summary>
-    public static IEnumerable<MatchRequest> CreateReadings(
-        Utterance message,
-        DialogueContext context,
-        HomeEntityNames homeNames,
-        DateTimeOffset now
-    )
-    {
-        var mentions = ReferenceResolver.Resolve(message, context) ?? [];
-        if (mentions.Count == 0 && context.Target is { } subject && message.Tokenized.Words.Count <= MaxFollowUpWords)
-        {
-            // "Any updates?" after a question about a node.
-            yield return new(message, [subject with { At = 0, Length = 0 }], homeNames, now)
-            {
-                IsSubjectAssumed = true,
-            };
-        }
+    private Mention? ImplicitSubject => Mentions.FirstOrDefault(m => m.Length == 0);
 
-        yield return new(message, mentions, homeNames, now);
-        if (mentions.Any(m => m is { Guest: not null, Storage: not null }))
+    public static string GetPlaceholder(Mention name) =>
+        name switch
         {
-            yield return new(
-                message,
-                [.. mentions.Select(m => m.Storage is null ? m : m with { Guest = null })],
-                homeNames,
-                now
-            );
-        }
-
-        if (mentions.Count > 0)
-        {
-            yield return new(message, [], homeNames, now);
-        }
-    }
+            { Guest: not null } => "{guest}",
+            { Node: not null } => "{node}",
+            { Storage: not null } => "{storage}",
+            _ => AnyName,
+        };
 
     public bool Matches(string section) => Message.Lexicon.Matches(section, Tokens);
+
+    /// <summary>Returns the indexes of the tokens that these sections of the lexicon account for.</summary>
+    public HashSet<int> Mark(params IEnumerable<string> sections) => Message.Lexicon.Mark(Tokens, sections);
+
+    /// <summary>Whether the word at this index is part of the name of a cluster.</summary>
+    public bool IsClusterAt(int position) => Clusters.Count > 0 && _scope.Covers(position);
+
+    public bool IsCluster(Token token) => IsClusterAt(token.Position);
+
+    /// <summary>Whether the message asks for everything but this name: "which guests are not on atlas?".</summary>
+    public bool IsNegated(Mention name) =>
+        Message.Lexicon.Find("match.negated-name", Tokens).Exists(match => Tokens[match.End - 1].Name == name);
+
+    /// <summary>Whether the name is a node that says where something is: "local on pve2".</summary>
+    public bool IsLocation(Mention name) =>
+        name.Node is not null
+        && Message.Tokenized.Words.Take(name.At).LastOrDefault(word => word is not ("node" or "host" or "the"))
+            is "on"
+                or "in"
+                or "at"
+                or "of";
+
+    /// <summary>Returns the resources that a name can mean, within the named clusters if they have one.</summary>
+    public List<Mention> ListMeanings(Mention name)
+    {
+        var meanings = name.Or.Prepend(name).ToList();
+        var inScope = meanings.FindAll(meaning => Clusters.Contains(meaning.Cluster));
+        return inScope.Count > 0 ? inScope : meanings;
+    }
 
     /// <summary>Returns the words such as "remove" or "off" that reverse a request, and that did not become an argument.</summary>
     public List<string> FindReversals(IReadOnlySet<int> used) =>
@@ -121,27 +170,35 @@ internal sealed record MatchRequest(
 
     private List<string> FindContentWords()
     {
-        var fillers = Message.Lexicon.Mark(Tokens, "any", "read", "period", "match.how-to");
+        var fillers = Message.Lexicon.Mark(Tokens, "any", "read", "period", "match.how-to", "match.filler");
         return
         [
             .. Tokens
                 .Where((t, i) => t.Name is null && !fillers.Contains(i) && !Vocabulary.IsStopWord(t.Text))
-                .Select(t => t.Text),
+                .Where(t => !IsCluster(t) && Value?.Covers(t.Position) is not true)
+                .Select(t => UsesCorrections ? t.Corrected : t.Text),
         ];
     }
 
     private string ToSearchWord(Token token)
     {
-        var name = token.Name ?? (token.Text is "it" or "its" ? Mentions.FirstOrDefault(m => m.Length == 0) : null);
-        return name switch
+        var name = token.Name ?? (token.Text is "it" or "its" ? ImplicitSubject : null);
+        return token.Text switch
         {
-            { Guest: not null } => "{guest}",
-            { Node: not null } => "{node}",
-            { Storage: not null } => "{storage}",
-            not null => "{name}",
+            _ when Value is { } value && value.Covers(token.Position) => value.At == token.Position
+                ? value.Placeholder
+                : "",
+            // The cluster is the subject of "how is office?", and only a filter in any longer question.
+            _ when IsCluster(token) => Tokens.All(t => IsCluster(t) || Vocabulary.IsStopWord(t.Text)) ? "cluster" : "",
+            _ when name is not null => GetPlaceholder(name),
             _ when token.Classes.Contains("<size>") => "{number} GB",
-            _ when token.Text.All(char.IsAsciiDigit) => "{number}",
-            _ => token.Text,
+            _ when token.Classes.Contains("<clock>") => "{clock}",
+            _ when token.Classes.Contains("<duration>") => "{number} hours",
+            not ("one" or "few" or "couple") when token.Classes.Contains("<number>") => "{number}",
+            var text when text.Count(c => c is '.') == 3 && IPAddress.TryParse(text, out _) => "{address}",
+            var text when text.StartsWith("upid:", StringComparison.Ordinal) => "UPID",
+            "%" => "percent",
+            _ => UsesCorrections ? token.Corrected : token.Text,
         };
     }
 }

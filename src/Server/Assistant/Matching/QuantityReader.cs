@@ -66,8 +66,7 @@ internal sealed class QuantityReader(MatchRequest request, HashSet<int> used)
     /// <summary>Reads a bare number, for a required parameter or the tool's only numeric one.</summary>
     public JsonNode? FindUnlabelled(ToolParameter parameter, IReadOnlyList<ToolParameter> all)
     {
-        var isOnly =
-            all.Count(p => p.Type is "integer" or "number") == 1 && parameter.Words is not (["new", ..] or ["limit"]);
+        var isOnly = all.Count(p => p.IsNumber) == 1 && parameter.Words is not (["new", ..] or ["limit"]);
         var tokens = request.Tokens;
         var bare = Enumerable
             .Range(0, tokens.Count)

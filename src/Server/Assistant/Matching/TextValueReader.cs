@@ -11,13 +11,21 @@ namespace Jarvis.Server.Assistant.Matching;
 /// <param name="request">The message.</param>
 /// <param name="vocabulary">The words that describe the tool, which are not values.</param>
 /// <param name="used">The indexes of the tokens that are already arguments. Each value that is read is added.</param>
-internal sealed partial class TextValueReader(MatchRequest request, CapabilityVocabulary vocabulary, HashSet<int> used)
+/// <param name="isLookup">Whether the tool neither changes nor sends anything.</param>
+internal sealed partial class TextValueReader(
+    MatchRequest request,
+    CapabilityVocabulary vocabulary,
+    HashSet<int> used,
+    bool isLookup
+)
 {
     private const int MaxScheduleWords = 10;
 
     private readonly HashSet<string> _values = new(StringComparer.Ordinal);
 
     private string Text => request.Message.Tokenized.Text;
+
+    private string? UnknownName => request.Value is { Placeholder: MatchRequest.AnyName } name ? name.Value : null;
 
     /// <summary>Reads a value that its form identifies, such as a path, or that follows the parameter's name.</summary>
     public JsonNode? FindMarked(ToolParameter parameter) =>
@@ -40,6 +48,11 @@ internal sealed partial class TextValueReader(MatchRequest request, CapabilityVo
         if (!parameter.IsRequired || !CanBeGuessed(parameter.Facts))
         {
             return null;
+        }
+
+        if (isLookup && parameter.Name is "query")
+        {
+            return Take(IpAddress()) ?? Take(Quoted()) ?? Take(UnknownName) ?? Take(TrailingText());
         }
 
         // A query may leave the network, so the message has to name the tool: "search the web for …".
@@ -73,11 +86,15 @@ internal sealed partial class TextValueReader(MatchRequest request, CapabilityVo
             { Words: [.., "path"] } => Take(AbsolutePath()),
             { Facts.AddsIfOmitted: true } => FindExisting(parameter),
             { Name: "schedule" } => FindSchedule(),
+            { Name: "app" } when request.App is { } app => app.Name.Value,
+            { Name: "person" } => Take(UnknownName),
             { Name: "ip_address" } => Take(IpAddress()),
             { Name: "camera" } => FindDevice(request.HomeNames.Cameras) ?? Take(FindNextTo("camera")),
             { Name: "entity" or "door" or "thermostat" } => FindDevice(request.HomeNames.Entities),
             { Name: "name" } => Take(Named()) ?? FindQuoted(parameter),
-            _ => FindQuoted(parameter) ?? Take(FindLikeExample(parameter)) ?? Take(FindNextTo(parameter.Words[^1])),
+            _ => FindQuoted(parameter)
+                ?? Take(FindLikeExample(parameter) ?? FindSynonym(parameter))
+                ?? Take(FindNextTo(parameter.Words[^1])),
         };
 
     private string? FindService() =>
@@ -114,6 +131,9 @@ internal sealed partial class TextValueReader(MatchRequest request, CapabilityVo
             where isNumbered || CapabilityVocabulary.Stem(token.Text) == CapabilityVocabulary.Stem(example)
             select isNumbered ? token.Text : example
         ).FirstOrDefault();
+
+    private string? FindSynonym(ToolParameter parameter) =>
+        parameter.Facts.Examples.FirstOrDefault(example => request.Matches($"value.{parameter.Name}.{example}"));
 
     private string? FindDevice(IReadOnlyList<HomeEntityName> devices)
     {

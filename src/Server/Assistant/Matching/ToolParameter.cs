@@ -28,6 +28,10 @@ internal sealed record ToolParameter(string Name, JsonElement Schema, bool IsReq
 
     public string? Type => Item.ReadString("type");
 
+    public bool IsNumber => Type is "integer" or "number";
+
+    public bool IsText => Type is "string" && Item.ReadElement("enum") is null;
+
     public IReadOnlyList<string> Words => Name.Split('_');
 
     public ParameterKind Kind =>

@@ -23,7 +23,7 @@ internal sealed class StandingQuestionRunner(
     ChatTurnRunner runner,
     ProviderSelector providerSelector,
     CapabilityMatcher matcher,
-    IEnumerable<IIntentSource> intentSources,
+    QuestionResolver questions,
     HomeDeviceDirectory homeDevices,
     DialogueContextStore contexts,
     SpendLedger spendLedger,
@@ -90,10 +90,10 @@ internal sealed class StandingQuestionRunner(
         var question = request.Question!;
         // The next "yes" no longer replies to an offer from before this answer.
         contexts.DiscardProposal(run.Session);
-        var parsed = await ParseAsync(question, request.GetZone().Id, run.CancellationToken);
+        var parsed = await ParseAsync(question, owner, request.GetZone().Id, run.CancellationToken);
         using var builtIn = new RuleBasedChatClient(
             clusters,
-            token => matcher.ResolveAsync(parsed, owner, token),
+            _ => matcher.ResolveAsync(parsed, owner),
             parsed.Context,
             time
         );
@@ -131,18 +131,23 @@ internal sealed class StandingQuestionRunner(
         }
     }
 
-    private async Task<ParsedMessage> ParseAsync(string question, string timeZone, CancellationToken cancellationToken)
+    private Task<ParsedMessage> ParseAsync(
+        string question,
+        Caller owner,
+        string timeZone,
+        CancellationToken cancellationToken
+    )
     {
         var message = new Utterance(question, [.. clusters.All.Select(c => c.Current.View)]) { TimeZone = timeZone };
         var context = DialogueContext.Empty;
         var homeNames = homeDevices.GetNames();
         var intent = IntentParser.Parse(message, context, message.ToLocal(time.GetUtcNow()), homeNames);
-        foreach (var source in intentSources)
-        {
-            intent = await source.ResolveAsync(message, intent, context, cancellationToken) ?? intent;
-        }
-
-        return new(message, intent, context, homeNames);
+        return questions.ResolveAsync(
+            new(message, intent, context, homeNames),
+            owner,
+            isRetraction: false,
+            cancellationToken
+        );
     }
 
     private static ProviderSelection ForBackground(ProviderSelection selection)
@@ -164,7 +169,7 @@ internal sealed class StandingQuestionRunner(
         ChatRun run
     )
     {
-        if (ProviderSelector.IsExactMatch(parsed.Utterance, parsed.Intent))
+        if (ProviderSelector.IsExactMatch(parsed.Intent))
         {
             return new([new(RuleBasedChatClient.Name, builtIn, null)], ["The question needs no model."]);
         }

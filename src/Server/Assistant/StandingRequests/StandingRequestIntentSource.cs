@@ -2,13 +2,12 @@ using Jarvis.Server.Assistant.Answers;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.LanguageModels.ToolResults;
-using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
 
 namespace Jarvis.Server.Assistant.StandingRequests;
 
-/// <summary>Lets the built-in assistant set and list standing requests.</summary>
-internal sealed class StandingRequestIntentSource(TimeProvider time) : IIntentSource
+/// <summary>Lets the built-in assistant set standing requests.</summary>
+internal sealed class StandingRequestIntentSource : IIntentSource
 {
     private const string Hint =
         "# Later reports (from the server)\nIf the user wants to be notified later, call the tool "
@@ -26,12 +25,12 @@ internal sealed class StandingRequestIntentSource(TimeProvider time) : IIntentSo
         Task.FromResult<Intent?>(
             StandingRequestParser.Parse(message, context.Target) switch
             {
-                Intent.ToolCalls { Action: null } list => list with { Describe = answers => DescribeList(answers[0]) },
-                // The parser has an answer for the other reading of the message.
-                Intent.ToolCalls { IsExact: false } when parsed is Intent.ToolCalls { IgnoredWords: null } => null,
+                // A read fits the other reading of the message.
+                Intent.ToolCalls { IsExact: false }
+                    when parsed is Intent.ToolCalls { IsExact: true, IgnoredWords: null } => null,
                 Intent.ToolCalls set => set with { Describe = answers => DescribeResult(answers[0], set, message) },
                 null
-                    when parsed is Intent.Unrecognized
+                    when parsed is Intent.Unrecognized or Intent.ToolCalls { Action: null }
                         && ConditionPhrase.RemoveOpener(message.Tokenized.Words) is not null => parsed with
                 {
                     ModelHint = Hint,
@@ -46,19 +45,4 @@ internal sealed class StandingRequestIntentSource(TimeProvider time) : IIntentSo
         && answer.Result?.ReadString("summary") is [var first, .. var rest]
             ? $"I will {char.ToLowerInvariant(first)}{rest}\n\n{CancelHint}"
             : new ActionFormatter(intent, message.Clusters).DescribeOutcome(answer, intent.Requests[0]);
-
-    private string DescribeList(ToolAnswer answer)
-    {
-        if (answer is not { Status: ToolStatus.Completed, Result: { } result })
-        {
-            return ResponseFormatter.DescribeReadFailure(answer);
-        }
-
-        var lines = (
-            from row in result.ReadRows()
-            let end = Timestamps.FormatRelative(row.ReadTimestamp("expiresAt")!.Value, time.GetUtcNow())
-            select $"- Number {row.ReadNumber("id")}: {row.ReadString("description")}. It ends {end}. {row.ReadString("status")}".TrimEnd()
-        ).ToList();
-        return lines.Count == 0 ? "You have no standing requests." : $"{string.Join('\n', lines)}\n\n{CancelHint}";
-    }
 }

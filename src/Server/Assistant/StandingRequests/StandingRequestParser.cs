@@ -11,12 +11,11 @@ using Jarvis.Server.Platform.Scheduling;
 
 namespace Jarvis.Server.Assistant.StandingRequests;
 
-/// <summary>Parses the messages that set, list or cancel standing requests.</summary>
+/// <summary>Parses the messages that set or cancel standing requests.</summary>
 internal static partial class StandingRequestParser
 {
     public const string ConditionTool = "set_standing_request";
     public const string ScheduledTool = "set_scheduled_report";
-    public const string ListTool = "list_standing_requests";
     private const int MaxLength = 300;
     private const RegexOptions Options =
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture;
@@ -29,11 +28,6 @@ internal static partial class StandingRequestParser
         if (message.Tokenized.Text.Length > MaxLength)
         {
             return null;
-        }
-
-        if (WordLists.Get("standing-list").Contains(string.Join(' ', message.Tokenized.Words)))
-        {
-            return new Intent.ToolCalls([new(ListTool, [])], Topic.Memories, IsExact: true);
         }
 
         if (message.Tokenized.StartsWithAny(WordLists.Get("standing-cancel")))
@@ -219,7 +213,7 @@ internal static partial class StandingRequestParser
             arguments["time_zone"] = zone;
         }
 
-        return new([new(tool, arguments)], Topic.Action, isExact) { Action = ActionKind.Remember, Target = target };
+        return new([new(tool, arguments)], isExact) { Action = ActionKind.Remember, Target = target };
     }
 
     private static string Trim(string text) => Ending.Replace(text.Trim(), "");

@@ -15,11 +15,12 @@ internal static class CountedRows
     public static CountedRows<T> Create<T>(
         IReadOnlyList<T> all,
         IReadOnlyList<UnreadSource> unread,
-        Func<T, string> getStatus
+        Func<T, string> getStatus,
+        int maxRows = FanOutQuery.MaxRows
     )
     {
-        var notShown = Math.Max(0, all.Count - FanOutQuery.MaxRows);
+        var notShown = Math.Max(0, all.Count - maxRows);
         var totals = notShown > 0 ? all.CountBy(getStatus).ToDictionary() : null;
-        return new([.. all.Take(FanOutQuery.MaxRows)], notShown, unread, totals);
+        return new([.. all.Take(maxRows)], notShown, unread, totals);
     }
 }

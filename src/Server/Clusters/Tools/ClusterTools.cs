@@ -27,6 +27,8 @@ internal sealed class ClusterTools(TargetResolver resolver)
         "{node}",
         "is {node} ok",
         "is {node} online",
+        "how is {node}",
+        "is node {node} down",
         "is {node} up or down",
         "is node {node} back up",
         "tell me about {node}",

@@ -63,6 +63,7 @@ internal sealed class EventTools(
         "who moved {guest} to {node}",
         "who created {guest}",
         "did you restart {guest}",
+        "why did you stop {guest}",
         "did {guest} crash",
         "did anything crash tonight",
         "when did {guest} go down",

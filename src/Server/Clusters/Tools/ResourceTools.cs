@@ -21,7 +21,10 @@ internal sealed class ResourceTools(TargetResolver resolver, IGuestContentSource
 
     [
         Tool(Tier.Green, Outside = false, Scope = ScopeAccess.AnyScope),
-        Description("Overview of all cluster resources, or of one type: nodes, guests, storages, pools.")
+        Description(
+            "Overview of all cluster resources, or of one type: nodes, guests, storages, pools. Can filter guests, "
+                + "and rank guests or nodes by usage."
+        )
     ]
     [Examples(
         "list everything in the cluster",
@@ -30,18 +33,132 @@ internal sealed class ResourceTools(TargetResolver resolver, IGuestContentSource
         "list my nodes",
         "what resource pools exist",
         "list all guests sorted by usage",
-        "which guests use the most memory or CPU"
+        "which guests use the most memory or CPU",
+        "list the guests",
+        "how many guests are there",
+        "total number of VMs and containers",
+        "which guests are running",
+        "what is running",
+        "which guests are stopped",
+        "what is not running",
+        "is anything down",
+        "what is turned off",
+        "is anything stopped that should be running",
+        "what runs on {node}",
+        "what is running on {node}",
+        "what is on {node}",
+        "which guests live on {node}",
+        "how many guests are on {node}",
+        "list everything on {node}",
+        "which guests are not on {node}",
+        "which VMs are not tagged {name}",
+        "which guests have the tag {name}",
+        "show everything tagged {name}",
+        "what is in the {name} pool",
+        "list the guests in the pool {name}",
+        "what uses the most memory",
+        "what is using the most CPU on {node}",
+        "which VM uses the most memory",
+        "which container uses the least CPU",
+        "which guest takes the most disk space",
+        "what is eating all the RAM on {node}",
+        "who is hogging the CPU",
+        "what is hammering the CPU",
+        "top {number} memory consumers",
+        "top {number} guests by CPU",
+        "biggest memory users",
+        "memory hogs",
+        "which guest is the busiest",
+        "which VM is the hungriest",
+        "VMs sorted by CPU usage",
+        "which containers use more than {number} GB of memory",
+        "which VMs use less than {number} percent CPU",
+        "any guests over {number} percent memory",
+        "any VM above {number} percent CPU",
+        "which guest has the most network traffic",
+        "what uses the most bandwidth",
+        "who is writing so much to disk",
+        "which VM has the most cores",
+        "which guest has the longest uptime",
+        "how many nodes are there",
+        "how are my servers doing",
+        "are the nodes ok",
+        "which nodes are not online",
+        "is a node down",
+        "which node is the busiest",
+        "which node has the most free memory",
+        "which node has the least load",
+        "is any node overloaded",
+        "memory and CPU usage per node",
+        "how much RAM is free across the cluster",
+        "how much memory do I have in total",
+        "are we low on memory anywhere",
+        "which node has the most guests",
+        "how many guests per node",
+        "list the pools",
+        "which nodes do we have",
+        "is anything running on {node}",
+        "who is on {node}",
+        "which node is least busy",
+        "CPU and RAM of each node",
+        "is any node out of memory",
+        "how many things are running on {node}",
+        "which machines are offline",
+        "which machines are turned off",
+        "which guest is the greediest",
+        "what is down",
+        "why is the cluster so slow",
+        "which guests are switched off",
+        "what is the load like",
+        "which guests are on the same node as {guest}",
+        "which guests share a node with {guest}"
     )]
     [OfferedTo(Audiences.Investigation)]
+    [Headline(
+        "By {@sort:words}, {items(first).id:resource} ranks [{?@ascending}lowest][{?!@ascending}highest].",
+        "{?!items(type!=vm)}{items#guest}: [{totalsByStatus}][{items.status:tally}].",
+        "{?!items(type!=node)}{items#node}: [{totalsByStatus}][{items.status:tally}].",
+        "{items#result}.",
+        "Nothing matches."
+    )]
+    [ShowTable(
+        "items",
+        "Name: id:resource | status | Node: {?type=vm}{node} | cpuFraction | Memory: memoryFraction",
+        "Memory used: memoryBytes | Disk: diskFraction | Free memory: availableMemoryBytes",
+        "Network: {?@sort=network}{networkRate} | Disk I/O: {?@sort=disk_io,diskIo}{diskRate} | cores",
+        "Uptime: startedAt:duration | Guests: guestCount"
+    )]
     public async Task<CountedRows<ResourceRow>> GetClusterResourcesAsync(
-        ResourceType? type = null,
+        [Description("only VMs or only containers")] GuestType? guestType = null,
+        [Description("vm includes containers; default: vm with a filter or sort, else all")] ResourceType? type = null,
+        NodeName? node = null,
+        [Description("for nodes, running means online and stopped means offline")] GuestStatus? status = null,
+        [MaxLength(100)] string? tag = null,
+        [MaxLength(100)] string? pool = null,
+        [MaxLength(100), Description("leaves out the guests of this node, tag or pool")] string? exclude = null,
+        [Description("highest first")] ResourceSort? sort = null,
+        bool ascending = false,
+        [Range(1, FanOutQuery.MaxRows)] int? limit = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
+        var filter = new ResourceFilter(guestType, node?.Value, status, tag, pool, exclude);
+        if (sort is ResourceSort.Guests or ResourceSort.FreeMemory)
+        {
+            type ??= ResourceType.Node;
+        }
+        else if (sort is not null || !filter.IsEmpty)
+        {
+            type ??= ResourceType.Vm;
+        }
+
+        IReadOnlyList<LiveCluster> clusters = node is { } nodeName
+            ? [resolver.GetNode(nodeName, cluster).Cluster]
+            : resolver.GetClusters(cluster);
         List<ResourceRow> rows = [];
         List<UnreadSource> unread = [];
-        foreach (var liveCluster in resolver.GetClusters(cluster))
+        foreach (var liveCluster in clusters)
         {
             if (TargetResolver.GetReadProblem(liveCluster) is { } unreadCluster)
             {
@@ -57,29 +174,36 @@ internal sealed class ResourceTools(TargetResolver resolver, IGuestContentSource
             if (type is null or ResourceType.Node)
             {
                 rows.AddRange(
-                    view.Nodes.Select(n => new ResourceRow(
-                        liveCluster.Key,
-                        ResourceType.Node,
-                        n.Name,
-                        n.Name,
-                        n.Name,
-                        FormatStatus(n.Status),
-                        n.Cpu,
-                        Fraction(n.Memory, n.MaxMemory),
-                        Fraction(n.RootUsed, n.RootTotal),
-                        null,
-                        n.Memory
-                    )
-                    {
-                        AvailableMemoryBytes = n.AvailableMemory(),
-                    })
+                    view.Nodes.Where(filter.Includes)
+                        .Select(n => new ResourceRow(
+                            liveCluster.Key,
+                            ResourceType.Node,
+                            n.Name,
+                            n.Name,
+                            n.Name,
+                            FormatStatus(n.Status),
+                            n.Cpu,
+                            Fraction(n.Memory, n.MaxMemory),
+                            Fraction(n.RootUsed, n.RootTotal),
+                            null,
+                            n.Memory
+                        )
+                        {
+                            AvailableMemoryBytes = n.AvailableMemory(),
+                            Cores = sort is ResourceSort.Cores ? n.MaxCpu : null,
+                            StartedAt = sort is ResourceSort.Uptime ? n.StartedAt : null,
+                            GuestCount =
+                                sort is ResourceSort.Guests
+                                    ? view.Guests.Count(g => g.Node == n.Name && filter.Includes(g))
+                                    : null,
+                        })
                 );
             }
 
             if (type is null or ResourceType.Vm)
             {
                 rows.AddRange(
-                    view.Guests.Where(g => !g.Missing)
+                    view.Guests.Where(filter.Includes)
                         .Select(g => new ResourceRow(
                             liveCluster.Key,
                             ResourceType.Vm,
@@ -96,14 +220,18 @@ internal sealed class ResourceTools(TargetResolver resolver, IGuestContentSource
                             g.Memory,
                             Sum(g.NetIn, g.NetOut),
                             Sum(g.DiskRead, g.DiskWrite)
-                        ))
+                        )
+                        {
+                            Cores = sort is ResourceSort.Cores ? g.MaxCpu : null,
+                            StartedAt = sort is ResourceSort.Uptime ? g.StartedAt : null,
+                        })
                 );
             }
 
             if (type is null or ResourceType.Storage)
             {
                 rows.AddRange(
-                    view.Storages.Where(s => !s.Missing)
+                    view.Storages.Where(s => !s.Missing && (s.Node is null || filter.IncludesNode(s.Node)))
                         .Select(s => new ResourceRow(
                             liveCluster.Key,
                             ResourceType.Storage,
@@ -160,7 +288,8 @@ internal sealed class ResourceTools(TargetResolver resolver, IGuestContentSource
             throw resolver.CreateReadFailure(unread);
         }
 
-        return CountedRows.Create(rows, unread, r => r.Status);
+        List<ResourceRow> sorted = sort is { } order ? [.. order.Apply(rows, ascending)] : rows;
+        return CountedRows.Create(sorted, unread, r => r.Status, limit ?? FanOutQuery.MaxRows);
     }
 
     [
@@ -170,16 +299,21 @@ internal sealed class ResourceTools(TargetResolver resolver, IGuestContentSource
         )
     ]
     [Examples(
-        "where is {guest}",
-        "which node is {guest} running on",
         "find the guest named {name}",
-        "who has the IP 192.168.1.50",
-        "what is the VMID of {guest}",
         "search for anything tagged {name}",
         "which machine is ID {number}",
-        "what host does {guest} live on"
+        "who has the IP {address}",
+        "which VM is {address}",
+        "what is {address}",
+        "whose IP address is {address}",
+        "which machine has {address}",
+        "find {name}",
+        "look for {name}",
+        "search for {name}"
     )]
-    [OfferedTo(Audiences.Chat)]
+    [OfferedTo(Audiences.LargeChat)]
+    [Headline("{items#match/matches} for “{@query:raw}”.", "Nothing matches “{@query:raw}”.")]
+    [ShowTable("items", "Name: id:resource | Type: kind | Node: {?kind!=node,storage}{node}")]
     public async Task<Rows<ResourceMatch>> FindResourceAsync(
         [Length(1, 100)] string query,
         ClusterKey? cluster = null,
@@ -416,6 +550,17 @@ public sealed record ResourceRow(
     /// <summary>A node's free memory plus its ZFS cache.</summary>
     [Unit(UnitKind.Bytes)]
     public long? AvailableMemoryBytes { get; init; }
+
+    /// <summary>Set only if the rows are sorted by cores.</summary>
+    [Unit(UnitKind.Count)]
+    public double? Cores { get; init; }
+
+    /// <summary>Set only if the rows are sorted by uptime.</summary>
+    public DateTimeOffset? StartedAt { get; init; }
+
+    /// <summary>The guests of a node. Set only if the rows are sorted by it.</summary>
+    [Unit(UnitKind.Count)]
+    public int? GuestCount { get; init; }
 }
 
 /// <summary>A search result. <c>Score</c> is 100 for an exact match and lower for weaker ones.</summary>

@@ -14,10 +14,12 @@ namespace Jarvis.Server.Clusters.Tools;
 /// <summary>Read-only tools for Proxmox tasks and their logs.</summary>
 internal sealed class TaskTools(FanOutQuery fanOut, LiveClusters clusters, ErrorExplainer explainer)
 {
+    private const int MaxTasks = 500;
+
     [
         Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
         Description(
-            "Lists recent Proxmox tasks, including running ones. Can filter by node, by guest, or to failed tasks."
+            "Lists recent Proxmox tasks, including running ones. Can filter by node, guest, kind and time, or to failed tasks."
         )
     ]
     [Examples(
@@ -28,21 +30,59 @@ internal sealed class TaskTools(FanOutQuery fanOut, LiveClusters clusters, Error
         "last {number} jobs on {node}",
         "is the migration finished yet",
         "what is Proxmox busy with",
-        "any failed jobs today"
+        "any failed jobs today",
+        "tasks on {node}",
+        "tasks of {guest}",
+        "did anything fail",
+        "what failed last night",
+        "did any task fail on {node}",
+        "which tasks ended with an error",
+        "show the last {number} tasks",
+        "which jobs ran today",
+        "is a backup running right now",
+        "is the backup still running",
+        "is the restore done",
+        "did the backups fail",
+        "did last night's backup succeed",
+        "did the backups work last night",
+        "how did the backups go",
+        "were there any failed backups this week",
+        "did the backup of {guest} fail",
+        "were any guests migrated",
+        "has anything failed recently",
+        "did anything go wrong with the tasks today",
+        "show the last failed task"
     )]
-    [OfferedTo(Audiences.Chat | Audiences.Investigation)]
+    [OfferedTo(Audiences.LargeChat | Audiences.Investigation)]
+    [Headline(
+        "{?@errors_only}{?more}At least {items#task} failed.",
+        "{?@errors_only}{items#task} failed.",
+        "{?@errors_only}No failed tasks.",
+        "The last {items#task}[: {items.state:tally}].",
+        "No matching tasks."
+    )]
+    [ShowTable(
+        "items",
+        "Task: description | state | node | startedAt | Duration: durationSeconds | user",
+        "Notes: {?state!=ok}{exitStatus:raw}"
+    )]
     public async Task<TaskPage> GetRecentTasksAsync(
         NodeName? node = null,
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,
-        [Range(1, 500)] int limit = 50,
+        [Range(1, MaxTasks)] int limit = 50,
         bool errorsOnly = false,
+        TaskKind? kind = null,
+        Moment? from = null,
+        Moment? to = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
+        // Proxmox filters by one exact type, but a kind has one type for VMs and another for containers.
+        var perNode = kind is null && to is null ? limit : MaxTasks;
         var filter = new TaskFilter
         {
-            Limit = limit,
+            Limit = perNode,
             VmId = guest?.Id.Value,
             ErrorsOnly = errorsOnly,
             IncludeRunning = !errorsOnly,
@@ -50,7 +90,7 @@ internal sealed class TaskTools(FanOutQuery fanOut, LiveClusters clusters, Error
         var rows = await fanOut.QueryNodesAsync<TaskRow>(
             node,
             cluster,
-            $"tasks {limit} {filter.VmId} {errorsOnly}",
+            $"tasks {perNode} {filter.VmId} {errorsOnly}",
             1,
             async (client, target) =>
                 [
@@ -62,10 +102,14 @@ internal sealed class TaskTools(FanOutQuery fanOut, LiveClusters clusters, Error
             int.MaxValue,
             cancellationToken
         );
-        var limitReached = rows.Items.GroupBy(t => (t.Cluster, t.Node)).Any(g => g.Count() >= limit);
+        var limitReached = rows
+            .Items.GroupBy(t => (t.Cluster, t.Node))
+            .Any(g => g.Count() >= perNode && !g.Any(t => t.StartedAt < from?.At));
         var visible = rows
             .Items.Where(t => clusters.Find(t.Cluster)?.CanSeeTask(t.Upid) is true)
             .Where(t => guest is null || clusters.Find(t.Cluster)?.IsTaskOfEarlierGuest(t.Upid) is false)
+            .Where(t => kind is null || t.Type.Contains(GetTypePart(kind.Value), StringComparison.Ordinal))
+            .Where(t => !(t.EndedAt < from?.At) && !(t.StartedAt >= to?.At))
             .ToList();
         var newest = visible.OrderByDescending(t => t.StartedAt).Take(limit).ToList();
         return new(newest, limitReached || visible.Count > newest.Count, rows.Unread);
@@ -83,6 +127,9 @@ internal sealed class TaskTools(FanOutQuery fanOut, LiveClusters clusters, Error
         "error message of the last job"
     )]
     [OfferedTo(Audiences.SmallChat | Audiences.Investigation)]
+    [Headline("{description}: [{exitStatus:sentence}][{?!exitStatus}{state}.]")]
+    [ShowText("{explanation.cause}[ {explanation.nextStep}]")]
+    [ShowLog("lines")]
     public Task<TaskLogExcerpt> GetTaskLogAsync(
         TaskId upid,
         [Range(1, 500)] int limit = 100,
@@ -128,6 +175,26 @@ internal sealed class TaskTools(FanOutQuery fanOut, LiveClusters clusters, Error
             )
             : throw new InvalidOperationException("The UPID does not contain a valid node name.");
     }
+
+    private static string GetTypePart(TaskKind kind) =>
+        kind switch
+        {
+            TaskKind.Backup => "vzdump",
+            TaskKind.Migration => "migrate",
+            TaskKind.Restore => "restore",
+            TaskKind.Clone => "clone",
+            _ => "snapshot",
+        };
+}
+
+/// <summary>A group of task types that is the same for VMs and containers.</summary>
+public enum TaskKind
+{
+    Backup,
+    Migration,
+    Restore,
+    Clone,
+    Snapshot,
 }
 
 /// <summary>Tasks, newest first. <c>More</c> is set if there are older ones.</summary>

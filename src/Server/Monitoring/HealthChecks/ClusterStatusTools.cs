@@ -28,6 +28,8 @@ internal sealed class ClusterStatusTools(TargetResolver resolver, HealthSource h
         "all good",
         "is all well",
         "is the cluster ok",
+        "how is the cluster",
+        "is everything all right",
         "is everything running smoothly",
         "how is the homelab today",
         "give me a summary",

@@ -74,18 +74,6 @@ internal sealed partial class PeriodReader(IReadOnlyList<string> words)
             _ => null,
         };
 
-    /// <summary>Returns a number of days: "older than 3 days", "in the last week".</summary>
-    public int? GetDays() =>
-        GetDuration() switch
-        {
-            { } duration => Math.Max(1, (int)Math.Ceiling(duration.TotalDays)),
-            _ when Has("this week", "last week", "past week", "a week") => 7,
-            _ when Has("last month", "this month", "past month", "a month") => 30,
-            _ when Has("today", "last night", "last day", "past day") => 1,
-            _ when Has("yesterday") => 2,
-            _ => null,
-        };
-
     public TimeSpan? GetDuration()
     {
         foreach (var match in Duration.Matches(TimeWords.Normalize(_text)).Cast<Match>())

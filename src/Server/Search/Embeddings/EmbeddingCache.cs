@@ -17,14 +17,7 @@ internal sealed partial class EmbeddingCache(EmbeddingModel model, DataFolder da
     private const int RecordBytes = (2 * SHA256.HashSizeInBytes) + VectorBytes;
 
     /// <summary>Returns the embedding of every text, or null if the model is unavailable.</summary>
-    /// <param name="texts">The texts to embed.</param>
-    /// <param name="onComputing">Called before each text that is not stored yet is embedded.</param>
-    /// <param name="cancellationToken">Stops the computation.</param>
-    public Dictionary<string, float[]>? GetOrCompute(
-        IEnumerable<string> texts,
-        Action onComputing,
-        CancellationToken cancellationToken
-    )
+    public Dictionary<string, float[]>? GetOrCompute(IEnumerable<string> texts, CancellationToken cancellationToken)
     {
         var stored = Load();
         var vectors = new Dictionary<string, float[]>(StringComparer.Ordinal);
@@ -35,7 +28,6 @@ internal sealed partial class EmbeddingCache(EmbeddingModel model, DataFolder da
             if (!stored.TryGetValue(Convert.ToHexString(GetKey(text)), out var vector))
             {
                 hasChanged = true;
-                onComputing();
                 vector = model.Encode(text);
             }
 

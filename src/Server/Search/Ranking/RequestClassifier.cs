@@ -48,8 +48,9 @@ internal sealed partial class RequestClassifier
     }
 
     /// <summary>Whether any example of the tool is a question. The other tools are actions.</summary>
-    public static bool AnswersQuestions(Capability tool) =>
-        tool.Examples.Any(example => QuestionWords.Contains(GetFirstWord(example)));
+    public static bool AnswersQuestions(Capability tool) => tool.Examples.Any(IsQuestion);
+
+    public static bool IsQuestion(string text) => QuestionWords.Contains(GetFirstWord(text));
 
     /// <summary>Removes "how do I" and the like, which say nothing about the subject.</summary>
     public static string RemoveHowTo(string text) => HowTo.Replace(text, "");

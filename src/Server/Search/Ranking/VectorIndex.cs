@@ -15,6 +15,11 @@ internal sealed class VectorIndex
         ("{guest}", "my guest"),
         ("{node}", "my node"),
         ("{storage}", "my storage"),
+        ("{app}", "my app"),
+        ("{camera}", "driveway"),
+        ("{device}", "device"),
+        ("{address}", "192.168.1.50"),
+        ("{clock}", "3 am"),
         ("{name}", "x"),
         ("{number}", "4"),
     ];
@@ -28,12 +33,11 @@ internal sealed class VectorIndex
     public static VectorIndex? Create(
         IReadOnlyList<Capability> capabilities,
         EmbeddingCache cache,
-        Action onComputing,
         CancellationToken cancellationToken
     )
     {
         var phrases = capabilities.Select(GetPhrases).ToList();
-        return cache.GetOrCompute(phrases.SelectMany(texts => texts), onComputing, cancellationToken) is { } vectors
+        return cache.GetOrCompute(phrases.SelectMany(texts => texts), cancellationToken) is { } vectors
             ? new(phrases.Select(texts => Array.ConvertAll(texts, text => vectors[text])))
             : null;
     }

@@ -6,6 +6,9 @@ internal sealed class WordIndex
     /// <summary>The share of the score that comes from the most similar phrase. The rest is the query's coverage.</summary>
     private const double PhraseWeight = 0.4;
 
+    /// <summary>A read can have dozens of examples, which together cover the words of many other questions.</summary>
+    private const double ReadPhraseWeight = 0.7;
+
     private const double TextWeight = 0.6;
 
     /// <summary>The terms of a longer text count for less, because a long text contains almost any word.</summary>
@@ -29,7 +32,12 @@ internal sealed class WordIndex
             [
                 .. capability.Examples.Concat(capability.Aliases).Append(capability.Title).Select(Parse),
             ];
-            var entry = new Entry(phrases, [.. phrases.SelectMany(terms => terms)], [.. Parse(capability.Text)]);
+            var entry = new Entry(
+                phrases,
+                [.. phrases.SelectMany(terms => terms)],
+                [.. Parse(capability.Text)],
+                capability.IsRead ? ReadPhraseWeight : PhraseWeight
+            );
             _entries.Add(entry);
             // The manual has many long sections, which would otherwise decide alone which terms are rare.
             var share = capability.Kind is CapabilityKind.Manual ? 0.2 : 1;
@@ -75,7 +83,7 @@ internal sealed class WordIndex
         }
 
         var bestPhrase = hasPhraseTerm ? entry.Phrases.Max(phrase => ScorePhrase(phrase, weights, total)) : 0;
-        return (PhraseWeight * bestPhrase) + ((1 - PhraseWeight) * covered / total);
+        return (entry.PhraseShare * bestPhrase) + ((1 - entry.PhraseShare) * covered / total);
     }
 
     private double ScorePhrase(string[] phrase, Dictionary<string, double> weights, double total)
@@ -95,5 +103,10 @@ internal sealed class WordIndex
                 .MaxBy(known => _entryCounts[known])
                 ?? term;
 
-    private sealed record Entry(string[][] Phrases, HashSet<string> PhraseTerms, HashSet<string> TextTerms);
+    private sealed record Entry(
+        string[][] Phrases,
+        HashSet<string> PhraseTerms,
+        HashSet<string> TextTerms,
+        double PhraseShare
+    );
 }

@@ -2,6 +2,7 @@ using System.Net;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Tests.Assistant.Intents;
+using Jarvis.Server.Tests.Assistant.Matching;
 using Jarvis.Server.Tests.Assistant.Support;
 
 namespace Jarvis.Server.Tests.Assistant.Chat;
@@ -13,10 +14,10 @@ public sealed class PageContextTests
 
     [Theory]
     [InlineData("restart it", 102, null, "restart_vm", "guest", "nas")]
-    [InlineData("why is this slow?", 102, null, "get_guest_status", "guest", "nas")]
-    [InlineData("why is this slow?", null, "pve2", "get_node_status", "node", "pve2")]
+    [InlineData("why is this slow?", 102, null, "diagnose", "target", "guest/102")]
+    [InlineData("why is this slow?", null, "pve2", "diagnose", "target", "node/pve2")]
     [InlineData("restart db", 102, null, "restart_vm", "guest", "db")]
-    public void A_message_refers_to_the_page_unless_it_names_a_resource(
+    public async Task A_message_refers_to_the_page_unless_it_names_a_resource(
         string message,
         int? vmid,
         string? node,
@@ -25,29 +26,29 @@ public sealed class PageContextTests
         string expected
     )
     {
-        var (intent, _) = Send(message, new("lab", vmid, node), DialogueContext.Empty);
+        var (intent, _) = await SendAsync(message, new("lab", vmid, node), DialogueContext.Empty);
 
         var call = Assert.IsType<Intent.ToolCalls>(intent).Requests[0];
         Assert.Equal((tool, expected), (call.Tool, call.Arguments[argument]?.ToString()));
     }
 
     [Fact]
-    public void A_named_guest_takes_precedence_until_the_page_changes()
+    public async Task A_named_guest_takes_precedence_until_the_page_changes()
     {
-        var (_, context) = Send("is db running?", WebPage, DialogueContext.Empty);
+        var (_, context) = await SendAsync("is db running?", WebPage, DialogueContext.Empty);
 
-        Assert.Equal("db", GetTarget(Send("restart it", WebPage, context).Intent));
+        Assert.Equal("db", GetTarget((await SendAsync("restart it", WebPage, context)).Intent));
         Assert.Contains("moved on", Resolve(WebPage).Describe(context), StringComparison.Ordinal);
-        Assert.Equal("nas", GetTarget(Send("restart it", NasPage, context).Intent));
+        Assert.Equal("nas", GetTarget((await SendAsync("restart it", NasPage, context)).Intent));
     }
 
     [Fact]
-    public void A_removed_context_is_no_longer_the_referent()
+    public async Task A_removed_context_is_no_longer_the_referent()
     {
-        var (_, context) = Send("is it running?", WebPage, DialogueContext.Empty);
+        var (_, context) = await SendAsync("is it running?", WebPage, DialogueContext.Empty);
 
         Assert.Equal("web", context.Target?.Called);
-        Assert.IsNotType<Intent.ToolCalls>(Send("restart it", null, context).Intent);
+        Assert.IsNotType<Intent.ToolCalls>((await SendAsync("restart it", null, context)).Intent);
     }
 
     [Theory]
@@ -92,10 +93,14 @@ public sealed class PageContextTests
 
     private static string? GetTarget(Intent intent) => Assert.IsType<Intent.ToolCalls>(intent).Target?.Called;
 
-    private static (Intent Intent, DialogueContext Next) Send(string message, ChatContext? page, DialogueContext before)
+    private static async Task<(Intent Intent, DialogueContext Next)> SendAsync(
+        string message,
+        ChatContext? page,
+        DialogueContext before
+    )
     {
         var context = PageContext.Apply(page is null ? null : Resolve(page), before);
-        var intent = IntentParser.Parse(new(message, Lab.Clusters), context, Lab.Now);
+        var intent = await MatchLab.ResolveAsync(new Utterance(message, Lab.Clusters), context);
         return (intent, context.AfterAnswer(intent));
     }
 }

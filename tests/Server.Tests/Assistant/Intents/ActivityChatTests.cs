@@ -15,11 +15,10 @@ public sealed class ActivityChatTests
 
         var text = (await rig.AskAsync("what happened in the last hour?")).GetProperty("text").GetString()!;
 
-        var lines = text.Split('\n');
-        Assert.Equal("Events in that period, newest first:", lines[0]);
-        Assert.Equal(
-            ["admin rebooted cache (103).", "admin started spare (105)."],
-            lines.Where(line => line.Contains("(10", StringComparison.Ordinal)).Select(line => line.Split(" ago: ")[1])
+        Assert.Collection(
+            text.Split('\n').Where(line => line.Contains("(10", StringComparison.Ordinal)),
+            line => Assert.Contains("admin rebooted cache (103)", line, StringComparison.Ordinal),
+            line => Assert.Contains("admin started spare (105)", line, StringComparison.Ordinal)
         );
         Assert.DoesNotContain("@", text, StringComparison.Ordinal);
     }

@@ -76,7 +76,7 @@ public sealed class ClusterAnswerChatTests
             Assert.Single(answer.Tools).GetProperty("args").GetRawText()
         );
         Assert.StartsWith("In Office Site: ", answer.Text, StringComparison.Ordinal);
-        Assert.StartsWith("In Home: ", (await rig.ChatAsync("status of db")).Text, StringComparison.Ordinal);
+        Assert.Equal(2, (await rig.ChatAsync("status of db")).Tools.Count);
     }
 
     [Theory]

@@ -1,6 +1,7 @@
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Tests.Assistant.Matching;
 
 namespace Jarvis.Server.Tests.Assistant.Intents;
 
@@ -47,7 +48,7 @@ public sealed class ClusterMentionTests
     [InlineData("Prod", "list the vms in prod", "get_vms", "branch-2")]
     [InlineData("Tank", "how full is tank", "get_storage", null)]
     [InlineData("Tank", "list the nodes of the tank cluster", "get_cluster_resources", "branch-2")]
-    public void A_name_with_another_meaning_limits_a_lookup_only_where_it_means_the_cluster(
+    public async Task A_name_with_another_meaning_limits_a_lookup_only_where_it_means_the_cluster(
         string name,
         string text,
         string tool,
@@ -56,7 +57,7 @@ public sealed class ClusterMentionTests
     {
         var other = Office with { Header = Office.Header with { Name = name } };
 
-        var intent = IntentParser.Parse(new Utterance(text, [Lab.Clusters[0], other]), DialogueContext.Empty, Lab.Now);
+        var intent = await MatchLab.ResolveAsync(new Utterance(text, [Lab.Clusters[0], other]), DialogueContext.Empty);
 
         var call = Assert.Single(Assert.IsType<Intent.ToolCalls>(intent).Requests);
         Assert.Equal((tool, cluster), (call.Tool, call.Arguments["cluster"]?.ToString()));

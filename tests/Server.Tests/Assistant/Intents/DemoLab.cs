@@ -32,7 +32,6 @@ internal static class DemoLab
     public static string Describe(Intent intent) =>
         intent switch
         {
-            Intent.ToolCalls { Focus.Query: { } query } => $"query {query.Property} {query.Operation} of {query.Scope}",
             Intent.ToolCalls calls => (calls is { Action: not null, IsExact: false } ? "~ " : "")
                 + Describe(calls.Requests),
             Intent.Hypothetical hypothetical => $"~ {Describe(hypothetical.Proposal.Requests)}",

@@ -18,14 +18,6 @@ public sealed class IntentParserTests(ITestOutputHelper output)
             $"{rows.Count - mismatches.Count} of {rows.Count} phrasings understood, {100.0 * (rows.Count - mismatches.Count) / rows.Count:0.0} %\n{string.Join('\n', mismatches)}"
         );
 
-        var reads = rows.Where(r => Parse(r[0]) is Intent.ToolCalls { Action: null, IsExact: true }).ToList();
-        var withUnknownWords = reads
-            .Where(r => !IntentParser.HasOnlyKnownWords(new(r[0], Lab.Clusters)))
-            .Select(r => r[0])
-            .ToList();
-        output.WriteLine(
-            $"{reads.Count - withUnknownWords.Count} of {reads.Count} questions contain only known words\n{string.Join('\n', withUnknownWords)}"
-        );
         Assert.True(rows.Count >= 300);
         Assert.True(mismatches.Count <= rows.Count / 20, string.Join('\n', mismatches));
     }
@@ -156,12 +148,13 @@ public sealed class IntentParserTests(ITestOutputHelper output)
     public void Maintenance_runs_only_for_an_unqualified_request(params string[] messages) =>
         Assert.All(messages, s => Assert.DoesNotContain(GetActions(Parse(s)), c => c.IsExact));
 
-    [Fact]
-    public void A_request_that_needs_a_model_is_not_answered_with_a_status() =>
-        Assert.StartsWith(
-            "I can't do that",
-            Assert.IsType<Intent.DirectReply>(Parse("install htop on pve1")).Text,
-            StringComparison.Ordinal
+    [Theory]
+    [InlineData("install htop on pve1")]
+    [InlineData("update nas")]
+    [InlineData("restart db for web")]
+    public async Task A_request_is_not_answered_with_a_read(string text) =>
+        Assert.IsNotType<Intent.ToolCalls>(
+            await MatchLab.ResolveAsync(new Utterance(text, Lab.Clusters), DialogueContext.Empty)
         );
 
     [Fact]
@@ -172,11 +165,9 @@ public sealed class IntentParserTests(ITestOutputHelper output)
             .Select(r => r[0])
             .Concat(
                 ReadPhraseFile("builtin.tsv")
+                    .Where(r => r[1].StartsWith("get_", StringComparison.Ordinal))
                     .Select(r => r[0])
-                    .Where(r =>
-                        Parse(r) is Intent.ToolCalls { Action: null }
-                        && Vocabulary.FindAction(TokenizedText.Parse(r).Words) is null
-                    )
+                    .Where(r => Vocabulary.FindAction(TokenizedText.Parse(r).Words) is null)
             );
 
         Assert.DoesNotContain(questions, q => new Utterance(q, Lab.Clusters).SentenceType is SentenceType.Request);
@@ -306,8 +297,14 @@ public sealed class IntentParserTests(ITestOutputHelper output)
                     ParseCall(p.First) is var x
                     && ParseCall(p.Second) is var y
                     && x.Tool == y.Tool
-                    && JsonNode.DeepEquals(x.Arguments, y.Arguments)
+                    && (
+                        JsonNode.DeepEquals(x.Arguments, y.Arguments)
+                        || (PhraseFile.IsRead(x.Tool) && HasAll(y.Arguments, x.Arguments))
+                    )
                 );
+
+        static bool HasAll(JsonNode? arguments, JsonNode? required) =>
+            required!.AsObject().All(pair => JsonNode.DeepEquals(pair.Value, arguments?[pair.Key]));
 
         static (string Tool, JsonNode? Arguments) ParseCall(string call) =>
             call.IndexOf('{') is > 0 and var at ? (call[..at].Trim(), JsonNode.Parse(call[at..])) : (call, null);

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Tests.Assistant.Support;
@@ -104,7 +103,7 @@ public sealed class OfferChatTests
                 isConfirmation
                     == ConfirmationParser.IsConfirmation(
                         TokenizedText.Parse(s),
-                        new([new(tool, [])], Topic.Action, true) { Action = ActionKind.Change }
+                        new([new(tool, [])], true) { Action = ActionKind.Change }
                     ),
                 s
             )

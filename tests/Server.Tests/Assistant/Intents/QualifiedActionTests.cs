@@ -135,8 +135,8 @@ public sealed class QualifiedActionTests(ITestOutputHelper output)
     public void An_unusual_qualifier_does_not_act(string message) => Assert.False(Acts(Resolve(message)));
 
     [Fact]
-    public void A_question_about_the_past_is_still_answered() =>
-        Assert.Null(Assert.IsType<Intent.ToolCalls>(Resolve("what happened yesterday")).Action);
+    public async Task A_question_about_the_past_is_still_answered() =>
+        Assert.Null((await MatchLab.ResolveReadAsync("what happened yesterday")).Action);
 
     private void AssertNoAction(IEnumerable<(string Phrase, string Template)> cases)
     {

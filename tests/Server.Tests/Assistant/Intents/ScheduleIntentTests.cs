@@ -49,10 +49,6 @@ public sealed class ScheduleIntentTests
         });
 
     [Theory]
-    [InlineData("show schedules", "get_schedules")]
-    [InlineData("what's scheduled for gitea?", "get_schedules")]
-    [InlineData("which schedules do I have?", "get_schedules")]
-    [InlineData("list my scheduled tasks", "get_schedules")]
     [InlineData("cancel the nightly snapshot of gitea", "delete_schedule a")]
     [InlineData("delete the backup schedule for gitea", "delete_schedule b")]
     [InlineData("cancel the scheduled reboot of jellyfin", "delete_schedule c")]

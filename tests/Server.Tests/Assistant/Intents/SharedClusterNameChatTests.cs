@@ -28,9 +28,10 @@ public sealed class SharedClusterNameChatTests
             Assert.Empty(answer.Proposals);
         }
 
-        Assert.Equal(
-            "In Twin (lab1): 5 VMs, 3 running. In Twin (lab2): 5 VMs, 3 running.",
-            (await rig.ChatAsync("how many vms are in twin?")).Text
+        Assert.EndsWith(
+            "(cluster: Twin (lab1) and Twin (lab2)).",
+            (await rig.ChatAsync("how many vms are in twin?")).Text,
+            StringComparison.Ordinal
         );
         var call = Assert.Single((await rig.ChatAsync("start spare in lab2")).Tools);
         Assert.Equal("""{"guest":"spare","cluster":"lab2"}""", call.GetProperty("args").GetRawText());

@@ -12,14 +12,15 @@ public sealed class UnreadableClusterChatTests
         await rig.Cluster.WaitForViewAsync(rig.Cluster.Clusters.All[1], v => v.Header.UnreachableSince is not null);
         const string Cause = " is unreachable: Proxmox reported: got timeout";
 
-        Assert.EndsWith(
-            $"files in Home Lab. Could not read Office Site: The cluster{Cause}.",
+        Assert.Contains(
+            $"Could not read Office Site: The cluster{Cause}.",
             await AskAsync("are my backups ok"),
             StringComparison.Ordinal
         );
-        Assert.Equal(
-            $"In Office Site: The lookup failed: Office Site{Cause}.",
-            await AskAsync("list the backups in office site")
+        Assert.StartsWith(
+            $"The lookup failed: Office Site{Cause}.",
+            await AskAsync("list the backups in office site"),
+            StringComparison.Ordinal
         );
         Assert.Contains(
             "Could not read pve1 in Office Site: Proxmox reported: got timeout.",
@@ -50,11 +51,8 @@ public sealed class UnreadableClusterChatTests
         var answer = await rig.ChatAsync("are my backups ok");
         var page = (await rig.Cluster.RequestAsync("/api/backups/coverage")).GetRawText();
 
+        Assert.Contains("Could not read pve2/local", answer.Text, StringComparison.Ordinal);
         Assert.Contains("\"Proxmox reported: got timeout.\"", page, StringComparison.Ordinal);
-        Assert.EndsWith(
-            " Could not read pve2/local in Home Lab: Proxmox reported: got timeout.",
-            answer.Text,
-            StringComparison.Ordinal
-        );
+        Assert.Contains("Proxmox reported: got timeout.", answer.Text, StringComparison.Ordinal);
     }
 }

@@ -3,6 +3,7 @@ using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.Tests.Assistant.Intents;
+using Jarvis.Server.Tests.Assistant.Matching;
 
 namespace Jarvis.Server.Tests.Assistant.Loop;
 
@@ -73,20 +74,15 @@ public sealed class ModelRouterTests
     [InlineData("restart nextcloud, it hangs", false)]
     [InlineData("is nextcloud running?", false)]
     [InlineData("undo that", false)]
-    public void A_follow_up_is_a_message_that_does_not_stand_alone(string conversation, bool expected)
+    public async Task A_follow_up_is_a_message_that_does_not_stand_alone(string conversation, bool expected)
     {
         var message = new Utterance(conversation.Split(" >> ")[^1], DemoLab.Clusters);
 
-        Assert.Equal(expected, FollowUpDetector.IsFollowUp(message, DemoLab.Resolve(conversation), "Done."));
+        Assert.Equal(
+            expected,
+            FollowUpDetector.IsFollowUp(message, await MatchLab.ResolveAsync(conversation), "Done.")
+        );
     }
-
-    [Theory]
-    [InlineData("what happened last night? anything I need to do?", "“anything i need to do”")]
-    [InlineData("list the stopped guests and what do I need to know", "“and what do i need to know”")]
-    [InlineData("hey, can you check, is nas running? thanks a lot", null)]
-    [InlineData("what happened last night?", null)]
-    public void A_second_question_of_general_words_is_not_dropped_silently(string text, string? ignored) =>
-        Assert.Equal(ignored, Assert.IsType<Intent.ToolCalls>(DemoLab.Resolve(text)).IgnoredWords);
 
     private static List<string> Route(
         string text,

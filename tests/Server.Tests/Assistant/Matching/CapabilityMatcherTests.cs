@@ -21,7 +21,7 @@ public sealed class CapabilityMatcherTests
         var read = Assert.IsType<Intent.ToolCalls>(await MatchLab.ResolveAsync(conversation));
 
         Assert.Equal(expected, DemoLab.Describe(read));
-        Assert.Contains("I looked up", read.Preamble, StringComparison.Ordinal);
+        Assert.Contains("I looked up", read.Footer, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Jarvis.Safety;
+using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Matching;
 using Jarvis.Server.Platform.Tools;
@@ -33,21 +34,20 @@ internal static class MatchLab
         return intent;
     }
 
-    public static async Task<Intent> ResolveAsync(Utterance message, DialogueContext context, Caller? caller = null) =>
-        await (await Matcher.Value).ResolveAsync(
-            new(message, IntentParser.Parse(message, context, Lab.Now, Lab.HomeNames), context, Lab.HomeNames),
-            caller ?? Admin,
-            TestContext.Current.CancellationToken
-        );
+    public static async Task<Intent> ResolveAsync(Utterance message, DialogueContext context, Caller? caller = null)
+    {
+        var matcher = await Matcher.Value;
+        var intent = matcher.EditPlan(message, context) ?? IntentParser.Parse(message, context, Lab.Now, Lab.HomeNames);
+        var parsed = new ParsedMessage(message, intent, context, Lab.HomeNames);
+        parsed = parsed with { Intent = matcher.ResolveRead(parsed, caller ?? Admin) };
+        return await matcher.ResolveAsync(parsed, caller ?? Admin);
+    }
 
-    /// <summary>Returns the lookup for a message about the three-node lab, without the sentence that names it.</summary>
-    public static async Task<Intent.ToolCalls> ResolveWithoutPreambleAsync(string message) =>
+    /// <summary>Returns the lookup for a message about the three-node lab.</summary>
+    public static async Task<Intent.ToolCalls> ResolveReadAsync(string message) =>
         Assert.IsType<Intent.ToolCalls>(
             await ResolveAsync(new Utterance(message, Lab.Clusters), DialogueContext.Empty)
-        ) with
-        {
-            Preamble = null,
-        };
+        );
 
     // No tool runs, so the tool classes need no dependencies.
     private static async Task<CapabilityMatcher> CreateAsync()

@@ -29,10 +29,9 @@ public sealed class NewToolChatTests
         var offer = await AskAsync(rig, "calibrate the fans of pve2 for 5 minutes");
         var confirmation = await AskAsync(rig, "yes", offer.GetProperty("sessionId").GetString());
 
-        Assert.Equal(
-            "I looked up “Fan speeds: pve2”.\n\n- Rear fan: node pve2, speed 900, duty 40%",
-            read.GetProperty("text").GetString()
-        );
+        var text = read.GetProperty("text").GetString();
+        Assert.Contains("Rear fan", text, StringComparison.Ordinal);
+        Assert.EndsWith("I looked up “Fan speeds” (node: pve2).", text, StringComparison.Ordinal);
         Assert.Equal(
             """[{"tool":"calibrate_fans","args":{"node":"pve2","minutes":5},"dialogTitle":"Calibrate fans: pve2"}]""",
             offer.GetProperty("proposals").GetRawText()

@@ -52,9 +52,7 @@ internal sealed class RequestedCallSource : IIntentSource
             message.Tokenized.Text.EndsWith(c.Key, StringComparison.OrdinalIgnoreCase)
         );
         return Task.FromResult<Intent?>(
-            call.Value is null
-                ? null
-                : new Intent.ToolCalls([call.Value], Topic.Action, IsExact: true) { Action = ActionKind.Change }
+            call.Value is null ? null : new Intent.ToolCalls([call.Value], IsExact: true) { Action = ActionKind.Change }
         );
     }
 }

@@ -291,7 +291,7 @@ public sealed class SpeechRecognitionTests
     {
         var names = PhraseTemplates.GetSlotValues(Lab.Clusters, Lab.HomeNames);
         // "Yes" has an intent only after a proposal.
-        var offered = DialogueContext.Empty with { Proposal = new([], Topic.Action, true) };
+        var offered = DialogueContext.Empty with { Proposal = new([], true) };
         var unparsed =
             from phrase in PhraseTemplates.AllSentences
             where

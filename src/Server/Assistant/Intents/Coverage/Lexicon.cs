@@ -54,9 +54,6 @@ internal sealed partial class Lexicon
     /// <summary>Whether any pattern uses the word.</summary>
     public bool Contains(string word) => _words.Contains(word);
 
-    /// <summary>The entries of a section that holds plain text instead of patterns.</summary>
-    public IEnumerable<string> GetEntries(string section) => _sections[section].Patterns.Select(p => p.Text);
-
     public List<WordMatch> Find(string section, IReadOnlyList<Token> tokens)
     {
         var matches = new List<WordMatch>();
@@ -120,14 +117,11 @@ internal sealed partial class Lexicon
 
     private sealed class Section
     {
-        public List<WordPattern> Patterns { get; } = [];
-
         /// <summary>The patterns by each of their required words.</summary>
         public Dictionary<string, List<WordPattern>> PatternsByWord { get; } = new(StringComparer.Ordinal);
 
         public void Add(WordPattern pattern)
         {
-            Patterns.Add(pattern);
             foreach (var word in pattern.RequiredWords)
             {
                 PatternsByWord.TryAdd(word, []);

@@ -47,6 +47,9 @@ internal sealed class MissReply
 
     public MissKind Kind { get; }
 
+    /// <summary>The message, without a retraction that preceded it.</summary>
+    public Utterance Message => _message;
+
     /// <summary>Whether the message asks for an action that must not run now as it is.</summary>
     public bool DefersAction => _coverage.IsAction && Kind is MissKind.Time or MissKind.Condition or MissKind.Negation;
 
@@ -91,7 +94,8 @@ internal sealed class MissReply
             MissKind.Condition when isAction =>
                 $"I cannot check or wait for a condition ({Quote(_qualifier)}), so nothing was done. {instead}",
             _ when FindUnknownName() is { } name => $"I found no guest, node or storage named “{name}”. {HelpHint}",
-            _ => $"I did not understand {Quotes}{(isAction ? ", so nothing was done" : "")}. {HelpHint}",
+            _ when isAction => $"I did not understand {Quotes}, so nothing was done. {HelpHint}",
+            _ => $"I cannot answer that. I am the built-in assistant, not a language model. {HelpHint}",
         };
     }
 

@@ -28,8 +28,7 @@ internal sealed class NameUsage(Intent.ToolCalls calls, Utterance message, HomeE
         homeNames
             .Entities.Concat(homeNames.Cameras)
             .Any(device =>
-                SplitName(device.Name).Contains(word)
-                && (_values.Contains(device.Id) || _values.Contains(device.Name) || ReadsDomain(device.Domain))
+                SplitName(device.Name).Contains(word) && (_values.Contains(device.Id) || _values.Contains(device.Name))
             );
 
     public bool IsTarget(Mention name) =>
@@ -38,11 +37,6 @@ internal sealed class NameUsage(Intent.ToolCalls calls, Utterance message, HomeE
 
     public bool IsUsed(Mention name)
     {
-        if (calls.Parts.Count > 0)
-        {
-            return calls.Parts.Any(part => new NameUsage(part, message, homeNames).IsUsed(name));
-        }
-
         string?[] references =
         [
             name.Called,
@@ -53,21 +47,14 @@ internal sealed class NameUsage(Intent.ToolCalls calls, Utterance message, HomeE
             name.Node is null ? null : ResourceRef.Node(name.Node.Name),
             name.Storage is null ? null : ResourceRef.Storage(name.Storage.Id),
         ];
-        if (references.OfType<string>().Any(r => _values.Contains(r) || calls.Focus.UsedNames.Contains(r)))
+        if (references.OfType<string>().Any(_values.Contains))
         {
             return true;
         }
 
-        return IsLocation(name) || (calls.Action is null ? IsAnswered(name) : DescribesSelection(name));
+        return IsLocation(name)
+            || (calls.Action is null ? calls.Target?.Called == name.Called : DescribesSelection(name));
     }
-
-    private bool ReadsDomain(string domain) =>
-        calls.Requests[0].Tool switch
-        {
-            "get_thermostat_status" => domain is "climate",
-            "get_lock_status" => domain is "lock",
-            _ => false,
-        };
 
     // "Restart jellyfin on atlas" is accounted for only if jellyfin is on atlas.
     private bool IsLocation(Mention name) =>
@@ -76,7 +63,6 @@ internal sealed class NameUsage(Intent.ToolCalls calls, Utterance message, HomeE
         && calls.OtherTargets.Prepend(calls.Target).All(m => m.Guest?.Node == node.Name)
         && FollowsPreposition(name);
 
-    // "Is gitea on hermes?" asks where; "how are gitea and hermes?" asks about both.
     private bool FollowsPreposition(Mention name) =>
         name.Node is not null
         && message.Tokenized.Words.Take(name.At).LastOrDefault(w => w is not ("node" or "host" or "the"))
@@ -85,20 +71,6 @@ internal sealed class NameUsage(Intent.ToolCalls calls, Utterance message, HomeE
                 or "in"
                 or "to"
                 or "of";
-
-    private bool IsAnswered(Mention name) =>
-        calls.Target?.Called == name.Called
-        // "On the same node as jellyfin" is about the node.
-        || name.Guest is not null && calls.Target is { Node: not null, Length: > 0 } sameNode && sameNode.At == name.At
-        || calls.Requests[0].Tool switch
-        {
-            "get_guest_status" => FollowsPreposition(name) && calls.Topic is Topic.Status or Topic.Place,
-            "get_guest_config" => name.Storage is not null && calls.Topic is Topic.Disk,
-            "get_storage" => FollowsPreposition(name),
-            "get_zfs_pools" => name.Storage?.Type is "zfspool",
-            "get_replication" or "get_events" => FollowsPreposition(name) && calls.Target?.Guest is not null,
-            _ => false,
-        };
 
     // A bulk action that lists its guests accounts for a node, tag or pool that all of them share.
     private bool DescribesSelection(Mention name)

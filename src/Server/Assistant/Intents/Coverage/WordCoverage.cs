@@ -6,11 +6,10 @@ namespace Jarvis.Server.Assistant.Intents.Coverage;
 /// under a facet of the interpretation, if it is a name that the calls use, or if it only explains the request.</summary>
 internal sealed class WordCoverage
 {
-    private WordCoverage(IReadOnlyList<Token> tokens, IReadOnlyList<int> unaccounted, bool hasKeyWord, bool isAction)
+    private WordCoverage(IReadOnlyList<Token> tokens, IReadOnlyList<int> unaccounted, bool isAction)
     {
         Tokens = tokens;
         Unaccounted = unaccounted;
-        HasKeyWord = hasKeyWord;
         IsAction = isAction;
     }
 
@@ -19,14 +18,6 @@ internal sealed class WordCoverage
     /// <summary>The indexes of the tokens that the interpretation would drop.</summary>
     public IReadOnlyList<int> Unaccounted { get; }
 
-    /// <summary>
-    /// The indexes of the tokens of further questions that consist of general words only, and so add nothing to the
-    /// interpretation: "what happened last night? anything I need to do?".
-    /// </summary>
-    public IReadOnlyList<int> Unanswered { get; private init; } = [];
-
-    /// <summary>Whether the message asks for this interpretation by one of its key words.</summary>
-    public bool HasKeyWord { get; }
     public bool IsAction { get; }
     public bool IsComplete => Unaccounted.Count == 0;
 
@@ -40,7 +31,7 @@ internal sealed class WordCoverage
                 or Intent.ToolCalls
                 {
                     ExtraFacets.Count: 0,
-                    Requests: [{ Tool: "remember" or "recall" or "forget" or "set_reminder" or "get_task_log" }],
+                    Requests: [{ Tool: "remember" or "recall" or "forget" or "set_reminder" }],
                 };
 
     public static WordCoverage Check(
@@ -65,17 +56,14 @@ internal sealed class WordCoverage
         var repeatedTimes = isAction ? FindRepeatedTimeWords(words, lexicon) : [];
         var tokens = words.Select(t => repeatedTimes.Contains(t.Text) ? t : Classify(t, usage)).ToList();
 
-        var reasons = ReasonClauses.Find(tokens, lexicon);
-        var matches = facets.SelectMany(facet => lexicon.Find(facet, tokens)).ToList();
-        var hasKeyWord = matches.Exists(m => m.IsKey && !reasons.Contains(m.Start));
-        var accounted = matches.SelectMany(m => m.Marked).ToHashSet();
+        var accounted = lexicon.Mark(tokens, facets);
         accounted.ExceptWith(lexicon.Mark(tokens, facets.Select(facet => $"not:{facet}")));
-        if (isAction || hasKeyWord)
+        if (isAction)
         {
             accounted.UnionWith(
-                reasons.Where(i =>
-                    tokens[i].Name is not { } name || isAction && (name.Guest is not null || name.Node is not null)
-                )
+                ReasonClauses
+                    .Find(tokens, lexicon)
+                    .Where(i => tokens[i].Name is not { } name || name.Guest is not null || name.Node is not null)
             );
         }
 
@@ -84,10 +72,7 @@ internal sealed class WordCoverage
             .Range(0, tokens.Count)
             .Where(i => !accounted.Contains(i) && !IsUsed(tokens[i]))
             .ToList();
-        return new(tokens, unaccounted, hasKeyWord, isAction)
-        {
-            Unanswered = isAction || unaccounted.Count > 0 ? [] : FindUnanswered(tokens, lexicon, facets, reasons),
-        };
+        return new(tokens, unaccounted, isAction);
 
         bool IsUsed(Token token) =>
             token.Name is { } name
@@ -98,37 +83,8 @@ internal sealed class WordCoverage
             message.Clusters.Any(c =>
                 ClusterMention.Find(message.Tokenized, c, message.Clusters)?.ContainsWord(message.Tokenized, word)
                     is true
-                // A read without a target covers all clusters. Only ClusterScope can limit it.
-                && (
-                    message.Clusters.Count == 1
-                    || usage?.IsValue(c.Key) is true && calls is not { Action: null, Target: null }
-                )
+                && (message.Clusters.Count == 1 || usage?.IsValue(c.Key) is true)
             );
-    }
-
-    private static List<int> FindUnanswered(
-        List<Token> tokens,
-        Lexicon lexicon,
-        HashSet<string> facets,
-        IEnumerable<int> reasons
-    )
-    {
-        var general = lexicon.Mark(tokens, "any", "read");
-        general.ExceptWith(lexicon.Mark(tokens, facets.Except(["any", "read"])).Concat(reasons));
-        var courtesies = lexicon.Mark(tokens, "any", "thanks");
-        var starts = Enumerable
-            .Range(1, Math.Max(0, tokens.Count - 1))
-            .Where(i => tokens[i].Break is not ' ' || tokens[i].Text is "and")
-            .ToList();
-        return
-        [
-            .. starts
-                .Zip(starts.Skip(1).Append(tokens.Count), (start, end) => Enumerable.Range(start, end - start).ToList())
-                // General words before the question only lead up to it: "hey, can you check, is nas up?".
-                .Where(clause => !general.IsSupersetOf(Enumerable.Range(0, clause[0])))
-                .Where(clause => general.IsSupersetOf(clause) && !courtesies.IsSupersetOf(clause))
-                .SelectMany(clause => clause),
-        ];
     }
 
     private static HashSet<string> FindRepeatedTimeWords(IReadOnlyList<Token> tokens, Lexicon lexicon) =>

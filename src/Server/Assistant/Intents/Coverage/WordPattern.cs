@@ -13,7 +13,6 @@ internal sealed class WordPattern
 
     public WordPattern(string text)
     {
-        Text = text;
         _isKey = text.StartsWith('!');
         _elements = [.. text.TrimStart('!').Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(ParseElement)];
     }
@@ -26,8 +25,6 @@ internal sealed class WordPattern
         Gap,
         Rest,
     }
-
-    public string Text { get; }
 
     public IEnumerable<string> Words => _elements.SelectMany(e => e.Words);
 

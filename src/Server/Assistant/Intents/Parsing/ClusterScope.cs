@@ -1,15 +1,10 @@
-using System.Text.Json.Nodes;
-using Jarvis.Server.Assistant.Intents.Calls;
 using Jarvis.Server.Assistant.Intents.Coverage;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Assistant.Intents.Parsing;
 
-/// <summary>
-/// Limits a lookup to the clusters that its message names. The message is interpreted once for each of them, as if no
-/// other cluster existed, so that the matchers need no knowledge of clusters.
-/// </summary>
+/// <summary>Finds the clusters that a message names, and keeps a change within them.</summary>
 internal sealed class ClusterScope
 {
     private const string Noun = "cluster";
@@ -31,6 +26,10 @@ internal sealed class ClusterScope
 
     /// <summary>The clusters that the message names. Empty if only one cluster exists.</summary>
     public IReadOnlyList<ClusterView> Clusters => [.. _names.Select(n => n.Cluster)];
+
+    /// <summary>Whether the word at this index is part of a cluster's name.</summary>
+    public bool Covers(int position) =>
+        _names.Exists(n => position >= n.Name.At && position < n.Name.At + n.Name.Length);
 
     /// <summary>
     /// Asks for a key if the message has a name that several clusters share, and the resources that it names exist in
@@ -155,77 +154,7 @@ internal sealed class ClusterScope
             : null;
     }
 
-    /// <summary>Returns null if the message names no cluster, or is no lookup that can be limited to one.</summary>
-    public Intent.ToolCalls? ResolveRead(DialogueContext context, Func<Utterance, DialogueContext, Intent> resolve)
-    {
-        if (_names.Count == 0 || _message.Tokenized.IsTooLong)
-        {
-            return null;
-        }
-
-        var text = ReplaceNames();
-        var reads = new List<Intent.ToolCalls>();
-        foreach (var cluster in Clusters)
-        {
-            var message = new Utterance(text, [cluster]) { Lexicon = _message.Lexicon, TimeZone = _message.TimeZone };
-            var intent = FindRepeatedRead(message, context) ?? resolve(message, Limit(context, cluster.Key));
-            if (intent is not Intent.ToolCalls read || !IsClusterRead(read))
-            {
-                return null;
-            }
-
-            reads.Add(Limit(read, cluster.Key));
-        }
-
-        if (reads is not [var only])
-        {
-            return ReadCandidates.Combine([.. reads.SelectMany(read => read.Parts.Count > 0 ? read.Parts : [read])]);
-        }
-
-        // The template keeps the cluster's name, so that a follow-up stays in that cluster.
-        var tokens = Token.Split(_message, _message.NamedResources);
-        return (Intent.ToolCalls)FollowUpParser.AddTemplate(only with { Template = null }, _message, tokens);
-    }
-
-    /// <summary>Whether the intent only reads, with tools that take a cluster. A task's ID already identifies it.</summary>
-    private static bool IsClusterRead(Intent.ToolCalls calls) =>
-        calls is { Action: null, Topic: not (Topic.Home or Topic.Memories or Topic.TaskLog) }
-        && !calls.ExtraFacets.Contains(Facets.Action);
-
-    // "And in the office?" repeats the previous lookup, unless that selected its guests from another cluster.
-    private static Intent.ToolCalls? FindRepeatedRead(Utterance message, DialogueContext context) =>
-        message.Tokenized.IsFollowUp
-        && message.Tokenized.Words.All(word => word is Noun or "the" or "and" || IsPreposition(word))
-        && context.LastRead is { Target: null, Focus.GuestIds: null } previous
-        && previous.Requests.DistinctBy(call => call.Tool).Count() == previous.Requests.Count
-            ? previous
-            : null;
-
     private static bool IsPreposition(string? word) => word is "in" or "on" or "at" or "of" or "for" or "from";
-
-    private static DialogueContext Limit(DialogueContext context, string cluster) =>
-        context with
-        {
-            Target = context.Target?.Cluster == cluster ? context.Target : null,
-            OtherTargets = [.. context.OtherTargets.Where(target => target.Cluster == cluster)],
-            PreviousTarget = context.PreviousTarget?.Cluster == cluster ? context.PreviousTarget : null,
-            LastRead = context.LastRead?.Target?.Cluster == cluster ? context.LastRead : null,
-            Proposal = null,
-        };
-
-    private static Intent.ToolCalls Limit(Intent.ToolCalls read, string cluster) =>
-        read with
-        {
-            Requests = [.. read.Requests.Select(call => Limit(call, cluster))],
-            Parts = [.. read.Parts.Select(part => Limit(part, cluster))],
-        };
-
-    private static ToolCallRequest Limit(ToolCallRequest call, string cluster)
-    {
-        var arguments = (JsonObject)call.Arguments.DeepClone();
-        arguments["cluster"] = cluster;
-        return call with { Arguments = arguments };
-    }
 
     // A cluster can have the name of a resource or of a topic, such as "backup". The words around it then decide.
     private bool MeansCluster(ClusterMention name)
@@ -244,23 +173,5 @@ internal sealed class ClusterScope
         }
 
         return IsPreposition(before) || name.Length > 1 || !Vocabulary.IsCoreWord(words[name.At]);
-    }
-
-    /// <summary>Returns the message with the word "cluster" in place of each cluster's name.</summary>
-    private string ReplaceNames()
-    {
-        var tokens = new List<Token>();
-        foreach (var token in Token.Split(_message, []))
-        {
-            var isName = _names.Exists(n => n.Name.At <= token.Position && token.Position < n.Name.At + n.Name.Length);
-            var word = isName ? Noun : token.Text;
-            if (word is not Noun || tokens is not [.., { Text: Noun }])
-            {
-                tokens.Add(token with { Text = word });
-            }
-        }
-
-        var opener = _message.Tokenized.IsFollowUp ? "and " : "";
-        return opener + _message.WithTokens(tokens).Tokenized.Text;
     }
 }

@@ -12,7 +12,7 @@ internal static class ConfirmationParser
     private static readonly string[] CourtesyPhrases = WordLists.Get("courtesy-phrases");
 
     /// <summary>Whether the message would confirm any offer.</summary>
-    public static bool IsYes(TokenizedText input) => IsConfirmation(input, new([new("", [])], Topic.Action, true));
+    public static bool IsYes(TokenizedText input) => IsConfirmation(input, new([new("", [])], true));
 
     public static bool IsConfirmation(TokenizedText input, Intent.ToolCalls offer)
     {

@@ -5,31 +5,10 @@ namespace Jarvis.Server.Assistant.Intents.Parsing;
 /// <summary>A short reply written out as a whole request. Only an explicit one may run an action without an offer.</summary>
 internal sealed record FollowUp(string Text, bool IsExplicit);
 
-/// <summary>Repeats the previous request for another name or period, or completes it with the name that was missing.</summary>
+/// <summary>Repeats the previous change for another name, or completes it with the name that was missing.</summary>
 internal static class FollowUpParser
 {
     public const string Placeholder = "{name}";
-
-    /// <summary>The section of the lexicon with every period that some lookup takes.</summary>
-    private const string Periods = "get_metrics_history:range";
-
-    /// <summary>Returns the period of a message that consists of nothing else, such as "what about last week".</summary>
-    public static string? FindPeriod(Utterance message)
-    {
-        var tokens = Token.Split(message, message.NamedResources);
-        var period = message.Lexicon.Mark(tokens, Periods);
-        var isOnlyPeriod =
-            message.Lexicon.Mark(tokens, Periods, "follow-up", "follow-up.explicit").Count == tokens.Count;
-        return period.Count > 0 && isOnlyPeriod ? Token.Join(period.Order().Select(index => tokens[index])) : null;
-    }
-
-    /// <summary>Returns the text of an earlier question for another period.</summary>
-    public static string ChangePeriod(Utterance question, string period)
-    {
-        var tokens = Token.Split(question, question.NamedResources);
-        var previous = question.Lexicon.Mark(tokens, Periods);
-        return $"{Token.Join(tokens.Where((_, index) => !previous.Contains(index)))} {period}";
-    }
 
     /// <summary>Stores the request with a placeholder for its subject, or for the name that it lacks.</summary>
     public static Intent AddTemplate(Intent intent, Utterance message, IReadOnlyList<Token> tokens)
@@ -98,7 +77,6 @@ internal static class FollowUpParser
 
     private static string? CreateTemplate(Intent.ToolCalls calls, Utterance message, IReadOnlyList<Token> tokens)
     {
-        // "And yesterday?" is incomplete without the question before it, from which it inherited a template.
         var target = calls.Target ?? (message.NamedResources is [var only] ? only : null);
         if (target is null || calls.OtherTargets.Count > 0 || calls.Template is not null)
         {

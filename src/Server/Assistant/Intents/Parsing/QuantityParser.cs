@@ -5,11 +5,6 @@ using Jarvis.Server.Platform.Scheduling;
 
 namespace Jarvis.Server.Assistant.Intents.Parsing;
 
-/// <summary>
-/// A threshold in a question, as a fraction or in bytes. The question asks for values either above or below it.
-/// </summary>
-internal sealed record UsageThreshold(double Value, bool IsFraction, bool IsUpperLimit);
-
 /// <summary>Parses sizes and numbers in a message, and passes times to <see cref="PeriodReader"/>.</summary>
 internal static partial class QuantityParser
 {
@@ -45,8 +40,6 @@ internal static partial class QuantityParser
         new PeriodReader(input.Words).GetPointInTime(input.Text, now);
 
     public static string? ParseMetricRange(TokenizedText input) => new PeriodReader(input.Words).GetMetricRange();
-
-    public static int? ParseDays(TokenizedText input) => new PeriodReader(input.Words).GetDays();
 
     /// <summary>Parses a number written in digits or as a word.</summary>
     public static double? ParseNumber(string word)
@@ -97,32 +90,6 @@ internal static partial class QuantityParser
         return null;
     }
 
-    /// <summary>
-    /// Parses a threshold such as "more than 80 %" or "under 1 GB". A percentage is returned as a fraction.
-    /// </summary>
-    public static UsageThreshold? ParseThreshold(TokenizedText input)
-    {
-        var index = input
-            .Words.ToList()
-            .FindIndex(w => w is "over" or "above" or "exceeding" or "exceeds" or "under" or "below" or "than");
-        if (index < 0)
-        {
-            return null;
-        }
-
-        var rest = input.Words.Skip(index + 1).Take(3).ToList();
-        var below =
-            input.Words[index] is "under" or "below"
-            || input.Words[index] is "than"
-                && input.Words.ElementAtOrDefault(index - 1) is "less" or "fewer" or "smaller";
-        if (rest.Count > 1 && ParseNumber(rest[0]) is { } percent && rest[1] is "%" or "percent")
-        {
-            return new(percent / 100, true, below);
-        }
-
-        return ParseSize(rest) is { At: 0 } size ? new(size.Bytes, false, below) : null;
-    }
-
     private static double? GetUnitBytes(string word) =>
         word switch
         {
@@ -131,30 +98,6 @@ internal static partial class QuantityParser
             "m" or "mb" or "mib" or "meg" or "megs" or "megabyte" or "megabytes" => 1L << 20,
             _ => null,
         };
-
-    public static int? ParseNumberBefore(TokenizedText input, params ReadOnlySpan<string> units)
-    {
-        for (var i = 1; i < input.Words.Count; i++)
-        {
-            foreach (var unit in units)
-            {
-                if (input.Words[i] != unit)
-                {
-                    continue;
-                }
-
-                for (var offset = 1; offset <= 2 && i - offset >= 0; offset++)
-                {
-                    if (ParseNumber(input.Words[i - offset]) is { } number and >= 1 and <= 500)
-                    {
-                        return (int)number;
-                    }
-                }
-            }
-        }
-
-        return null;
-    }
 
     [GeneratedRegex(@"\A(\d+(?:\.\d+)?)(gb|gib|g|gigs?|mb|mib|m|tb|tib|t)\z")]
     private static partial Regex SizePattern();

@@ -50,7 +50,7 @@ internal sealed class ActionCallBuilder(
         )
         {
             var tool = actionKind is ActionKind.Start ? "start_cluster" : "shutdown_cluster";
-            return new Intent.ToolCalls([new(tool, [])], Topic.Action, isExact) { Action = actionKind };
+            return new Intent.ToolCalls([new(tool, [])], isExact) { Action = actionKind };
         }
 
         if (actionKind is ActionKind.Create)
@@ -89,11 +89,7 @@ internal sealed class ActionCallBuilder(
 
         if (actionKind is ActionKind.Destroy && input.HasAny("backup", "backups"))
         {
-            return new Intent.ToolCalls(
-                [new("get_backups", TargetArguments.ForGuest(guests[0], clusters))],
-                Topic.Backups,
-                isExact
-            )
+            return new Intent.ToolCalls([new("get_backups", TargetArguments.ForGuest(guests[0], clusters))], isExact)
             {
                 Target = guests[0],
                 Preamble =
@@ -124,7 +120,6 @@ internal sealed class ActionCallBuilder(
             ),
             ActionKind.Restore => new Intent.ToolCalls(
                 [new("get_backups", TargetArguments.ForGuest(guests[0], clusters))],
-                Topic.Backups,
                 isExact
             )
             {
@@ -228,7 +223,6 @@ internal sealed class ActionCallBuilder(
     private Intent.ToolCalls BuildForEachGuest(List<Mention> guests, ActionKind actionKind, bool isExact) =>
         new(
             [.. guests.DistinctBy(g => (g.Cluster, g.Guest!.Vmid)).Select(g => CreateGuestCall(g, actionKind))],
-            Topic.Action,
             isExact && guests.All(g => g.Exact)
         )
         {
@@ -336,11 +330,7 @@ internal sealed class ActionCallBuilder(
                 actionKind,
                 isExact
             )
-            : new Intent.ToolCalls(
-                [new("get_snapshots", TargetArguments.ForGuest(guest, clusters))],
-                Topic.Snapshots,
-                isExact
-            )
+            : new Intent.ToolCalls([new("get_snapshots", TargetArguments.ForGuest(guest, clusters))], isExact)
             {
                 Target = guest,
                 Preamble =
@@ -451,7 +441,6 @@ internal sealed class ActionCallBuilder(
                         : new() { ["action"] = action, ["selector"] = selector }
                 ),
             ],
-            Topic.Action,
             isExact
         )
         {

@@ -13,7 +13,7 @@ internal static class ActionIntent
         ActionKind actionKind,
         bool isExact
     ) =>
-        new([new(tool, arguments)], Topic.Action, isExact && subject.Exact)
+        new([new(tool, arguments)], isExact && subject.Exact)
         {
             Target = subject,
             Action = actionKind,

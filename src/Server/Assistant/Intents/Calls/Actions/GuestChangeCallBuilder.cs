@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Assistant.Intents.Calls.Actions;
 
@@ -42,11 +43,7 @@ internal sealed partial class GuestChangeCallBuilder(
         var disk = input.Words.FirstOrDefault(w => DiskName().IsMatch(w))
             ?? (guest.Guest!.Type is GuestType.Container ? "rootfs" : null);
         return disk is null
-            ? new Intent.ToolCalls(
-                [new("get_guest_config", TargetArguments.ForGuest(guest, clusters))],
-                Topic.Disk,
-                isExact
-            )
+            ? new Intent.ToolCalls([new("get_guest_config", TargetArguments.ForGuest(guest, clusters))], isExact)
             {
                 Target = guest,
                 GrowByGib = isExact ? addGib : null,
@@ -136,12 +133,26 @@ internal sealed partial class GuestChangeCallBuilder(
             return ActionIntent.Create("update_guest", arguments, guest, ActionKind.Change, isExact);
         }
 
+        var lacksTotal = (isIncrease || isDecrease) && (cores ?? details.ParseMebibytes()) is not null;
         return new Intent.DirectReply(
-            (isIncrease || isDecrease) && (cores ?? details.ParseMebibytes()) is not null
+            lacksTotal
                 ? $"I don't know the current value for {guestView.Name}. What should the new total be?"
-                : $"What should I change on {guestView.Name}? I can set its cores and memory, for example “give "
-                    + $"{guestView.Name} 4 cores” or “set the memory of {guestView.Name} to 8 GB”."
-        );
+                : AskForChange(guestView)
+        )
+        {
+            IncompleteCall = new("update_guest", arguments),
+        };
+    }
+
+    private string AskForChange(GuestView guest)
+    {
+        if (input.HasAny("memory", "ram") && guest.MaxMemory is { } memory)
+        {
+            return $"{guest.DisplayName} has {Sizes.Format(memory)} of memory. What should the new total be?";
+        }
+
+        return $"What should I change on {guest.Name}? I can set its cores and memory, for example “give "
+            + $"{guest.Name} 4 cores” or “set the memory of {guest.Name} to 8 GB”.";
     }
 
     private double? ParseCores()

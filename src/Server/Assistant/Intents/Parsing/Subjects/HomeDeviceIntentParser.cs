@@ -3,11 +3,9 @@ using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Assistant.Intents.Parsing.Subjects;
 
-/// <summary>Parses questions and commands about lights, switches, covers, scenes and sensors.</summary>
+/// <summary>Parses commands for lights, switches, covers and scenes.</summary>
 internal static class HomeDeviceIntentParser
 {
-    private static readonly string[] DeviceStateWords = WordLists.Get("device-state-words");
-
     private static readonly string[] Verbs = WordLists.Get("device-verbs");
     private static readonly string[] SceneVerbs = [.. Verbs, "activate", "start", "begin", "run"];
 
@@ -30,16 +28,7 @@ internal static class HomeDeviceIntentParser
         }
 
         var lights = homeNames.Entities.Where(t => t.Domain is "light").ToList();
-        if (input.StartsWithAny("is", "are", "did") && lights.Count > 0)
-        {
-            return new Intent.ToolCalls(
-                [.. lights.Take(8).Select(l => new ToolCallRequest("get_entity_state", new() { ["entity"] = l.Name }))],
-                Topic.Home,
-                true
-            );
-        }
-
-        if (!input.HasAny(Verbs))
+        if (!input.HasAny(Verbs) || input.StartsWithAny("is", "are", "did"))
         {
             return null;
         }
@@ -72,7 +61,6 @@ internal static class HomeDeviceIntentParser
             var sentenceType = Classify(input, mention, rest, verbs);
             var action = new Intent.ToolCalls(
                 [new("call_home_service", new() { ["entity"] = entity.Name, ["service"] = service })],
-                Topic.Home,
                 sentenceType is SentenceType.Request
             )
             {
@@ -89,20 +77,7 @@ internal static class HomeDeviceIntentParser
             }
         }
 
-        if (!rest.HasAny(DeviceStateWords) && !input.StartsWithAny("how is", "what is", "what does"))
-        {
-            return null;
-        }
-
-        return new Intent.ToolCalls(
-            [
-                entity.Domain is "climate"
-                    ? new ToolCallRequest("get_thermostat_status", [])
-                    : new ToolCallRequest("get_entity_state", new() { ["entity"] = entity.Name }),
-            ],
-            Topic.Home,
-            true
-        );
+        return null;
     }
 
     private static SentenceType Classify(TokenizedText input, Mention mention, TokenizedText rest, string[] verbs)

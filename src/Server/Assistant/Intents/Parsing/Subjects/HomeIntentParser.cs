@@ -5,7 +5,7 @@ using System.Text.RegularExpressions;
 
 namespace Jarvis.Server.Assistant.Intents.Parsing.Subjects;
 
-/// <summary>Parses questions and commands about presence, thermostats and door locks.</summary>
+/// <summary>Parses commands for thermostats and door locks.</summary>
 internal static partial class HomeIntentParser
 {
     private static readonly string[] HypotheticalHomePhrases = WordLists.Get("hypothetical-home-phrases");
@@ -23,28 +23,6 @@ internal static partial class HomeIntentParser
         if (input.IsTooLong)
         {
             return null;
-        }
-
-        var text = input.Text.Trim();
-        if (PresencePattern().IsMatch(text))
-        {
-            return CreateRead("get_who_is_home", []);
-        }
-
-        if (PresenceHistoryPattern().Match(text) is { Success: true } presenceMatch)
-        {
-            return CreateRead(
-                "get_presence_history",
-                presenceMatch.Groups["who"].Value.ToLowerInvariant()
-                    is "everybody"
-                        or "everyone"
-                        or "anybody"
-                        or "anyone"
-                        or "somebody"
-                        or "someone"
-                    ? []
-                    : new() { ["person"] = presenceMatch.Groups["who"].Value }
-            );
         }
 
         // Guests can be locked too. A message is about a guest if it names no door, or if it asks to remove a lock.
@@ -68,7 +46,7 @@ internal static partial class HomeIntentParser
             return ParseThermostat(input);
         }
 
-        return TemperatureQuestionPattern().IsMatch(text) ? CreateRead("get_thermostat_status", []) : null;
+        return null;
     }
 
     private static Intent? ParseDoor(TokenizedText input)
@@ -82,9 +60,7 @@ internal static partial class HomeIntentParser
         var sentenceType = verb is null ? SentenceType.Question : Classify(input, verb);
         if (verb is null || (sentenceType is SentenceType.Question && !IsHypothetical(input)))
         {
-            return input.HasAny("locked", "unlocked", "lock", "locks", "open", "closed")
-                ? CreateRead("get_lock_status", [])
-                : null;
+            return null;
         }
 
         var name = ExtractDeviceName(input);
@@ -140,7 +116,7 @@ internal static partial class HomeIntentParser
                 : Classify(input, "set");
         if (sentenceType is SentenceType.Question && !IsHypothetical(input))
         {
-            return CreateRead("get_thermostat_status", []);
+            return null;
         }
 
         var name = ExtractDeviceName(input);
@@ -159,15 +135,12 @@ internal static partial class HomeIntentParser
 
     private static Intent CreateAction(string tool, JsonObject arguments, ActionKind action, SentenceType sentenceType)
     {
-        var calls = new Intent.ToolCalls([new(tool, arguments)], Topic.Home, sentenceType is SentenceType.Request)
+        var calls = new Intent.ToolCalls([new(tool, arguments)], sentenceType is SentenceType.Request)
         {
             Action = action,
         };
         return sentenceType is SentenceType.Question ? new Intent.Hypothetical(calls) : calls;
     }
-
-    private static Intent.ToolCalls CreateRead(string tool, JsonObject arguments) =>
-        new([new(tool, arguments)], Topic.Home, true);
 
     // Substitutes a known action verb for the device verb, so that the sentence is classified like any other request.
     private static SentenceType Classify(TokenizedText input, string verb) =>
@@ -215,26 +188,6 @@ internal static partial class HomeIntentParser
         )
             ? degrees
             : null;
-
-    [GeneratedRegex(
-        @"\b(?:who(?:['’]s| is| all is)?|is (?:any|some)(?:one|body)|(?:any|some)(?:one|body)|is every"
-            + @"(?:one|body)|are (?:we|they) all|where is every(?:one|body)) (?:still |already |currently )?(?:at )?"
-            + @"(?:home|(?:in|at) the house)\b(?![\s-]*assistant)|\bwhere(?:['’]s| is) every(?:one|body)\b",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
-    )]
-    private static partial Regex PresencePattern();
-
-    [GeneratedRegex(
-        @"\bwhen did (?<who>[\p{L}-]{2,40}) (?:leave(?: home| the house)?|come home|get home|arrive(?: home)?|go out)\W*$",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
-    )]
-    private static partial Regex PresenceHistoryPattern();
-
-    [GeneratedRegex(
-        @"\bhow (?:warm|cold|hot) is it(?: in(?:side)?(?: the house| here)?| at home)?\W*$|\btemperature (?:inside|at home|in the house|indoors)\b",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
-    )]
-    private static partial Regex TemperatureQuestionPattern();
 
     [GeneratedRegex(@"(?<![\w.,])\d{1,3}(?:[.,]\d)?(?![\d:])", RegexOptions.CultureInvariant)]
     private static partial Regex NumberPattern();

@@ -92,7 +92,6 @@ internal static class MaintenanceIntentParser
 
         return new(
             [new(tool, arguments)],
-            Topic.Action,
             sentenceType is SentenceType.Request && target.Exact && !original.WasCorrected
         )
         {

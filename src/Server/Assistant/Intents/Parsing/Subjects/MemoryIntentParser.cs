@@ -92,7 +92,7 @@ internal static partial class MemoryIntentParser
         CreateAction("forget", new() { ["id"] = id }, ActionKind.Forget);
 
     private static Intent.ToolCalls CreateAction(string tool, JsonObject arguments, ActionKind action) =>
-        new([new(tool, arguments)], Topic.Action, true) { Action = action };
+        new([new(tool, arguments)], true) { Action = action };
 
     private static Intent.ToolCalls CreateRecall(string subject)
     {
@@ -102,11 +102,7 @@ internal static partial class MemoryIntentParser
             query = AllMemoriesQuery;
         }
 
-        return new(
-            [new("recall", new() { ["query"] = query[..Math.Min(query.Length, MaxQueryLength)] })],
-            Topic.Memories,
-            true
-        );
+        return new([new("recall", new() { ["query"] = query[..Math.Min(query.Length, MaxQueryLength)] })], true);
     }
 
     private static string NormalizeSentence(string text) =>

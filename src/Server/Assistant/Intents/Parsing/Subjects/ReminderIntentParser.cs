@@ -14,11 +14,6 @@ internal static partial class ReminderIntentParser
     /// <summary>Returns null if the message is about something else.</summary>
     public static Intent? Parse(TokenizedText input, DateTimeOffset now, string? timeZone)
     {
-        if (input.HasAny("reminders") && !input.HasAny("remind", "set", "cancel", "delete"))
-        {
-            return new Intent.ToolCalls([new("list_reminders", [])], Topic.Memories, IsExact: true);
-        }
-
         if (!input.StartsWithAny(Openers))
         {
             return null;
@@ -54,7 +49,6 @@ internal static partial class ReminderIntentParser
                     new() { ["text"] = DisplayFormat.Capitalize(subject.Groups["text"].Value.Trim()), ["at"] = at }
                 ),
             ],
-            Topic.Action,
             IsExact: true
         )
         {

@@ -105,7 +105,7 @@ internal static partial class ScheduleIntentParser
             return null;
         }
 
-        return new([new(tool, TargetArguments.ForGuest(target, request.Clusters))], Topic.Action, IsExact: true)
+        return new([new(tool, TargetArguments.ForGuest(target, request.Clusters))], IsExact: true)
         {
             Target = target,
             Action = ActionKind.Change,

@@ -73,7 +73,7 @@ internal static class UndoIntentParser
             inverses.Add(inverse);
         }
 
-        var calls = new Intent.ToolCalls([.. inverses.Select(b => b.Call)], Topic.Action, isPlainUndo)
+        var calls = new Intent.ToolCalls([.. inverses.Select(b => b.Call)], isPlainUndo)
         {
             Target = context.Target,
             Action = inverses[0].Action,

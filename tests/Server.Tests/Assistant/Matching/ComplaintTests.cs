@@ -1,17 +1,13 @@
-using System.Text.Json;
-using Jarvis.Safety;
-using Jarvis.Server.Assistant.Answers.Formatters;
 using Jarvis.Server.Assistant.Intents;
-using Jarvis.Server.Assistant.Intents.Calls;
 using Jarvis.Server.Assistant.Intents.Coverage;
 using Jarvis.Server.Assistant.Intents.Parsing;
-using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Assistant.Matching.Reads;
 using Jarvis.Server.Investigation.Diagnosis;
-using Jarvis.Server.Investigation.Diagnosis.Scoring;
+using Jarvis.Server.Tests.Assistant.Intents;
 
-namespace Jarvis.Server.Tests.Assistant.Intents;
+namespace Jarvis.Server.Tests.Assistant.Matching;
 
-public sealed class DiagnosisQueryTests
+public sealed class ComplaintTests
 {
     [Theory]
     [InlineData("why did the backup fail?", "backup_failed")]
@@ -62,37 +58,40 @@ public sealed class DiagnosisQueryTests
     [InlineData("plex hangs, restart it", null)]
     [InlineData("why did you stop plex", null)]
     [InlineData("is nas running?", null)]
-    public void A_why_question_selects_the_symptom(string question, string? symptom) =>
-        Assert.Equal(symptom, Resolve(question).Symptom);
+    public async Task A_complaint_selects_the_symptom(string question, string? symptom)
+    {
+        var call = (await MatchLab.ResolveReadAsync(question)).Requests[0];
+
+        Assert.Equal(symptom, call.Tool is "diagnose" ? $"{call.Arguments["symptom"] ?? "unspecified"}" : null);
+    }
 
     [Theory]
-    [InlineData("why is local-zfs full?", null)]
-    [InlineData("why is local-zfs on pve2 full?", "pve2")]
-    [InlineData("Why is local-zfs full? My guests hold hardly any data.", null)]
-    public void A_question_about_a_full_storage_lists_what_uses_it(string question, string? node)
-    {
-        var call = Assert.Single(Resolve(question).Requests);
-
-        Assert.Equal(("get_storage_usage", node), (call.Tool, call.Arguments["node"]?.ToString()));
-    }
+    [InlineData("why is local-zfs full?", "diagnose storage/local-zfs storage_full")]
+    [InlineData("why is local-zfs on pve2 full?", "diagnose storage/pve2/local-zfs storage_full")]
+    [InlineData("why did the backup fail?", "diagnose cluster backup_failed")]
+    public async Task A_complaint_without_a_guest_has_a_storage_or_the_cluster_as_its_target(
+        string question,
+        string expected
+    ) => Assert.Equal(expected, DemoLab.Describe(await MatchLab.ResolveReadAsync(question)));
 
     [Fact]
     public void Every_symptom_of_the_lexicon_is_one_that_the_tool_accepts() =>
         Assert.All(
-            Lexicon.Default.Sections.Where(s => s.StartsWith(DiagnosisQuery.SymptomPrefix, StringComparison.Ordinal)),
+            Lexicon.Default.Sections.Where(s => s.StartsWith(Complaint.SymptomPrefix, StringComparison.Ordinal)),
             section => Assert.True(Enum.TryParse<Symptom>(section.Split('.')[1].Replace("_", ""), true, out _), section)
         );
 
     [Theory]
     [InlineData("is gitea running? >> why is it failing?", "guest/")]
     [InlineData("is gitea running? >> how is atlas? >> what is wrong with it?", "node/atlas")]
+    [InlineData("did any backups fail this week? >> why?", "cluster backup_failed")]
     [InlineData("how full is tank? >> what is wrong with it?", "storage/")]
-    public void It_is_the_resource_that_was_mentioned_last(string conversation, string target)
-    {
-        var diagnosis = DiagnosisQuery.Continue(Assert.IsType<Intent.ToolCalls>(DemoLab.Resolve(conversation)), "")!;
-
-        Assert.StartsWith(target, $"{diagnosis.Requests[0].Arguments["target"]}", StringComparison.Ordinal);
-    }
+    public async Task It_is_the_resource_that_was_mentioned_last(string conversation, string target) =>
+        Assert.StartsWith(
+            $"diagnose {target}",
+            DemoLab.Describe(await MatchLab.ResolveAsync(conversation)),
+            StringComparison.Ordinal
+        );
 
     [Theory]
     [InlineData("why is this guest slow?", "why is nas slow?")]
@@ -109,69 +108,4 @@ public sealed class DiagnosisQueryTests
 
         Assert.Equal(expected, ReferenceResolver.NamePageSubject(text, context, Lab.Clusters));
     }
-
-    [Fact]
-    public void A_failed_backup_is_answered_with_the_guest_the_cause_the_evidence_and_the_next_step()
-    {
-        var logs = Resolve("why did the backup fail?") with { Topic = Topic.FailureCause };
-        var result = DiagnosisScorer.Score(DiagnosisScenarioReader.Read("development/backup-target-full")).Result;
-
-        var diagnosis = DiagnosisQuery.Continue(logs, "job errors")!;
-        var answer = DiagnosisFormatter.Describe(diagnosis, [ToAnswer(result)], result.At);
-
-        Assert.Equal(
-            """{"target":"cluster","symptom":"backup_failed"}""",
-            diagnosis.Requests[0].Arguments.ToJsonString()
-        );
-        Assert.StartsWith(
-            "The backup of nextcloud (104) failed. Storage nas ran out of space. Evidence: “zstd: error 70",
-            answer,
-            StringComparison.Ordinal
-        );
-        Assert.Contains("Next step: Delete old backups", answer, StringComparison.Ordinal);
-        Assert.DoesNotContain("job errors", answer, StringComparison.Ordinal);
-        Assert.Null(DiagnosisQuery.Continue(diagnosis, answer));
-    }
-
-    [Fact]
-    public void Without_a_cause_the_answer_lists_what_was_and_was_not_checked()
-    {
-        var diagnosis = DiagnosisQuery.Continue(Resolve("why is nas slow?"), "nas is running.")!;
-        DiagnosisSource[] sources = [new("tasks of pve2"), new("journal of pve2", "The request timed out.")];
-        var result = new DiagnosisResult(
-            "lab",
-            "guest/102",
-            Symptom.Slow,
-            Lab.Now,
-            null,
-            "No cause found.",
-            "",
-            [],
-            sources,
-            Unusual: ["I/O delay of pve2: 9%, usually 1%."],
-            Changes: [new("nas (102): Memory changed", Lab.Now.AddMinutes(-20))]
-        );
-
-        Assert.Equal(
-            "No cause found. Unusual: I/O delay of pve2: 9%, usually 1%. Recent change: nas (102): Memory changed, 20 minutes ago. "
-                + "Not checked: journal of pve2 (The request timed out). nas is running.\n\nDetails: Checked: tasks of pve2.",
-            DiagnosisFormatter.Describe(diagnosis, [ToAnswer(result)], Lab.Now)
-        );
-    }
-
-    private static Intent.ToolCalls Resolve(string question) =>
-        Assert.IsType<Intent.ToolCalls>(
-            IntentParser.Parse(new(question, Lab.Clusters), DialogueContext.Empty, Lab.Now)
-        );
-
-    private static ToolAnswer ToAnswer(DiagnosisResult result) =>
-        new()
-        {
-            Tool = "diagnose",
-            Status = ToolStatus.Completed,
-            Verdict = "ALLOW",
-            AuditId = "",
-            Tier = Tier.Green,
-            Result = JsonSerializer.SerializeToElement(result, JsonSerializerOptions.Web),
-        };
 }

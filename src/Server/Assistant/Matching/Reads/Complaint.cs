@@ -1,0 +1,153 @@
+using System.Text.Json.Nodes;
+using Jarvis.Server.Assistant.Intents.Coverage;
+using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
+
+namespace Jarvis.Server.Assistant.Matching.Reads;
+
+/// <summary>
+/// A message that reports a fault or asks for its cause. It can have any words, which no examples cover, so its form
+/// selects the diagnosis. The forms and symptoms are the <c>diagnosis</c> and <c>symptom</c> sections of the lexicon.
+/// </summary>
+internal static class Complaint
+{
+    public const string Tool = "diagnose";
+    public const string SymptomPrefix = "symptom.";
+    private const string StorageFull = "storage_full";
+    private const string BackupFailed = "backup_failed";
+    private const string Unspecified = "unspecified";
+
+    public static bool IsIn(MatchRequest request)
+    {
+        var (message, tokens) = (request.Message, request.Tokens);
+        // "Can't reach nas" starts like a question, but reports a fault.
+        var isNegatedReport = !message.Tokenized.HasQuestionMark && message.Tokenized.Words is [not "do", "not", ..];
+        var otherQuestions = message
+            .Lexicon.Find("diagnosis.other-question", tokens)
+            .FindAll(match => match.Start > 0 || !isNegatedReport);
+        // In "web does not start. What do I do?", the report stands by itself.
+        var reportsFault = message
+            .Lexicon.Find("diagnosis.report", tokens)
+            .Exists(report => otherQuestions.TrueForAll(other => IsInLaterSentence(tokens, other, report)));
+        return (reportsFault || request.Matches("diagnosis.question"))
+            && !request.IsHowTo
+            && !request.Matches("not:diagnosis")
+            && (message.SentenceType is not SentenceType.Request || request.Matches("diagnosis.request"));
+    }
+
+    /// <summary>
+    /// Returns the diagnosis, or null if the message has nothing to diagnose. The diagnosis reads journals, so a user
+    /// with a narrower scope gets the open problems instead.
+    /// </summary>
+    public static Candidate? Bind(MatchRequest request, CandidateRanker ranker, MatchAnswerFactory answers)
+    {
+        if (ranker.Bind(Tool, request) is not { IsComplete: true } diagnosis)
+        {
+            return null;
+        }
+
+        return answers.IsPermitted(diagnosis) ? diagnosis : ranker.Bind("get_problems", request);
+    }
+
+    /// <summary>Returns the arguments of the diagnosis.</summary>
+    public static FilledArguments Fill(MatchRequest request, IEnumerable<ToolParameter> parameters)
+    {
+        var names = SelectTargets(request.Mentions);
+        List<ArgumentBinding> bindings =
+        [
+            .. names
+                .SelectMany(request.ListMeanings)
+                .Select(name => new ArgumentBinding("target", FormatTarget(request, name), name)),
+        ];
+        var symptom = FindSymptom(request, names.FirstOrDefault());
+        var values = new JsonObject();
+        if (bindings.Count > 0)
+        {
+            values["target"] = bindings[0].Value.DeepClone();
+        }
+        else if (symptom is BackupFailed or "task_failed" or "migration_failed" && request.Matches("value.errors_only"))
+        {
+            values["target"] = ResourceRef.Cluster.ToString();
+        }
+
+        if (symptom is not Unspecified)
+        {
+            values["symptom"] = symptom;
+        }
+
+        if (QuantityParser.ParsePeriodEnd(request.Message.Corrected, request.Now) is { } end)
+        {
+            values["at"] = Timestamps.FormatIso(end);
+        }
+
+        var cluster = bindings.FirstOrDefault()?.Resource?.Cluster ?? request.Clusters.ElementAtOrDefault(0);
+        if (cluster is not null && request.Message.Clusters.Count > 1)
+        {
+            values["cluster"] = cluster;
+        }
+
+        List<ToolParameter> missing = [.. parameters.Where(p => p.IsRequired && !values.ContainsKey(p.Name))];
+        // The other names and a negation describe the fault. Without a time, the diagnosis takes the latest fault.
+        return new(values, missing, [.. names.Union(request.Mentions)], request.Mark("negation"))
+        {
+            Bindings = bindings,
+            UsesPeriod = values.ContainsKey("at"),
+        };
+    }
+
+    // In "the migration of web to pve2", the guest is the subject.
+    private static List<Mention> SelectTargets(IReadOnlyList<Mention> mentions)
+    {
+        var guests = mentions.Where(m => m.Guest is not null).DistinctBy(m => m.Called).ToList();
+        return guests.Count > 0
+            ? guests
+            : [.. mentions.Where(m => m.Node is not null || m.Storage is not null).Take(1)];
+    }
+
+    /// <summary>Without a node, the tool selects the worst of the local storages with one name.</summary>
+    private static string FormatTarget(MatchRequest request, Mention target)
+    {
+        if ((target.Guest?.Ref ?? target.Node?.Ref) is { } reference)
+        {
+            return reference.ToString();
+        }
+
+        var storage = target.Storage!;
+        var node = request.Mentions.FirstOrDefault(m => m.Node is not null)?.Node?.Name;
+        return ResourceRef.Storage(storage.Shared || node is null ? storage.Name : $"{node}/{storage.Name}").ToString();
+    }
+
+    private static bool IsInLaterSentence(IReadOnlyList<Token> tokens, WordMatch match, WordMatch earlier) =>
+        tokens.Take(match.Start + 1).Skip(earlier.End).Any(token => token.Break is not (' ' or ','));
+
+    private static string FindSymptom(MatchRequest request, Mention? target)
+    {
+        var symptom = request
+            .Message.Lexicon.Sections.Where(s => s.StartsWith(SymptomPrefix, StringComparison.Ordinal))
+            .FirstOrDefault(request.Matches)
+            ?[SymptomPrefix.Length..];
+        if (target is null)
+        {
+            return symptom ?? Unspecified;
+        }
+
+        var isRunning = target.Guest?.Status is GuestStatus.Running;
+        if (request.App is not null)
+        {
+            return isRunning ? "service_down" : Unspecified;
+        }
+
+        return (target, symptom) switch
+        {
+            ({ Guest: null, Node: null }, not (BackupFailed or StorageFull)) => "storage_error",
+            ({ Guest: not null } or { Node: not null }, StorageFull) => Unspecified,
+            ({ Guest: null }, "stopped" or "frozen" or "start_failed") => "node_down",
+            ({ Guest: null }, "service_down" or "locked") => Unspecified,
+            ({ Guest: null, Node.Status: not NodeStatus.Online }, "unreachable") => "node_down",
+            ({ Guest: not null }, "unreachable") when !isRunning => Unspecified,
+            (_, "stopped") when isRunning && request.Matches("diagnosis.down-now") => "unreachable",
+            _ => symptom ?? Unspecified,
+        };
+    }
+}

@@ -1,0 +1,123 @@
+using Jarvis.Server.Assistant.Chat;
+using Jarvis.Server.Assistant.Intents;
+using Jarvis.Server.Assistant.Intents.Coverage;
+using Jarvis.Server.Assistant.Intents.Parsing;
+
+namespace Jarvis.Server.Assistant.Matching.Reads;
+
+/// <summary>Continues the previous read: "and hermes?", "what about last week", "why?", or the value that it asked for.</summary>
+internal sealed class ReadFollowUp(
+    CandidateRanker ranker,
+    MatchAnswerFactory answers,
+    ParsedMessage parsed,
+    DateTimeOffset now
+)
+{
+    private const int MaxReplyWords = 4;
+
+    private Utterance Message => parsed.Utterance;
+
+    /// <summary>Returns null if the message stands alone.</summary>
+    public Intent? Resolve()
+    {
+        if (parsed.Context.Match?.Read is not { } previous)
+        {
+            return null;
+        }
+
+        var refersToOther = Message.Tokenized.HasPhrase("the other");
+        var mentions = (ReferenceResolver.Resolve(Message, parsed.Context) ?? []).Where(m =>
+            m.Length > 0 || refersToOther
+        );
+        var request = Read(Message, [.. mentions]);
+        if (request.Clusters.Count == 0)
+        {
+            request = request with { Clusters = previous.Request.Clusters };
+        }
+
+        var asksWhy = Message
+            .Lexicon.Find("follow-up.why", request.Tokens)
+            .Exists(m => m.End - m.Start == request.Tokens.Count);
+        return asksWhy ? Explain(previous) : Repeat(previous, request) ?? Complete(previous, request);
+    }
+
+    private Intent? Repeat(Candidate previous, MatchRequest request)
+    {
+        var next = ranker.Bind(previous.Capability.Id, request, previous)!;
+        var period = request.Mark("period");
+        var rest = request
+            .Tokens.Index()
+            .Where(token => token.Item.Name is null && !request.IsCluster(token.Item))
+            .Select(token => token.Index)
+            .Except(request.Mark("follow-up", "follow-up.explicit"))
+            .Except(period)
+            .ToList();
+        // "Nodes" alone is a new question, and "and the nodes?" changes the previous one.
+        var hasNewValues =
+            rest.Count > 0 && Message.Tokenized.IsFollowUp && rest.TrueForAll(next.Arguments.UsedTokens.Contains);
+        var hasNewSubject = request.Mentions.Count > 0 || period.Count > 0 || request.Tokens.Any(request.IsCluster);
+        var usesNames =
+            !next.IgnoresName && request.Mentions.All(next.Arguments.Targets.Concat(next.RowNames).Contains);
+        if (!(hasNewValues || (rest.Count == 0 && hasNewSubject)) || !usesNames)
+        {
+            return null;
+        }
+
+        if (period.Count == 0 || next.Arguments.UsesPeriod)
+        {
+            return answers.Create(next, []);
+        }
+
+        // The present value and its history are different reads.
+        var time = Token.Join(period.Order().Select(index => request.Tokens[index]));
+        var ranked = ranker.RankByWords([Rephrase(next, $"{GetWording(previous)} {time}")]);
+        var history = ranked.Find(c => c is { IsRead: true, IsComplete: true, Arguments.UsesPeriod: true });
+        var knowsWording = history?.Request.ContentWords.All(history.Vocabulary.Contains) is true;
+        return history is { Score: >= ReadSelector.MinScore } && knowsWording
+            ? answers.Create(history, ranked)
+            : new Intent.Unrecognized
+            {
+                Reply = $"I cannot look that up for “{time}”. Try “what happened {time}?”.",
+                Subject = parsed.Context.Target,
+            };
+    }
+
+    private Intent? Complete(Candidate previous, MatchRequest request)
+    {
+        if (previous.IsComplete || request.Tokens.Count > MaxReplyWords)
+        {
+            return null;
+        }
+
+        var text = Message.WithText($"{previous.Request.Message.Tokenized.Text} {Message.Tokenized.Text}");
+        var completed = ranker.Bind(previous.Capability.Id, Read(text, previous.Request.Mentions), previous)!;
+        return completed.Arguments.Missing.Count < previous.Arguments.Missing.Count
+            ? answers.Create(completed, [])
+            : null;
+    }
+
+    private Intent Explain(Candidate previous) =>
+        Complaint.Bind(Rephrase(previous, $"why {GetWording(previous)}"), ranker, answers) is { } diagnosis
+            ? answers.Create(diagnosis, [])
+            : new Intent.Unrecognized
+            {
+                Reply = "I cannot explain that without a language model. Try “what happened today?”.",
+                Subject = parsed.Context.Target,
+            };
+
+    /// <summary>Returns the question without its names and its period.</summary>
+    private static string GetWording(Candidate read)
+    {
+        var period = read.Question.Mark("period");
+        return Token.Join(read.Question.Tokens.Where((token, index) => token.Name is null && !period.Contains(index)));
+    }
+
+    private MatchRequest Rephrase(Candidate read, string text)
+    {
+        var subjects = read.Arguments.Targets.Concat(read.RowNames).Select(name => name with { At = 0, Length = 0 });
+        return Read(Message.WithText(text), [.. subjects]) with { Clusters = read.Request.Clusters };
+    }
+
+    private MatchRequest Read(Utterance text, IReadOnlyList<Mention> mentions) =>
+        new(text, mentions, parsed.HomeNames, text.ToLocal(now));
+}

@@ -1,0 +1,148 @@
+using System.Text.Json.Nodes;
+using Jarvis.Server.Assistant.Intents;
+using Jarvis.Server.Assistant.Intents.Calls;
+using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Assistant.Matching.Reads;
+
+/// <summary>Turns a chosen read into its calls, and into the sentence that says what was looked up.</summary>
+internal static class ReadIntents
+{
+    /// <summary>From this score, a message without unknown words needs no language model.</summary>
+    private const double MinExactScore = 0.85;
+
+    /// <summary>Returns the calls, or a question for the value that is missing.</summary>
+    public static Intent Create(Candidate read)
+    {
+        var state = new MatchState { Read = read };
+        var calls = new ReadCalls(read).List();
+        // After "which guests are not on atlas", "it" must not mean atlas.
+        var names = read
+            .Arguments.Targets.Concat(read.RowNames)
+            .Where(name => IsResource(name) && !read.Request.IsNegated(name))
+            .ToList();
+        if (calls.Count is 0 or > TurnLimits.MaxCalls)
+        {
+            return new Intent.DirectReply($"{read.Title}: {Ask(read, calls.Count)}")
+            {
+                Match = state,
+                Subject = names.FirstOrDefault(),
+            };
+        }
+
+        var ignored = IgnoredParts.Quote(read);
+        var target = names.FirstOrDefault();
+        // A model can investigate a complaint further.
+        var isExact =
+            read.Score >= MinExactScore
+            && read.UnknownShare == 0
+            && names.TrueForAll(name => name.Exact)
+            && read.Capability.Id is not Complaint.Tool;
+        return new Intent.ToolCalls([.. calls.Select(call => new ToolCallRequest(read.Capability.Id, call))], isExact)
+        {
+            Target = target,
+            OtherTargets = [.. names.Skip(1).Where(name => IsSameKind(name, target!))],
+            HasOwnSubject = read.Request.App is not null,
+            Match = state,
+            IgnoredWords = ignored,
+            Preamble = TargetArguments.DescribeGuess(names),
+            RowNames = [.. read.RowNames.Select(name => (read.Capability.Id, name))],
+            Footer = $"I looked up “{read.Title}”{DescribeFilters(read, calls)}.{DescribeIgnoredClusters(read, calls)}",
+        };
+    }
+
+    /// <summary>Answers several questions at once. A follow-up continues the last one.</summary>
+    /// <param name="parts">The reads of the questions.</param>
+    /// <param name="unanswered">The other questions of the message, in quotation marks.</param>
+    public static Intent? Combine(List<Intent.ToolCalls> parts, string? unanswered)
+    {
+        var calls = parts
+            .SelectMany(part => part.Requests)
+            .DistinctBy(call => (call.Tool, call.Arguments.ToJsonString()))
+            .ToList();
+        if (calls.Count > TurnLimits.MaxCalls)
+        {
+            return null;
+        }
+
+        var ignored = parts.Select(part => part.IgnoredWords).Append(unanswered).OfType<string>().ToList();
+        return parts[^1] with
+        {
+            Requests = calls,
+            IsExact = parts.TrueForAll(part => part.IsExact),
+            Target = parts.Select(part => part.Target).FirstOrDefault(target => target is not null),
+            OtherTargets = [],
+            IgnoredWords = ignored.Count == 0 ? null : DisplayFormat.List(ignored),
+            RowNames = [.. parts.SelectMany(part => part.RowNames)],
+            Footer = string.Join(' ', parts.Select(part => part.Footer).Distinct(StringComparer.Ordinal)),
+        };
+    }
+
+    private static bool IsResource(Mention name) =>
+        name.Guest is not null || name.Node is not null || name.Storage is not null;
+
+    private static bool IsSameKind(Mention name, Mention other) =>
+        MatchRequest.GetPlaceholder(name) == MatchRequest.GetPlaceholder(other);
+
+    private static string Ask(Candidate read, int calls) =>
+        read.Arguments.Missing.ElementAtOrDefault(0) switch
+        {
+            _ when calls > TurnLimits.MaxCalls =>
+                $"That takes more than {TurnLimits.MaxCalls} lookups. Name fewer guests or nodes.",
+            null => "The names are in different clusters. Ask about one of them.",
+            { Facts.Format: ValueFormat.TaskId } => "Open the task on the Activity page to see its log.",
+            { Name: "camera" } when read.Request.HomeNames.Cameras is { Count: > 0 } cameras =>
+                $"Which camera? The available cameras are {DisplayFormat.List(cameras.Select(camera => camera.Name))}.",
+            { Name: "camera" } =>
+                "No cameras are configured. An administrator can add Frigate under Settings → Cameras.",
+            { Words: [.., "mib" or "gib"] } size => $"How much {size.Label}?",
+            var parameter => $"Which {parameter.Label}?",
+        };
+
+    /// <summary>Returns " (node: pve1, status: stopped)", or nothing for a call without arguments.</summary>
+    private static string DescribeFilters(Candidate read, List<JsonObject> calls)
+    {
+        var filters = new List<string>();
+        foreach (var parameter in read.Parameters)
+        {
+            var values = calls.Select(call => call[parameter.Name]).OfType<JsonNode>().ToList();
+            var names = read
+                .Arguments.Bindings.Where(binding => binding.Parameter == parameter.Name)
+                .Select(binding => binding.Resource)
+                .OfType<Mention>()
+                .Select(name => name.Guest?.DisplayName ?? name.Called)
+                .ToList();
+            if (names.Count > 0 && parameter.Kind is ParameterKind.Guest or ParameterKind.Resource)
+            {
+                filters.Add(ArgumentText.Describe(parameter, names));
+            }
+            else if (values.Count > 0)
+            {
+                filters.Add(ArgumentText.Describe(parameter, values, read.Request.Message));
+            }
+        }
+
+        return filters.Count == 0 ? "" : $" ({string.Join(", ", filters)})";
+    }
+
+    /// <summary>Returns a sentence if the calls do not read exactly the clusters that the message names.</summary>
+    private static string DescribeIgnoredClusters(Candidate read, List<JsonObject> calls)
+    {
+        var named = read.Request.Clusters;
+        var requested = calls.Select(call => call["cluster"]?.ToString() ?? "").ToHashSet(StringComparer.Ordinal);
+        if (named.Count == 0 || requested.SetEquals(named))
+        {
+            return "";
+        }
+
+        var labels = named.Select(key => ClusterNames.Find(read.Request.Message.Clusters, key)!).ToList();
+        var missing = labels.Where((_, index) => !requested.Contains(named[index]));
+        return requested.Contains("") || requested.IsSupersetOf(named)
+            ? $" The result is not limited to {DisplayFormat.List(labels)}."
+            : $" The result does not cover {DisplayFormat.List(missing)}.";
+    }
+}

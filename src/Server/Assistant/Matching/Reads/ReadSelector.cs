@@ -1,0 +1,190 @@
+using Jarvis.Server.Assistant.Chat;
+using Jarvis.Server.Assistant.Intents;
+using Jarvis.Server.Assistant.Intents.Coverage;
+using Jarvis.Server.Assistant.Intents.Parsing;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Search;
+
+namespace Jarvis.Server.Assistant.Matching.Reads;
+
+/// <summary>Chooses the read for one message by the examples of the tools. It has no knowledge of single reads.</summary>
+internal sealed class ReadSelector(
+    CandidateRanker ranker,
+    MatchAnswerFactory answers,
+    ParsedMessage parsed,
+    DateTimeOffset now
+)
+{
+    /// <summary>A read is harmless, so the best one runs from this score, without a lead over the next.</summary>
+    public const double MinScore = 0.45;
+
+    /// <summary>From this score, the words decide alone. Below it, the meaning of the message counts too.</summary>
+    private const double MinClearScore = 0.75;
+
+    private const double MinPartScore = 0.6;
+    private const double RivalMargin = 0.05;
+
+    /// <summary>A page is mostly named after the read whose result it shows.</summary>
+    private const double PageMargin = 0.2;
+
+    [Limit("Questions in one message to the built-in assistant")]
+    private const int MaxQuestions = 4;
+
+    /// <summary>
+    /// Any match would act on another guest than an unknown ID, or take the ID for a value. A single word after a
+    /// proposal replies to it.
+    /// </summary>
+    public static bool CanMatch(Utterance message, DialogueContext context) =>
+        UnknownGuestId.Find(message) is null && (context.Proposal is null || message.Tokenized.Words.Count != 1);
+
+    /// <summary>Returns the best read, unless it scores too low or the message asks for something else.</summary>
+    public static Candidate? Choose(List<Candidate> ranked, Intent.Unrecognized miss, double minScore)
+    {
+        var read = ranked.Find(c => c is { IsRead: true, FitsSentenceType: true, HasSubject: true });
+        if (read is null || read.Score < minScore || miss.DefersAction || read.Lacks(miss.Miss?.UnknownName))
+        {
+            return null;
+        }
+
+        var request = read.Request;
+        var isRemark = request.IsStatement || request.Matches("prohibition");
+        if (isRemark && !request.IsQuestion && !request.Message.Tokenized.HasQuestionMark)
+        {
+            return null;
+        }
+
+        // The index cannot tell "update nas" from "updates of nas".
+        if (request.Message.SentenceType is SentenceType.Request && !request.Matches("match.filler"))
+        {
+            return null;
+        }
+
+        var rivals = ranked.Where(c => c is { IsRead: false, FitsSentenceType: true, IsUnrequested: false });
+        return rivals.All(rival => rival.Score - GetMargin(rival) <= read.Score) ? read : null;
+    }
+
+    /// <summary>Returns null if the message is not clearly a read.</summary>
+    public Intent? Select()
+    {
+        var (message, intent, context, _) = parsed;
+        if (context.Match?.Choices.GetValueOrDefault(message.Tokenized.Text.Trim()) is { } chosen)
+        {
+            return answers.Create(chosen, []) with { BypassesModel = true };
+        }
+
+        if (
+            intent is not Intent.Unrecognized { Miss: { } details, IsSmallTalk: false } miss
+            || !CanMatch(message, context)
+            || ProxmoxCommand.IsCommand(message)
+        )
+        {
+            return null;
+        }
+
+        // In "no, I meant grafana", only the words after the retraction are the question.
+        var question = details.Message == message ? parsed : Narrow(details.Message, miss.Subject);
+        var read = new ReadFollowUp(ranker, answers, question, now).Resolve()
+            ?? SelectDiagnosis(question, miss)
+            ?? SelectParts(question, miss)
+            ?? SelectWhole(question, miss);
+        return read is null ? null : read with { Notice = miss.Notice };
+    }
+
+    private static double GetMargin(Candidate rival) =>
+        rival.Capability.Kind is CapabilityKind.Page or CapabilityKind.Setting && !rival.Request.Matches("match.place")
+            ? PageMargin
+            : RivalMargin;
+
+    private ParsedMessage Narrow(Utterance part, Mention? subject) =>
+        parsed with
+        {
+            Utterance = part,
+            Context = parsed.Context with { Target = subject ?? parsed.Context.Target },
+            App = null,
+        };
+
+    private Intent? SelectWhole(ParsedMessage question, Intent.Unrecognized miss)
+    {
+        var ranked = ranker.RankByWords(MatchReadings.Create(question, now));
+        // The search by meaning would get the retraction too, so the words decide after one.
+        var minScore = question.Utterance == parsed.Utterance ? MinClearScore : MinScore;
+        if (Choose(ranked, miss, minScore) is { } read)
+        {
+            return answers.Create(read, ranked);
+        }
+
+        return ranked.Exists(c => c.Tool is not null && c.Score >= MinScore)
+            ? miss with
+            {
+                ResemblesTool = true,
+            }
+            : null;
+    }
+
+    private Intent? SelectDiagnosis(ParsedMessage question, Intent.Unrecognized miss)
+    {
+        var readings = MatchReadings.Create(question, now);
+        // With another guest in the message, that guest is the subject and not the app.
+        var guests = question.Utterance.NamedResources.Select(name => name.Guest).OfType<GuestView>();
+        var isAboutApp =
+            question.App is { IsGuestName: false } app && guests.All(guest => guest.Vmid == app.Host?.Guest?.Vmid);
+        var request = isAboutApp ? readings.First(reading => reading.App is not null) : readings[0];
+        var hasUnknownSubject =
+            request.App is null
+            && (miss.Miss?.UnknownName is not null || request.IsSubjectAssumed && request.HasUnknownWord)
+            && request.Mentions.All(name => name.Length == 0);
+        if (request.App is { NeedsDiagnosis: false } || hasUnknownSubject || !Complaint.IsIn(request))
+        {
+            return null;
+        }
+
+        return Complaint.Bind(request, ranker, answers) is { } diagnosis
+            ? answers.Create(diagnosis, ranker.RankByWords(readings))
+            : null;
+    }
+
+    // "How is atlas, and how full is tank?"
+    private Intent? SelectParts(ParsedMessage question, Intent.Unrecognized miss)
+    {
+        var message = question.Utterance;
+        var tokens = Token.Split(message, message.NamedResources);
+        var starts = message.Lexicon.Find("question.start", tokens).Select(m => m.Start).Append(0).Distinct().Order();
+        List<int> bounds = [.. starts, tokens.Count];
+        if (bounds.Count is < 3 or > MaxQuestions + 1 || question.App is not null)
+        {
+            return null;
+        }
+
+        var reads = new List<Intent.ToolCalls>();
+        var unanswered = new List<int>();
+        var subject = question.Context.Target;
+        foreach (var (start, end) in bounds.Zip(bounds.Skip(1)))
+        {
+            var words = tokens.Take(end).Skip(start).SkipWhile(t => t.Text is "and" or "also");
+            var part = message.WithText(Token.Join(words));
+            var ranked = ranker.RankByWords(MatchReadings.Create(Narrow(part, subject), now));
+            subject = part.NamedResources.ElementAtOrDefault(0) ?? subject;
+            if (
+                Choose(ranked, miss, MinPartScore) is { } read
+                && answers.Create(read, ranked) is Intent.ToolCalls calls
+            )
+            {
+                reads.Add(calls);
+            }
+            else if (start > 0)
+            {
+                unanswered.AddRange(Enumerable.Range(start, end - start));
+            }
+            else if (
+                part.NamedResources.Count > 0
+                || message.Lexicon.Mark(tokens, "period", "negation").Any(index => index < end)
+            )
+            {
+                // A remark that leads up to the question can be skipped, unless it has a name, a time or a negation.
+                return null;
+            }
+        }
+
+        return reads.Count == 0 ? null : ReadIntents.Combine(reads, Quotation.Create(tokens, unanswered));
+    }
+}
