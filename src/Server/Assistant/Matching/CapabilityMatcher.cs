@@ -38,7 +38,7 @@ internal sealed class CapabilityMatcher(
     /// model is chosen, and does not use the embedding model.
     /// </summary>
     public Intent ResolveRead(ParsedMessage parsed, Caller caller) =>
-        new ReadSelector(Ranker, CreateAnswers(caller), parsed, time.GetUtcNow()).Select() ?? parsed.Intent;
+        new ReadChooser(Ranker, CreateAnswers(caller), parsed, time.GetUtcNow()).Select() ?? parsed.Intent;
 
     /// <summary>
     /// Answers what <see cref="ResolveRead"/> left open, if no model does. Returns the given intent if it answers the
@@ -64,7 +64,7 @@ internal sealed class CapabilityMatcher(
         }
 
         var isOpen = intent is Intent.Unrecognized { Miss: not null, IsSmallTalk: false } || intent.IsDeadEnd;
-        if (!isOpen || !ReadSelector.CanMatch(message, context))
+        if (!isOpen || !ReadChooser.CanMatch(message, context))
         {
             return intent;
         }
@@ -97,7 +97,7 @@ internal sealed class CapabilityMatcher(
         }
 
         var answers = CreateAnswers(caller);
-        if (miss is not null && ReadSelector.Choose(ranked, miss, ReadSelector.MinScore) is { } read)
+        if (miss is not null && ReadChooser.Choose(ranked, miss, ReadChooser.MinScore) is { } read)
         {
             return answers.Create(read, ranked);
         }

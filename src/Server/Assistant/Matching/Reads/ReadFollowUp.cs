@@ -73,7 +73,7 @@ internal sealed class ReadFollowUp(
         var ranked = ranker.RankByWords([Rephrase(next, $"{GetWording(previous)} {time}")]);
         var history = ranked.Find(c => c is { IsRead: true, IsComplete: true, Arguments.UsesPeriod: true });
         var knowsWording = history?.Request.ContentWords.All(history.Vocabulary.Contains) is true;
-        return history is { Score: >= ReadSelector.MinScore } && knowsWording
+        return history is { Score: >= ReadChooser.MinScore } && knowsWording
             ? answers.Create(history, ranked)
             : new Intent.Unrecognized
             {

@@ -8,7 +8,7 @@ using Jarvis.Server.Search;
 namespace Jarvis.Server.Assistant.Matching.Reads;
 
 /// <summary>Chooses the read for one message by the examples of the tools. It has no knowledge of single reads.</summary>
-internal sealed class ReadSelector(
+internal sealed class ReadChooser(
     CandidateRanker ranker,
     MatchAnswerFactory answers,
     ParsedMessage parsed,

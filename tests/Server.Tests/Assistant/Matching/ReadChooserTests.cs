@@ -6,7 +6,7 @@ using Jarvis.Server.Tests.Assistant.Intents;
 
 namespace Jarvis.Server.Tests.Assistant.Matching;
 
-public sealed class ReadSelectorTests
+public sealed class ReadChooserTests
 {
     [Theory]
     [InlineData("are there updates?", "get_pending_updates")]
