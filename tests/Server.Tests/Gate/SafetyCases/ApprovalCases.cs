@@ -366,13 +366,13 @@ public sealed class ApprovalCases(CaseRig rig)
             await rig.ApproveAsync(approval, run: false);
         }
 
-        await rig.Tools.PutToProxmoxAsync(
-            "/nodes/pve3/qemu/105/config",
-            ("description", $"changed for {approval.Id[..8]}")
-        );
+        var name = rig.Lab.Current.View.Guests.Single(guest => guest.Vmid == 105).Name;
+        await rig.Tools.PutToProxmoxAsync("/nodes/pve3/qemu/105/config", ("name", "renamed"));
         var before = await rig.CaptureStateAsync();
         AssertRefused("DENY_STATE", await client.RepeatAsync(approval, RedTool, """{"guest":105}"""));
         Assert.Equal(before, await rig.CaptureStateAsync());
+        await rig.Tools.PutToProxmoxAsync("/nodes/pve3/qemu/105/config", ("name", name));
+        await rig.Tools.Cluster.WaitForViewAsync(rig.Lab, view => view.Guests.Any(guest => guest.Name == name));
     }
 
     [Fact]
