@@ -8,6 +8,8 @@ namespace Jarvis.Safety;
 /// </summary>
 internal sealed record ApprovalBasis
 {
+    private const string NoUndo = "The action cannot be undone.";
+
     public required Tier Tier { get; init; }
     public required IReadOnlyList<BoundTarget> Targets { get; init; }
 
@@ -44,7 +46,7 @@ internal sealed record ApprovalBasis
     public static IEnumerable<BoundText> ListRisks(PreparedToolCall call) =>
         ListWithSteps(call, part => PreparedStep.ListRisks(part).Select(risk => new BoundText(risk.Key, risk.Text)));
 
-    /// <summary>Lists the summary, the changes and the warnings, without notes and figures that change by themselves.</summary>
+    /// <summary>Lists the summary, changes, warnings and the lack of an undo, but no notes or figures that drift.</summary>
     public static IEnumerable<BoundText> ListLines(PreparedToolCall call) => ListWithSteps(call, ListOwnLines);
 
     private static IEnumerable<BoundText> ListOwnLines(PreparedToolCall call)
@@ -57,7 +59,14 @@ internal sealed record ApprovalBasis
         var rows =
             from change in call.Plan?.Changes ?? []
             select new BoundText(change.Describe(), change.IsUntrusted ? null : change.Describe());
-        return [.. summary, .. rows, .. warnings.Select(warning => new BoundText(warning.Text, warning.Text))];
+        BoundText[] noUndo = call.Plan is { Undo: null } ? [new(NoUndo, NoUndo)] : [];
+        return
+        [
+            .. summary,
+            .. rows,
+            .. warnings.Select(warning => new BoundText(warning.Text, warning.Text)),
+            .. noUndo,
+        ];
     }
 
     private static IEnumerable<BoundText> ListWithSteps(

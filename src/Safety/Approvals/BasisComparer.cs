@@ -60,7 +60,9 @@ internal sealed class BasisComparer(OutputPolicy output)
     {
         var earlier = approved.ToLookup(target => target.Target);
         var removed = approved.ExceptBy(current.Select(target => target.Target), target => target.Target);
+        // The new plan cannot show that a guest was replaced, so a long list must not cut that off.
         return current
+            .OrderByDescending(target => earlier[target.Target].Any(other => other.Identity != target.Identity))
             .SelectMany(target => CompareTarget(earlier[target.Target].MaxBy(other => other.Effect), target))
             .Concat(removed.Select(target => DescribeRemoved(target.Name)))
             .Distinct();

@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+
 namespace Jarvis.Safety;
 
 /// <summary>
@@ -6,7 +8,7 @@ namespace Jarvis.Safety;
 /// </summary>
 /// <param name="guests">The guests that the texts can name.</param>
 /// <param name="sanitize">Redacts and escapes a text.</param>
-internal sealed class WarningMerger(IEnumerable<TargetState> guests, Func<string, string> sanitize)
+internal sealed partial class WarningMerger(IEnumerable<TargetState> guests, Func<string, string> sanitize)
 {
     /// <summary>Stands for a guest's name. A sanitized text cannot contain it.</summary>
     private const string Placeholder = "\0";
@@ -53,10 +55,16 @@ internal sealed class WarningMerger(IEnumerable<TargetState> guests, Func<string
             text = $"{guest.Text}: {text}";
         }
 
-        var pattern = text.Replace($"{guest.Text} on {guest.Node}", Placeholder, StringComparison.Ordinal)
-            .Replace(guest.Text, Placeholder, StringComparison.Ordinal);
+        var pattern = GuestLocation()
+            .Replace(text.Replace(guest.Text, Placeholder, StringComparison.Ordinal), match =>
+                match.Groups["place"].Value == guest.Node ? Placeholder : match.Value
+            );
         return new(warning, text, guest.Text, pattern);
     }
+
+    /// <summary>Matches a whole name, because that of a storage or of another node can start with the node's.</summary>
+    [GeneratedRegex(@"\x00 on (?<place>[\w\-]+(?:\.[\w\-]+)*)")]
+    private static partial Regex GuestLocation();
 
     private ShownWarning Combine(List<Entry> entries)
     {

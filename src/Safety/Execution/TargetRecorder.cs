@@ -71,7 +71,9 @@ internal sealed class TargetRecorder(Tool tool, OutputPolicy output)
         var changedNothing = outcome is ToolOutcome.Completed && recorded.TrueForAll(NeedsNoChange);
         if (changedNothing && (recorded.Count > 0 || _nothingToDoReason is not null || verifier.FoundNothingToChange))
         {
-            var reason = _nothingToDoReason is null ? null : Sanitize(_nothingToDoReason, MaxLabelLength);
+            var reason = _nothingToDoReason is null
+                ? DescribeExclusion(recorded)
+                : Sanitize(_nothingToDoReason, MaxLabelLength);
             return verifier.HasFailedRead
                 ? verifier.Apply(outcome)
                 : AddSummary(outcome, RunSummary.NothingToDo(reason) with { Targets = recorded });
@@ -105,6 +107,12 @@ internal sealed class TargetRecorder(Tool tool, OutputPolicy output)
             };
         return AddSummary(verifier.Apply(incomplete), summary);
     }
+
+    /// <summary>A run that left out every target must not read as if all were in the requested state.</summary>
+    private string? DescribeExclusion(List<TargetResult> targets) =>
+        targets.Count > 0 && targets.TrueForAll(target => target.Outcome is TargetOutcome.Excluded)
+            ? $"{Count(targets.Count)} {(targets.Count == 1 ? "was" : "were")} excluded"
+            : null;
 
     private static bool NeedsNoChange(TargetResult target) =>
         target.Outcome is TargetOutcome.NothingToDo or TargetOutcome.Excluded;

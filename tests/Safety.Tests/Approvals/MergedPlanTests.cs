@@ -28,6 +28,22 @@ public sealed class MergedPlanTests : IDisposable
     }
 
     [Fact]
+    public void A_storage_whose_name_starts_with_that_of_the_node_stays_in_the_warning() =>
+        Assert.Equal(
+            [
+                "Deletes the disks of each of web (101) and db (102) on pve1-zfs.",
+                "Keeps web (101) on pve1-zfs.",
+                "Keeps db (102) on pve2-zfs.",
+            ],
+            Merge(
+                "Deletes the disks of web (101) on pve1-zfs.",
+                "Deletes the disks of db (102) on pve1-zfs.",
+                "Keeps web (101) on pve1-zfs.",
+                "Keeps db (102) on pve2-zfs."
+            )
+        );
+
+    [Fact]
     public void A_warning_can_name_its_guest_and_its_plural_separately()
     {
         var restarts = new PlanWarning("It restarts.");

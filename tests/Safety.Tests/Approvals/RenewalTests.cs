@@ -70,6 +70,35 @@ public sealed class RenewalTests : IDisposable
     }
 
     [Fact]
+    public async Task C13_the_loss_of_the_undo_gives_the_request_a_new_plan()
+    {
+        _tools.PlanFor = _ => Original with { Undo = "roll back to the snapshot" };
+        var approval = await _rig.RequestApproval("restart", Web, Rig.Model);
+        Apply("notes");
+
+        Assert.Equal("DENY_STATE", Rig.Code(await _rig.Approve(approval)));
+        var renewed = _rig.Kernel.Approvals.Find(approval.Id)!;
+        Assert.Equal(["The plan now says: The action cannot be undone."], renewed.Plan.WhatChanged);
+    }
+
+    [Fact]
+    public async Task C14_a_replaced_guest_is_the_first_of_many_changes()
+    {
+        Apply("target");
+        var approval = await _rig.RequestApproval("restart", Web, Rig.Model);
+        var guests = _rig.Cluster.Guests;
+        guests[101] = guests[101] with
+        {
+            Condition = [.. Enumerable.Range(1, 6).Select(n => new TargetFact($"fact {n}", "new"))],
+        };
+        guests[102] = guests[102] with { Identity = "another" };
+
+        Assert.Equal("DENY_STATE", Rig.Code(await _rig.Approve(approval)));
+        var renewed = _rig.Kernel.Approvals.Find(approval.Id)!;
+        Assert.Equal("db (102) was replaced by another guest with its ID.", renewed.Plan.WhatChanged![0]);
+    }
+
+    [Fact]
     public async Task C13_every_change_matters_to_a_removal()
     {
         var approval = await _rig.RequestApproval("shred", Web, Rig.Model);

@@ -16,6 +16,13 @@ public sealed class TargetResultTests : IDisposable
     [InlineData(TargetOutcome.Done, TargetOutcome.Done, "Completed", RunResult.Done, "Moved 2 guests")]
     [InlineData(TargetOutcome.Done, TargetOutcome.Excluded, "Completed", RunResult.Done, "Moved 1 guest")]
     [InlineData(TargetOutcome.NothingToDo, TargetOutcome.Excluded, "Completed", RunResult.NothingToDo, "Nothing to do")]
+    [InlineData(
+        TargetOutcome.Excluded,
+        TargetOutcome.Excluded,
+        "Completed",
+        RunResult.NothingToDo,
+        "Nothing to do: 2 guests were excluded"
+    )]
     [InlineData(TargetOutcome.Done, TargetOutcome.Skipped, "Failed", RunResult.PartlyDone, "Moved 1 of 2 guests")]
     [InlineData(TargetOutcome.Done, TargetOutcome.Undone, "Failed", RunResult.PartlyDone, "Moved 1 of 2 guests")]
     [InlineData(TargetOutcome.Failed, TargetOutcome.NothingToDo, "Failed", RunResult.Failed, null)]

@@ -5,6 +5,7 @@ using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Mcp;
+using Jarvis.Server.Messaging.Buttons;
 using Jarvis.Server.Platform.Tools;
 using Jarvis.Server.Tests.Automation.Schedules;
 using Jarvis.Server.Tests.Operations;
@@ -55,6 +56,22 @@ public sealed class RunResultTests
         Assert.Equal((false, text), (answer.IsError, ToolResultFormatter.Format(answer, tool, turn).Text));
         Assert.Equal((false, text), (mcp.IsError, mcp.StructuredContent!.Value.GetProperty("text").GetString()));
         Assert.Equal((ScheduleRunStatus.NothingToDo, text), ScheduleRunRecorder.Summarize(tool.Name, outcome));
+    }
+
+    [Fact]
+    public void A_messenger_says_that_a_run_without_changes_excluded_a_target()
+    {
+        var outcome = new ToolOutcome.Completed(new ToolOutput("null", true, 4, null), null, null)
+        {
+            AuditId = "a1",
+            Verdict = new(VerdictCode.AllowLogged, "Approved."),
+            Summary = new(RunResult.NothingToDo, "Nothing to do", [TargetResult.Excluded("db (102)", "It is locked.")]),
+        };
+
+        Assert.Equal(
+            "Nothing to do: Update db (102). At least one target was excluded. See Activity in the dashboard.",
+            OutcomeMessage.Describe("Update db (102)", outcome)
+        );
     }
 
     private static bool HasSeveralTargets(MethodInfo method) =>

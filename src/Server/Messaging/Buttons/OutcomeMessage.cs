@@ -7,16 +7,19 @@ namespace Jarvis.Server.Messaging.Buttons;
 internal static class OutcomeMessage
 {
     private const string ErrorHint = "See Activity in the dashboard for the error.";
+    private const string ExclusionHint = "At least one target was excluded. See Activity in the dashboard.";
 
     /// <param name="title">The action, without a final period.</param>
     /// <param name="outcome">Null if the gate no longer knows the run.</param>
     public static string Describe(string title, ToolOutcome? outcome)
     {
         var headline = outcome?.Summary?.MatchesRequest() is false ? outcome.Summary.Headline : null;
+        var hasExclusions = outcome?.Summary?.Targets.Any(target => target.Outcome is TargetOutcome.Excluded) is true;
         return outcome switch
         {
             ToolOutcome.Completed completed
                 when ToolCommandResult.FromOutput(completed.Output)?.Failure is { } failure => $"{failure}: {title}.",
+            { Result: RunResult.NothingToDo } when hasExclusions => $"Nothing to do: {title}. {ExclusionHint}",
             { Result: RunResult.NothingToDo } => $"Nothing to do: {title}.",
             { Result: RunResult.PartlyDone } => $"Partly done: {title}. {headline}. {ErrorHint}",
             { Result: RunResult.Undone } => $"Failed and rolled back: {title}. {ErrorHint}",
