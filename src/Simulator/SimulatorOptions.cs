@@ -68,6 +68,12 @@ public sealed record SimulatorOptions
     /// </summary>
     public bool IsQuick { get; init; }
 
+    /// <summary>
+    /// The time zone that the nodes report. Null is Europe/Berlin, which tests the conversion of times. Backup jobs and
+    /// their history are always in UTC, so their times match their schedules only with that zone.
+    /// </summary>
+    public string? TimeZone { get; init; }
+
     /// <summary>Serves all nodes at the first address.</summary>
     public bool SingleEndpoint { get; init; }
 

@@ -185,6 +185,7 @@ internal sealed class DemoSimulator(TimeProvider clock) : IAsyncDisposable
                 DataFolder = folder,
                 WakePort = 0,
                 IsQuick = demo.Showcase,
+                TimeZone = "UTC",
                 SkipScheduledBackups = demo.SkipScheduledBackups,
                 TransportClock = TransportClock,
             },

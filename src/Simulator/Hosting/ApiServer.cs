@@ -55,6 +55,11 @@ internal sealed partial class ApiServer : IAsyncDisposable
             options.PbsPort is null ? scenario : ScenarioCatalog.WithBackupServer(scenario)
         );
         Cluster.BackupJobs.SkipsRuns = options.SkipScheduledBackups;
+        foreach (var node in Cluster.Nodes.Values)
+        {
+            node.TimeZone = options.TimeZone ?? node.TimeZone;
+        }
+
         nodes = [.. Cluster.Nodes.Keys];
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.Logging.AddSimpleConsole(c => c.SingleLine = true).SetMinimumLevel(LogLevel.Warning);

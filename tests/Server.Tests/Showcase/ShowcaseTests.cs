@@ -48,6 +48,21 @@ public sealed class ShowcaseTests
         );
 
     [Fact]
+    public async Task The_preview_of_a_backup_job_has_the_time_at_which_the_demo_runs_it()
+    {
+        await using var rig = await StartAsync("homelab", []);
+
+        var preview = await rig.SendAsync(
+            HttpMethod.Get,
+            "/api/schedules/preview?timeZone=Asia/Tokyo&text=02:00&kind=backup-job&cluster=demo",
+            null,
+            HttpStatusCode.OK
+        );
+
+        Assert.Equal(2, preview.GetProperty("upcoming")[0].GetDateTimeOffset().UtcDateTime.Hour);
+    }
+
+    [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task Only_calls_that_stay_in_the_embedded_simulator_need_no_passphrase()
     {

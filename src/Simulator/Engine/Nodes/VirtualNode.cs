@@ -96,7 +96,7 @@ internal sealed class VirtualNode
     public required string Mac { get; init; }
     public required GuestLoad Load { get; init; }
     public long SwapTotal { get; init; } = 8 * ByteSizes.GiB;
-    public string TimeZone { get; init; } = "Europe/Berlin";
+    public string TimeZone { get; set; } = "Europe/Berlin";
     public string DnsSearch { get; init; } = "lan";
     public IReadOnlyList<string> Dns { get; init; } = ["192.168.1.1"];
     public string BootMode { get; init; } = "efi";
