@@ -98,12 +98,13 @@ public sealed record Incident : IProjectedEntry<Incident>
     [JsonIgnore]
     public bool IsOpen => ResolvedAt is null;
 
-    /// <summary>Whether a fix ran to its end, and the target then recovered.</summary>
+    /// <summary>Whether a fix changed something and ran to its end, and the target then recovered.</summary>
     internal bool IsFixed =>
         State is IncidentState.Resolved
         && !IsClosed
         && !HasOutlastedFix
-        && Attempts is [.., { Outcome: RemediationAttempt.Completed }];
+        && Attempts is [.., { HasCompleted: true } last]
+        && Attempts.Any(a => a.Runbook == last.Runbook && a.Outcome is RemediationAttempt.Completed);
 
     internal bool IsEscalatedWithoutFix =>
         State is IncidentState.Escalated && EscalationReason is Incidents.EscalationReason.NoFix;
@@ -198,9 +199,14 @@ public sealed record RemediationAttempt(DateTimeOffset At, string Runbook, strin
     /// <summary>The outcome of a call that is known to have completed. Stored, so it must not change.</summary>
     internal const string Completed = "done";
 
+    /// <summary>The outcome of a call that has completed without a change. Stored, so it must not change.</summary>
+    internal const string NothingToDo = "nothing to do";
+
     /// <summary>
     /// The idempotency key of the call. Sending it again returns the earlier call instead of repeating it.
     /// </summary>
     public string? Key { get; init; }
     public DateTimeOffset? EndedAt { get; init; }
+
+    internal bool HasCompleted => Outcome is Completed or NothingToDo;
 }

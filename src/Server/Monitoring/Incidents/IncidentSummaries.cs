@@ -10,9 +10,15 @@ internal static class IncidentSummaries
         sentence.StartsWith(name, StringComparison.Ordinal) ? sentence : $"{name}: {sentence}";
 
     public static string Verifying(string name, string tool, string outcome) =>
-        outcome is RemediationAttempt.Completed
-            ? $"{name}: ran “{ToolTitles.Describe(tool)}”; checking whether it fixed the problem."
-            : $"{name}: it is unknown whether “{ToolTitles.Describe(tool)}” took effect; checking whether the problem persists.";
+        outcome switch
+        {
+            RemediationAttempt.Completed =>
+                $"{name}: ran “{ToolTitles.Describe(tool)}”; checking whether it fixed the problem.",
+            RemediationAttempt.NothingToDo =>
+                $"{name}: “{ToolTitles.Describe(tool)}” had nothing to do; checking whether the problem persists.",
+            _ =>
+                $"{name}: it is unknown whether “{ToolTitles.Describe(tool)}” took effect; checking whether the problem persists.",
+        };
 
     /// <param name="name">The name of the incident's target.</param>
     /// <param name="resolution">How the incident ended, such as "Recovered".</param>

@@ -515,7 +515,7 @@ internal sealed class RemediationEngine(
                 incident,
                 attempt,
                 outcome.AuditId,
-                RemediationAttempt.Completed,
+                outcome.Result is RunResult.NothingToDo ? RemediationAttempt.NothingToDo : RemediationAttempt.Completed,
                 cancellationToken
             ),
             ToolOutcome.Unknown unknown => BeginVerificationAsync(

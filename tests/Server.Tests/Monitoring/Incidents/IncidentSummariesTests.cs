@@ -1,3 +1,4 @@
+using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
 
 namespace Jarvis.Server.Tests.Monitoring.Incidents;
@@ -6,6 +7,7 @@ public sealed class IncidentSummariesTests
 {
     [Theory]
     [InlineData("done", "db: ran “Start VM”; checking whether it fixed the problem.")]
+    [InlineData("nothing to do", "db: “Start VM” had nothing to do; checking whether the problem persists.")]
     [InlineData(
         "No response.",
         "db: it is unknown whether “Start VM” took effect; checking whether the problem persists."
@@ -20,5 +22,36 @@ public sealed class IncidentSummariesTests
     {
         var attempt = new RemediationAttempt(DateTimeOffset.UnixEpoch, "wake", null, outcome);
         Assert.Equal(expected, IncidentSummaries.Resolved("pve1", "Recovered", attempt, ["db", "web"]));
+    }
+
+    [Theory]
+    [InlineData(true, "done")]
+    [InlineData(true, "done", "nothing to do")]
+    [InlineData(false, "nothing to do")]
+    [InlineData(false, "done", "No response.")]
+    public void A_fix_counts_only_if_it_has_changed_something_and_reached_its_end(
+        bool isFixed,
+        params string[] outcomes
+    )
+    {
+        var incident = new Incident
+        {
+            Id = "incident",
+            State = IncidentState.Resolved,
+            Kind = AlertKinds.StorageFull,
+            Cluster = "lab",
+            Target = "storage/pve1/local-lvm",
+            Name = "local-lvm",
+            Severity = AlertSeverity.Warning,
+            Summary = "Storage local-lvm is 90% full.",
+            Alerts = ["alert"],
+            OpenedAt = DateTimeOffset.UnixEpoch,
+            Attempts =
+            [
+                .. outcomes.Select(outcome => new RemediationAttempt(DateTimeOffset.UnixEpoch, "trim", null, outcome)),
+            ],
+        };
+
+        Assert.Equal(isFixed, incident.IsFixed);
     }
 }

@@ -88,7 +88,7 @@ internal sealed class CustomRunbook(
     public CustomRunbook AtNextStep(IReadOnlyList<RemediationAttempt> attempts)
     {
         var completed = attempts.Count(attempt =>
-            attempt.Runbook == Name && attempt.At >= savedAt && attempt.Outcome is RemediationAttempt.Completed
+            attempt.Runbook == Name && attempt.At >= savedAt && attempt.HasCompleted
         );
         return new(definition, savedAt, catalog, completed % StepCount);
     }
@@ -103,7 +103,7 @@ internal sealed class CustomRunbook(
             return $"{Name} was edited while it was running, so no further step runs.";
         }
 
-        if (last.Outcome is RemediationAttempt.Completed)
+        if (last.HasCompleted)
         {
             return
                 next.ContinuesRun
