@@ -74,7 +74,7 @@ test('Add space refuses a disk with swap at its end, and Ignore ends the problem
   expect(await getDisk('/nodes/pve3/qemu/104')).toContain('size=80G')
 
   await page.getByRole('button', { name: 'Ignore', exact: true }).click()
-  await expect(page.locator('.problem-state')).toHaveText('Resolved')
+  await expect(page.locator('.problem-state')).toHaveText('Closed')
   expect(await getOverrides(104)).toMatchObject({ 'guest-disk:/': { ignored: true } })
 
   await page.goto(`${server.url}/c/lab/guest/104`)
@@ -98,7 +98,7 @@ test('a container without SSH leads to the setup, and its own thresholds end the
   await dialog(page).getByLabel('Critical (%)').fill('99')
   await dialogButton(page, 'Save').click()
 
-  await expect(page.locator('.problem-state')).toHaveText('Resolved')
+  await expect(page.locator('.problem-state')).toHaveText('Closed')
   await page.goto(`${server.url}/settings/monitoring`)
   await page.getByRole('button', { name: 'Remove override of File system / for lab guest/103' }).click()
   await expect.poll(() => getOverrides(103)).toBeUndefined()

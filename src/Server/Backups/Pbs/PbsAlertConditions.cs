@@ -182,7 +182,11 @@ internal sealed class PbsAlertConditions(PbsServerState server, IReadOnlyList<Al
 
         void AddThresholdCondition(string kind, AlertSeverity level, string text) =>
             conditions.Add(
-                new(kind, target, null, name, level, text, [new("used", usage)]) { HasVolatileSummary = true }
+                new(kind, target, null, name, level, text, [new("used", usage)])
+                {
+                    HasVolatileSummary = true,
+                    Basis = new(settings, [Measure.Storage, Measure.StorageDaysLeft]),
+                }
             );
     }
 

@@ -15,6 +15,7 @@ internal sealed class AlertReconciler(
     AlertStore alerts,
     LiveClusters clusters,
     IAlertSilencePolicy silencePolicy,
+    MonitorSettingsStore settings,
     TimeProvider time
 ) : IDisposable
 {
@@ -25,6 +26,9 @@ internal sealed class AlertReconciler(
 
     /// <summary>When a target was deleted. A later one with its ID continues neither its problems nor their silences.</summary>
     private readonly ConcurrentDictionary<(string Cluster, string Target), DateTimeOffset> _deletedAt = new();
+
+    /// <summary>The thresholds under which the condition of each open alert was last found.</summary>
+    private readonly ConcurrentDictionary<(string Cluster, string Kind, string Target), ThresholdBasis> _bases = new();
 
     public void Dispose() => _raiseLock.Dispose();
 
@@ -70,6 +74,11 @@ internal sealed class AlertReconciler(
         // Parent conditions come first, so that dependent alerts can refer to their IDs.
         foreach (var condition in conditions.OrderBy(c => c.Parent is null ? 0 : 1))
         {
+            if (condition.Basis is { } basis)
+            {
+                _bases[(cluster, condition.Kind, condition.Target)] = basis;
+            }
+
             var alert = active.GetValueOrDefault(condition.Key);
             var cause = condition.Parent is { } key
                 ? active.GetValueOrDefault(key)?.Id
@@ -155,11 +164,19 @@ internal sealed class AlertReconciler(
     )
     {
         var hasOtherCondition = conditions.Any(condition => condition.Target == alert.Target);
+        var key = (alert.Cluster, alert.Kind, alert.Target);
+        var reason = CloseReasons.Find(alert, clusters.Find(alert.Cluster)?.Current, hasOtherCondition);
+        if (reason is null && _bases.TryGetValue(key, out var basis))
+        {
+            reason = basis.FindCloseReason(alert, await settings.ReadAsync(cancellationToken));
+        }
+
         await (
-            CloseReasons.Find(alert, clusters.Find(alert.Cluster)?.Current, hasOtherCondition) is { } reason
-                ? alerts.CloseAsync(alert, reason, cancellationToken)
-                : alerts.ClearAsync(alert.Id, AlertCatalog.GetClearedSummary(alert), cancellationToken)
+            reason is null
+                ? alerts.ClearAsync(alert.Id, AlertCatalog.GetClearedSummary(alert), cancellationToken)
+                : alerts.CloseAsync(alert, reason, cancellationToken)
         );
+        _bases.TryRemove(key, out _);
     }
 
     /// <summary>The steps to repair a pool follow its state, and the advice in a power cut follows the power plan.</summary>

@@ -11,6 +11,8 @@ internal static class CloseReasons
     public const string Superseded = "Another problem has replaced this one";
     public const string OffOnPurpose = "Now off on purpose";
     public const string Stopped = "Now stopped";
+    public const string ThresholdChanged = "The threshold was changed";
+    public const string Ignored = "The file system is now ignored";
 
     /// <summary>Returns the reason for an alert whose condition is gone, or null if its target has recovered.</summary>
     /// <param name="alert">The alert.</param>

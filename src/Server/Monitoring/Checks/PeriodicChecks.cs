@@ -94,7 +94,7 @@ internal sealed class PeriodicChecks
                 var context = new AlertCheckContext(_cluster, settings, entry.Conditions, PauseAsync, errors.Add);
                 if (await entry.Check.EvaluateAsync(context, cancellationToken) is { } conditions)
                 {
-                    entry.Update(conditions, _time.GetTimestamp());
+                    entry.Update(ThresholdBasis.AddTo(conditions, settings), _time.GetTimestamp());
                 }
             }
             catch (Exception exception) when (!cancellationToken.IsCancellationRequested)

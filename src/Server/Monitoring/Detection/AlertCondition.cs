@@ -52,6 +52,9 @@ internal sealed record AlertCondition(
     /// <summary>Set with <see cref="AlertFacts.Write"/>.</summary>
     public JsonElement? Facts { get; init; }
 
+    /// <summary>Null if no threshold that users can change decides about this condition.</summary>
+    public ThresholdBasis? Basis { get; init; }
+
     public (string Kind, string Target) Key => (Kind, Target);
 
     public ResourceRef Resource => ResourceRef.Parse(Target);

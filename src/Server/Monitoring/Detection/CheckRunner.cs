@@ -44,19 +44,13 @@ internal sealed class CheckRunner(
         await ReadFileSystemsOnceAsync(state, cancellationToken);
         await expectedStates.RefreshAsync(state.Cluster, cancellationToken);
         var context = await contexts.CreateAsync(state, cancellationToken);
-        if (
-            state.Thresholds.Evaluate(
-                state.Cluster.Current.View,
-                await settings.ReadAsync(cancellationToken),
-                context
-            ) is
-            { } conditions
-        )
+        var thresholds = await settings.ReadAsync(cancellationToken);
+        if (state.Thresholds.Evaluate(state.Cluster.Current.View, thresholds, context) is { } conditions)
         {
             await alertReconciler.ReconcileAsync(
                 state.Cluster.Key,
                 ThresholdEvaluator.Kinds,
-                ExcludeMaintenance(state, context, conditions),
+                ExcludeMaintenance(state, context, ThresholdBasis.AddTo(conditions, thresholds)),
                 cancellationToken
             );
             checkTracker.Record(state.Cluster, CheckTier.Thresholds);

@@ -32,8 +32,10 @@ public sealed class RemedyScenarioTests
             alert?.Summary.StartsWith("The file system /data of ci (104) is 96", StringComparison.Ordinal) is true
         );
 
-        await SetThresholdsAsync(rig, new() { ["guest-disk:/data"] = new { ignored = true } });
-        await WaitForAlertAsync(rig, "disk", alert => alert is null);
+        var ignored = await EndAlertAsync(rig, "disk", () =>
+            SetThresholdsAsync(rig, new() { ["guest-disk:/data"] = new { ignored = true } })
+        );
+        Assert.Equal("The file system is now ignored", ignored.ClosedReason);
 
         await SetThresholdsAsync(
             rig,
@@ -43,8 +45,23 @@ public sealed class RemedyScenarioTests
             alert?.Summary.StartsWith("The file system / of ci (104) is 50", StringComparison.Ordinal) is true
         );
 
-        await RunOfferAsync(rig, "guest/104", "add_space");
-        await WaitForAlertAsync(rig, "disk", alert => alert is null);
+        var recovered = await EndAlertAsync(rig, "disk", () => RunOfferAsync(rig, "guest/104", "add_space"));
+        Assert.Null(recovered.ClosedReason);
+    }
+
+    [Fact]
+    public async Task A_raised_threshold_closes_the_problem_without_claiming_a_recovery()
+    {
+        await using var rig = await StartAsync();
+        await rig.FaultAsync("guest-load", "103", ("memory", "92"));
+        await WaitForAlertAsync(rig, "memory", alert => alert is not null);
+        var limits = new Dictionary<string, object> { ["guest-memory"] = new { warning = 100, critical = 100 } };
+
+        var alert = await EndAlertAsync(rig, "memory", () =>
+            rig.SendAsync(HttpMethod.Put, "/api/monitor/settings", new { limits })
+        );
+
+        Assert.Equal("The threshold was changed", alert.ClosedReason);
     }
 
     [Theory]
@@ -141,6 +158,14 @@ public sealed class RemedyScenarioTests
             $"a change of the alert {kind}",
             StepSeconds
         );
+
+    private static async Task<Alert> EndAlertAsync(RemediationRig rig, string kind, Func<Task> end)
+    {
+        var id = rig.Alerts.Active.First(alert => alert.Kind == kind).Id;
+        await end();
+        await WaitForAlertAsync(rig, kind, alert => alert is null);
+        return (await rig.Alerts.FindAsync(id, RemediationRig.Cancellation))!;
+    }
 
     private static Task<JsonElement> SetThresholdsAsync(RemediationRig rig, Dictionary<string, object> thresholds) =>
         rig.SendAsync(
