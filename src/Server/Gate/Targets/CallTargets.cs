@@ -46,7 +46,18 @@ internal sealed record CallTargets(
             call.Tool,
             cluster,
             [.. guests],
-            [.. targets[Kind.Node].Select(touched => (touched.State.Target.Id, touched.Effect))]
+            [.. targets[Kind.Node].Select(touched => (touched.State.Target.Id, GetNodeEffect(call, touched)))]
         );
+    }
+
+    /// <summary>A tool whose reboot is optional declares the interruption, and its plan says whether it happens.</summary>
+    private static Effect GetNodeEffect(Intended call, Touched node)
+    {
+        var planned = (call.Plan?.Touches ?? [])
+            .Where(target => target.Query.Kind is Kind.Node && target.Query.Text == node.State.Target.Id)
+            .Max(target => (Effect?)target.Effect);
+        return planned is Effect.Changes && ToolFacts.Get(call.Tool).Has(ToolTraits.RestartsNodes)
+            ? Effect.Changes
+            : node.Effect;
     }
 }

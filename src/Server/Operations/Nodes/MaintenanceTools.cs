@@ -148,7 +148,12 @@ internal sealed class MaintenanceTools(
                 .. reboot?.Changes.Select(change => change with { After = "stopped during the reboot" }) ?? [],
                 .. PackageUpgrader.GetChanges(packages),
             ],
-            Touches = [.. migrations.Select(MigrationPlanText.ToTarget), .. MigrationPlanText.GetReceivers(migrations)],
+            Touches =
+            [
+                new(new(Kind.Node, node.Value, liveCluster.Key), restart ? Effect.Interrupts : Effect.Changes),
+                .. migrations.Select(MigrationPlanText.ToTarget),
+                .. MigrationPlanText.GetReceivers(migrations),
+            ],
             WarningDetails =
             [
                 .. warnings,

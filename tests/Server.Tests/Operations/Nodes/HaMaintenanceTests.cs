@@ -223,6 +223,23 @@ public sealed class HaMaintenanceTests
         );
     }
 
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_guest_that_stays_interrupts_its_dependents_only_if_the_node_reboots()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        rig.MakeNas(104);
+        rig.AccessGuest(104, guest => guest.Config["hostpci0"] = "0000:01:00.0");
+        await rig.AdvanceOneMinuteAsync();
+
+        var withReboot = await rig.PlanTextAsync("maintain_node", new { node = "pve3" });
+        var withoutReboot = await rig.PlanTextAsync("maintain_node", new { node = "pve3", restart = false });
+
+        Assert.Contains("can hang", withReboot, StringComparison.Ordinal);
+        Assert.Contains("will stay on pve3", withoutReboot, StringComparison.Ordinal);
+        Assert.DoesNotContain("can hang", withoutReboot, StringComparison.Ordinal);
+    }
+
     private static object GetArguments(string tool) => tool is "maintain_node" ? Maintenance : RollingUpdate;
 
     private static string? FindNode(ToolRig rig, int vmid) => rig.Cluster.Clusters.Only!.Current.Guest(vmid)?.Node;
