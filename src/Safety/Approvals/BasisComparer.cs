@@ -68,7 +68,7 @@ internal sealed class BasisComparer(OutputPolicy output)
             .Distinct();
     }
 
-    private static IEnumerable<string> CompareTarget(BoundTarget? approved, BoundTarget current)
+    public static IEnumerable<string> CompareTarget(BoundTarget? approved, BoundTarget current)
     {
         var name = current.Name;
         if (approved is null)

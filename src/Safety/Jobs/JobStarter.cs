@@ -65,7 +65,10 @@ internal sealed class JobStarter(KernelContext context)
                     .. states
                         .Where(state => ExpectedState.Tracks(state.Target) && !state.IsPlanned)
                         .DistinctBy(state => state.Target)
-                        .Select(state => new ExpectedState(state.Target, state.Fingerprint, state.Identity)),
+                        .Select(state => new ExpectedState(state.Target, state.Fingerprint, state.Identity)
+                        {
+                            Condition = state.Condition,
+                        }),
                 ],
             }
         );
@@ -84,6 +87,7 @@ internal sealed class JobStarter(KernelContext context)
             NewGuest = step.NewGuest?.Target,
             Binds = [.. (step.Call.Plan?.Binds ?? []).Select(PreparedToolCall.Hash)],
             Risks = [.. PreparedStep.ListRisks(step.Call).Select(risk => PreparedToolCall.Hash(risk.Key))],
+            Lines = [.. ApprovalBasis.ListLines(step.Call).Select(line => line.Hash)],
             Waits = step.Call.Tool.Waits,
             IsDeferred = step.IsDeferred,
             HasChangedBinds = step.HasChangedBinds,

@@ -56,7 +56,8 @@ internal sealed class JobStepRunner
         var index = job.Results.Count;
         var caller = ScheduleRules.ForStep(job.Caller, index);
         var turn = new Turn(job.Channel, job.Conversation) { AnswerAtOnce = true, Progress = onProgress };
-        var (call, refusal) = await _validator.PrepareAsync(job, caller, jobRun.Token);
+        HashSet<Target> reconfigured = [];
+        var (call, refusal) = await _validator.PrepareAsync(job, caller, reconfigured, jobRun.Token);
         await WaitWhileSuspendedAsync();
         if (refusal is not null && _context.Store.Error is not null)
         {
@@ -108,7 +109,7 @@ internal sealed class JobStepRunner
         await _context.Executor.RunAsync(call!, caller, turn, verdict, stepRun, recorded: true, CancellationToken.None);
         var result = ToResult(await stepRun.Completion.Task);
         await WaitWhileSuspendedAsync();
-        var expected = result.Succeeded ? await _states.ReadAfterAsync(job, index) : job.Expected;
+        var expected = result.Succeeded ? await _states.ReadAfterAsync(job, index, reconfigured) : job.Expected;
         await _context.Undos.RefreshAsync(job, index);
         await WaitWhileSuspendedAsync();
         return await FinishAsync(job.Id, index, result, expected);

@@ -9,9 +9,14 @@ namespace Jarvis.Safety;
 internal sealed class JobStepValidator(KernelContext context, CallAuthorizer authorizer, JobStateReader states)
 {
     /// <summary>Prepares the next step again. Returns the call if it could be prepared, and the refusal if there is one.</summary>
+    /// <param name="job">The job.</param>
+    /// <param name="caller">The caller of the step.</param>
+    /// <param name="reconfigured">Receives the targets that have any outside change.</param>
+    /// <param name="cancellationToken">Cancels the checks.</param>
     public async Task<(PreparedToolCall? Call, Verdict? Refusal)> PrepareAsync(
         StoredJob job,
         Caller caller,
+        HashSet<Target> reconfigured,
         CancellationToken cancellationToken
     )
     {
@@ -24,7 +29,7 @@ internal sealed class JobStepValidator(KernelContext context, CallAuthorizer aut
         try
         {
             context.InjectFault(FaultPoint.Prepare);
-            if (await states.FindOutsideChangeAsync(job, cancellationToken) is { } changed)
+            if (await states.FindOutsideChangeAsync(job, reconfigured, cancellationToken) is { } changed)
             {
                 return (null, changed);
             }
@@ -36,7 +41,9 @@ internal sealed class JobStepValidator(KernelContext context, CallAuthorizer aut
                 ?? await CheckRequesterAsync(call, caller, cancellationToken)
                 ?? await CheckApproverAsync(job, tool, cancellationToken)
                 ?? (call.StateError is null ? CheckPlan(job, call, step) : null);
-            return (call, refusal);
+            var changing = call.Targets.Where(touched => touched.Effect > Effect.Reads);
+            reconfigured.UnionWith(JobStateReader.ListReconfigured(job, changing.Select(touched => touched.State)));
+            return (call, refusal ?? CheckLines(job, call, step, reconfigured));
         }
         catch (InvalidArgumentsException e)
         {
@@ -120,6 +127,31 @@ internal sealed class JobStepValidator(KernelContext context, CallAuthorizer aut
         call.Targets.Select(touched => CheckTarget(job, touched, step)).FirstOrDefault(refusal => refusal is not null)
         ?? CheckRisks(call, step)
         ?? CheckBinds(call, step);
+
+    /// <summary>As for a pending approval, a new line of the plan matters only if a target was reconfigured too.</summary>
+    private static Verdict? CheckLines(
+        StoredJob job,
+        PreparedToolCall call,
+        ApprovedStep step,
+        HashSet<Target> reconfigured
+    )
+    {
+        // The approver saw only the arguments of a step that had to wait for an earlier one.
+        var isOutlined =
+            step.IsDeferred
+            && job.Steps.Take(job.Results.Count).Any(earlier => earlier.Changes.Intersect(step.Needs).Any());
+        var changed = step.Needs.Where(reconfigured.Contains).ToList();
+        if (changed.Count == 0 || isOutlined || call.StateError is not null)
+        {
+            return null;
+        }
+
+        var state = call.Targets.Select(touched => touched.State).FirstOrDefault(s => s.Target == changed[0]);
+        var name = state is null ? changed[0].ToString() : ProtectedTargets.Describe(state);
+        return ApprovalBasis.ListLines(call).All(line => step.Lines?.Contains(line.Hash) is true)
+            ? null
+            : Outdated($"The target {name} was changed outside this job, and the step now has another plan.");
+    }
 
     private static Verdict? CheckTarget(StoredJob job, Touched touched, ApprovedStep step)
     {

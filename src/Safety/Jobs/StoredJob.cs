@@ -116,6 +116,10 @@ internal sealed record ApprovedStep
 
     /// <summary>The hashes of the keys of <see cref="PreparedStep.ListRisks"/>.</summary>
     public required IReadOnlyList<string> Risks { get; init; }
+
+    /// <summary>The hashes of <see cref="ApprovalBasis.ListLines"/>. Null in a job of an earlier release.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Lines { get; init; }
     public required WaitKind Waits { get; init; }
 
     /// <inheritdoc cref="PreparedStep.IsDeferred"/>
@@ -123,6 +127,10 @@ internal sealed record ApprovedStep
 
     /// <inheritdoc cref="PreparedStep.HasChangedBinds"/>
     public required bool HasChangedBinds { get; init; }
+
+    /// <summary>Whether every change of the step's guests matters, because it removes something or has no lines to compare.</summary>
+    [JsonIgnore]
+    public bool BindsEverything => Lines is null || Targets.Any(target => target.Effect is Effect.Removes);
 
     /// <summary>The guests and nodes that must be in their expected state when the step starts.</summary>
     [JsonIgnore]
@@ -169,6 +177,14 @@ internal sealed record StepResult(JobStepState State, string? AuditId, string? D
 /// <param name="Identity">The guest's identity. Only a step that creates the guest can set it.</param>
 internal sealed record ExpectedState(Target Target, string? Fingerprint, string? Identity)
 {
+    /// <summary>The target's <see cref="TargetState.Condition"/>. Null in a job of an earlier release.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<TargetFact>? Condition { get; init; }
+
+    /// <summary>Whether <c>Fingerprint</c> includes an outside change, so that the plans of later steps must be compared.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsReconfigured { get; init; }
+
     /// <summary>Only guests and nodes can be read again by their ID alone.</summary>
     public static bool Tracks(Target target) => target.Kind is Kind.Guest or Kind.Node;
 }

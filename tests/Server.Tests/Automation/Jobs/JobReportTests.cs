@@ -105,7 +105,7 @@ public sealed class JobReportTests
             StringComparison.Ordinal
         );
 
-        await rig.PutToProxmoxAsync("/nodes/pve3/qemu/105/config", ("memory", "1024"));
+        await rig.PutToProxmoxAsync("/nodes/pve3/qemu/105/config", ("cores", "4"));
 
         var outcome = await rig.FinishJobAsync(run);
         Assert.Contains(
@@ -114,6 +114,20 @@ public sealed class JobReportTests
             StringComparison.Ordinal
         );
         Assert.Equal(["completed", "refused"], (await rig.GetReportAsync(run)).ListSteps("state"));
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task An_edit_of_the_notes_does_not_stop_a_running_job()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var run = await rig.ApproveAsync(Tool, Job(("backup_guest", new { guest = 103, storage = "nfs" }), MoreCores));
+        await WaitForStepAsync(rig, run, "running", "pending");
+
+        await rig.PutToProxmoxAsync("/nodes/pve3/qemu/105/config", ("description", "A spare VM"));
+
+        await rig.FinishJobAsync(run);
+        Assert.Equal(["completed", "completed"], (await rig.GetReportAsync(run)).ListSteps("state"));
     }
 
     [Fact]
