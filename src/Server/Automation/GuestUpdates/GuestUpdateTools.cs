@@ -343,9 +343,10 @@ internal sealed class GuestUpdateTools(
         // The consent is for the guest that the approver saw, not for whichever guest has that VMID later.
         var approval = schedule.Approval;
         var isSameGuest = approval.Guests.Any(g => g.Target == target.Target && g.Identity == target.Identity);
-        var wasAnnounced =
-            request.ScheduledRollback is not null
-            || approval.Binds?.Contains(GuestUpdatePlanner.GetRollbackBinding(vmid)) is true;
+        var binds = approval.Binds ?? [];
+        var wasAnnounced = request.ScheduledRollback is null
+            ? binds.Contains(GuestUpdatePlanner.GetRollbackBinding(vmid))
+            : !binds.Contains(GuestUpdatePlanner.GetNoRollbackBinding(vmid));
         return isSameGuest && wasAnnounced ? null : "The schedule's plan had no automatic rollback for this guest.";
     }
 

@@ -226,6 +226,38 @@ public sealed class VerifiedUpdateTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_listed_guest_whose_plan_ruled_a_rollback_out_gets_none_after_its_obstacle_is_gone()
+    {
+        await using var rig = await StartAsync();
+        await rig.FaultAsync("guest-bad-upgrade", "104");
+        var restore = () => { };
+        rig.AccessGuest(104, guest =>
+        {
+            var apps = guest.Apps;
+            restore = () => rig.AccessGuest(104, same => same.Apps = apps);
+            guest.Apps = [new() { Name = "smbd", Ports = ["445"] }];
+        });
+        var args = new
+        {
+            guest = 104,
+            scheduled_rollback = new[] { 104 },
+            check_timeout_s = 30,
+        };
+        AssertContainsAll(await rig.PlanTextAsync(Tool, args), "never rolls ci (104) back automatically");
+        await ScheduleAsync(rig, args);
+
+        restore();
+
+        AssertResult(
+            await WaitForEndAsync(rig, 104),
+            GuestUpdateState.Failed,
+            "schedule's plan had no automatic rollback"
+        );
+        Assert.Equal(0, await CountRollbacksAsync(rig, "pve3"));
+    }
+
+    [Fact]
     public async Task The_plan_of_a_schedule_promises_only_the_rollbacks_that_its_runs_make()
     {
         await using var rig = await StartAsync();

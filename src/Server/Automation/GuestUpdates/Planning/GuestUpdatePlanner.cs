@@ -43,6 +43,9 @@ internal sealed class GuestUpdatePlanner(
     /// <summary>Binds the approval to the guests for which the plan announced a rollback.</summary>
     public static string GetRollbackBinding(int vmid) => $"may roll back {PlanText.FormatNumber(vmid)}";
 
+    /// <summary>Binds a schedule to the guests for which its plan ruled a rollback out, even if its arguments list them.</summary>
+    public static string GetNoRollbackBinding(int vmid) => $"never roll back {PlanText.FormatNumber(vmid)}";
+
     private static string GetSkipBinding(int vmid) => $"skip {PlanText.FormatNumber(vmid)}";
 
     /// <summary>Binds the approval to the guests whose app turned out to be a community script.</summary>
@@ -119,13 +122,14 @@ internal sealed class GuestUpdatePlanner(
             cancellationToken
         );
         var scheduled = request with { IsScheduled = true };
-        var rolledBack = planned.Where(c => RollbackPlanText.CanRollBack(scheduled, c));
+        var rollbacks = planned.Select(c =>
+            RollbackPlanText.CanRollBack(scheduled, c)
+                ? GetRollbackBinding(c.Handle.Vmid)
+                : GetNoRollbackBinding(c.Handle.Vmid)
+        );
         return CreatePlan(request, planned, skipped, retention) with
         {
-            OnSchedule = CreatePlan(scheduled, planned, skipped, retention) with
-            {
-                Binds = [.. rolledBack.Select(c => GetRollbackBinding(c.Handle.Vmid))],
-            },
+            OnSchedule = CreatePlan(scheduled, planned, skipped, retention) with { Binds = [.. rollbacks] },
         };
     }
 
