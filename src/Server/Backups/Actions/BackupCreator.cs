@@ -25,7 +25,7 @@ internal sealed class BackupCreator(ProxmoxTaskRunner taskRunner)
             run,
             cancellationToken
         );
-        await run.RequireBackupsAsync(handle.Client, report, request.Storage!, [handle.Guest]);
+        await run.RequireBackupAsync(handle.Client, report, request.Storage!, handle.Guest);
         return report;
     }
 }

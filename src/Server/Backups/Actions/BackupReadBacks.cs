@@ -4,7 +4,6 @@ using Jarvis.Safety;
 using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Backups.Actions;
 
@@ -12,41 +11,39 @@ namespace Jarvis.Server.Backups.Actions;
 internal static class BackupReadBacks
 {
     private const int HourSeconds = 3600;
-    private const int MaxNamedGuests = 5;
 
-    /// <exception cref="TaskFailedException">A guest has no new backup on the storage.</exception>
-    public static Task RequireBackupsAsync(
+    /// <exception cref="TaskFailedException">The guest has no new backup on the storage.</exception>
+    public static Task RequireBackupAsync(
         this ToolRun run,
         ProxmoxClient client,
         TaskReport task,
         string storage,
-        IReadOnlyList<GuestView> guests
+        GuestView guest
     ) =>
         run.RequireAsync(async token =>
         {
             if (task.Upid is null)
             {
-                return Verification.Contradicted($"Proxmox started no backup of {Describe(guests)}");
+                return Verification.Contradicted($"Proxmox started no backup of {guest.DisplayName}");
             }
 
             var upid = Upid.Parse(task.Upid);
-            var volumes = guests is [var only]
-                ? await client.GetGuestBackupsNowAsync(upid.Node, storage, only.Vmid, token)
-                : await client.GetStorageContentNowAsync(upid.Node, storage, "backup", token);
-            var finished = volumes.Where(volume => !UnfinishedBackup.Matches(volume)).ToLookup(volume => volume.VmId);
+            var volumes = await client.GetGuestBackupsNowAsync(upid.Node, storage, guest.Vmid, token);
+            var finished = volumes
+                .Where(volume => volume.VmId == guest.Vmid && !UnfinishedBackup.Matches(volume))
+                .ToList();
             // Both times come from the node's clock.
             var startedAt = upid.StartTime.ToUnixTimeSeconds();
-            var missing = guests.Where(guest => !finished[guest.Vmid].Any(v => v.CTime >= startedAt)).ToList();
-            if (missing.Count == 0)
+            if (finished.Exists(volume => volume.CTime >= startedAt))
             {
-                return Verification.Verified($"{storage} has a new backup of {Describe(guests)}");
+                return Verification.Verified($"{storage} has a new backup of {guest.DisplayName}");
             }
 
-            return missing.TrueForAll(guest => finished[guest.Vmid].Any(v => MayBeMisdated(v, startedAt, task)))
+            return finished.Exists(volume => MayBeMisdated(volume, startedAt, task))
                 ? Verification.NotConfirmed(
-                    $"the newest backup of {Describe(missing)} on {storage} is dated one hour early"
+                    $"the newest backup of {guest.DisplayName} on {storage} is dated one hour early"
                 )
-                : Verification.Contradicted($"{storage} has no new backup of {Describe(missing)}");
+                : Verification.Contradicted($"{storage} has no new backup of {guest.DisplayName}");
         });
 
     /// <summary>
@@ -57,9 +54,4 @@ internal static class BackupReadBacks
         volume.Format is not ("pbs-vm" or "pbs-ct")
         && volume.CTime + HourSeconds - startedAt is >= 0 and var secondsAfterStart
         && secondsAfterStart <= task.DurationSeconds;
-
-    private static string Describe(IReadOnlyList<GuestView> guests) =>
-        guests.Count > MaxNamedGuests
-            ? Plural.Format(guests.Count, "guest")
-            : string.Join(", ", guests.Select(guest => guest.DisplayName));
 }

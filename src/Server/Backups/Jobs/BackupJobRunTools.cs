@@ -19,6 +19,8 @@ internal sealed class BackupJobRunTools(
     BackupDataReader backupData
 )
 {
+    private const int MaxParallelReadBacks = 4;
+
     [Limit("Time for which Jarvis follows a backup job that it has started")]
     private const int TwelveHours = 43_200;
 
@@ -72,10 +74,9 @@ internal sealed class BackupJobRunTools(
 
             onNode.ForEach(guest => run.Begin(guest.DisplayName));
             Upid? upid = null;
-            TaskReport? task = null;
             try
             {
-                task = await taskRunner.RunAsync(
+                var task = await taskRunner.RunAsync(
                     liveCluster,
                     client,
                     $"Running {settings.Description} on {node}",
@@ -85,19 +86,22 @@ internal sealed class BackupJobRunTools(
                 );
                 if (settings["storage"] is { } storage)
                 {
-                    await run.RequireBackupsAsync(client, task, storage, onNode);
+                    await Parallel.ForEachAsync(
+                        onNode,
+                        new ParallelOptions { MaxDegreeOfParallelism = MaxParallelReadBacks },
+                        async (guest, _) => await ReadBackAsync(client, task, storage, guest, run)
+                    );
                 }
                 else
                 {
                     run.Report(Verification.Unverifiable("the job names no storage whose backups Proxmox could list"));
+                    Record(onNode, TargetOutcome.Done, null);
                 }
-
-                Record(onNode, TargetOutcome.Done, null);
             }
             catch (TaskFailedException e)
             {
                 Record(onNode, TargetOutcome.Failed, e.Message);
-                if (task is null && upid is not null)
+                if (upid is not null)
                 {
                     await RecordFromLogAsync(liveCluster, upid, onNode, run, cancellationToken);
                 }
@@ -114,6 +118,27 @@ internal sealed class BackupJobRunTools(
 
         void Record(List<GuestView> onNode, TargetOutcome outcome, string? detail) =>
             onNode.ForEach(guest => run.Record(new(guest.DisplayName, outcome, detail)));
+    }
+
+    private static async Task ReadBackAsync(
+        ProxmoxClient client,
+        TaskReport task,
+        string storage,
+        GuestView guest,
+        ToolRun run
+    )
+    {
+        // A read-back belongs to the target that its flow began last.
+        run.Begin(guest.DisplayName);
+        try
+        {
+            await run.RequireBackupAsync(client, task, storage, guest);
+            run.Record(TargetResult.Done(guest.DisplayName));
+        }
+        catch (TaskFailedException e)
+        {
+            run.Record(TargetResult.Failed(guest.DisplayName, e.Message));
+        }
     }
 
     /// <summary>One guest's failure fails the node's task, and only the log has the result of each guest.</summary>
