@@ -275,8 +275,14 @@ internal sealed class CallAuthorizer(KernelContext context)
         var changes = context.Previews.Find(seen, call, caller) is { } reviewed
             ? new BasisComparer(context.Rules.Output).Compare(reviewed, call)
             : ["The targets have changed since the plan was shown."];
-        return changes.Count == 0 ? null : BasisComparer.Explain(changes);
+        return changes.Count == 0 ? null : ExplainChanges(changes, caller);
     }
+
+    // Users who may not read a schedule's plan can read why its run was refused.
+    private static string ExplainChanges(IReadOnlyList<string> changes, Caller caller) =>
+        caller is Caller.Schedule
+            ? "The targets changed just before the run, so nothing has run."
+            : BasisComparer.Explain(changes);
 
     public string Sanitize(string stateError) =>
         PlainText.Joined(context.Rules.Output.Clean(stateError), MaxStateErrorLength);

@@ -13,12 +13,13 @@ public sealed class RenewalTests : IDisposable
     private static readonly Plan Original = new() { Summary = "Restart web.", Changes = [new("Cores", "1", "2")] };
 
     private readonly PlannedTools _tools = new() { PlanFor = _ => Original };
+    private readonly SchedulingTools _schedules = new();
     private readonly Rig _rig;
 
     public RenewalTests()
     {
         var twoPersons = new TargetRule { Kind = Kind.Guest, Tag = "critical" };
-        _rig = new(new() { TwoPersons = [twoPersons] }, extraTools: [_tools, new JobTools()]);
+        _rig = new(new() { TwoPersons = [twoPersons] }, extraTools: [_tools, _schedules, new JobTools()]);
         SetStatus("running");
     }
 
@@ -179,6 +180,31 @@ public sealed class RenewalTests : IDisposable
         _rig.Reopen();
         Assert.Equal("DENY_STATE", Rig.Code(await ConfirmAsync(Web)));
         Assert.Single(_tools.Runs);
+    }
+
+    [Fact]
+    public async Task The_refusal_of_a_scheduled_run_does_not_quote_its_plan()
+    {
+        await _rig.Approve(
+            await _rig.RequestApproval("create_schedule", SchedulingTools.Request("restart", Web), Rig.Model)
+        );
+        var schedule = Assert.Single(_schedules.Created);
+        var json = schedule.Approval.Arguments;
+        var preview = await _rig.Kernel.Invoker.PreviewAsync(
+            "restart",
+            Encoding.UTF8.GetBytes(json),
+            schedule,
+            _rig.Turn,
+            Rig.Cancellation
+        );
+        Apply("setting in the plan");
+
+        var outcome = await _rig.Invoke("restart", json, schedule, new("schedule", "s1") { Seen = preview.Seen });
+
+        Assert.Equal(
+            "The targets changed just before the run, so nothing has run.",
+            Assert.IsType<ToolOutcome.Refused>(outcome).Why
+        );
     }
 
     [Fact]
