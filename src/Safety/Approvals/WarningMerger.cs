@@ -75,7 +75,7 @@ internal sealed partial class WarningMerger(IEnumerable<TargetState> guests, Fun
         var steps = warnings.Select(warning => warning.Step).OfType<int>().Distinct().Order().ToList();
         var skipped = warnings.Select(warning => warning.Skipped?.Vmid).OfType<int>().Distinct().ToList();
         var text = total is null ? DescribeGuests(entries) : sanitize(total.Text);
-        return new(DescribeSteps(steps) + text, severity, worst.Cause)
+        return new(DescribeSteps(steps) + text, severity, (total ?? worst).Cause)
         {
             IsDowntime = warnings.Exists(warning => warning.IsDowntime),
             IsOmission = worst.IsOmission,

@@ -24,7 +24,7 @@ public enum RunResult
 /// <summary>What a run did, derived from the results of its targets. Every report of the run is rendered from it.</summary>
 /// <param name="Result">How the run ended.</param>
 /// <param name="Headline">Such as "Migrated 4 of 5 guests". Null if no target is known to have its change.</param>
-/// <param name="Targets">The result of each target. A long list keeps the worst. Empty for a job, which has a report.</param>
+/// <param name="Targets">The result of each target. A long list keeps the worst, and one of each outcome. Empty for a job, which has a report.</param>
 public sealed record RunSummary(RunResult Result, string? Headline, IReadOnlyList<TargetResult> Targets)
 {
     private const string Field = "summary";

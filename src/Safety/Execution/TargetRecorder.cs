@@ -181,10 +181,7 @@ internal sealed class TargetRecorder(Tool tool, OutputPolicy output)
 
     private RunSummary Sanitize(RunSummary summary, bool hasDetails)
     {
-        var targets =
-            summary.Targets.Count <= MaxListedTargets
-                ? summary.Targets
-                : summary.Targets.OrderBy(target => RunSummary.GetRank(target.Outcome)).Take(MaxListedTargets);
+        var targets = summary.Targets.Count <= MaxListedTargets ? summary.Targets : Shorten(summary.Targets);
         var listed = targets.Select(target => new TargetResult(
             Sanitize(target.Target, MaxLabelLength),
             target.Outcome,
@@ -196,6 +193,16 @@ internal sealed class TargetRecorder(Tool tool, OutputPolicy output)
             OmittedTargets = Math.Max(0, summary.Targets.Count - MaxListedTargets),
         };
     }
+
+    /// <summary>Keeps the worst targets, and one of each outcome, because a report depends on which outcomes occur.</summary>
+    private static List<TargetResult> Shorten(IReadOnlyList<TargetResult> targets) =>
+        [
+            .. targets
+                .DistinctBy(target => target.Outcome)
+                .Union(targets.OrderBy(target => RunSummary.GetRank(target.Outcome)))
+                .Take(MaxListedTargets)
+                .OrderBy(target => RunSummary.GetRank(target.Outcome)),
+        ];
 
     private string Sanitize(string text, int maxLength) => PlainText.Joined(output.Clean(text), maxLength);
 }

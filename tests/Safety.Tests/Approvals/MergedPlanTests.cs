@@ -148,12 +148,25 @@ public sealed class MergedPlanTests : IDisposable
         Assert.Equal([consent], (isJob ? issued.Steps![0] : issued).Binds);
     }
 
+    [Fact]
+    public void A_summed_warning_has_the_cause_of_the_total()
+    {
+        var use = new Space(60);
+        var warning = use.Describe() with { Uses = use };
+
+        var merged = new WarningMerger([], text => text).Merge([warning, warning]);
+
+        Assert.Equal(CauseCode.FreeSpace, Assert.Single(merged).Cause);
+    }
+
     private IEnumerable<string> Merge(params PlanWarning[] warnings) =>
         new WarningMerger(_rig.Cluster.Guests.Values, text => text).Merge(warnings).Select(warning => warning.Text);
 
     private sealed record Space(long Bytes) : ResourceUse("disk", Bytes)
     {
         public override PlanWarning Describe() =>
-            Bytes > 100 ? $"{Bytes} bytes do not fit." : PlanWarning.Note($"{100 - Bytes} bytes remain.");
+            Bytes > 100
+                ? new PlanWarning($"{Bytes} bytes do not fit.") { Cause = CauseCode.FreeSpace }
+                : PlanWarning.Note($"{100 - Bytes} bytes remain.");
     }
 }

@@ -131,6 +131,28 @@ public sealed class TargetResultTests : IDisposable
     }
 
     [Fact]
+    public async Task A_long_list_keeps_a_target_that_needed_no_change()
+    {
+        var outcome = await RunAsync(run =>
+        {
+            run.Report(Verification.Verified("all are moved"));
+            foreach (var name in Enumerable.Range(1, 150).Select(number => $"g{number}").Concat(["a", "b"]))
+            {
+                run.Record(TargetResult.Done(name));
+            }
+
+            run.Record(TargetResult.NothingToDo("last"));
+        });
+
+        var summary = outcome.Summary!;
+        Assert.Equal(
+            (RunResult.Done, "last", 53),
+            (summary.Result, summary.Targets[^1].Target, summary.OmittedTargets)
+        );
+        Assert.False(summary.MatchesRequest());
+    }
+
+    [Fact]
     public async Task G02_result_that_does_not_taint_quotes_no_detail()
     {
         var outcome = await RunAsync(run =>
