@@ -33,7 +33,7 @@ internal static class PlanFormatter
         [
             .. changes.Contains(true) ? [] : undo,
             .. Describe("Duration", plan.Duration),
-            .. List("Changes", changes[false].Select(Describe)),
+            .. List("Changes", changes[false].Select(change => change.Describe())),
             .. ListTargets("Affects", plan, effect => effect < Effect.Interrupts),
             .. List("Notes", plan.ListNotes()),
         ];
@@ -52,7 +52,7 @@ internal static class PlanFormatter
 
         if (changes.Contains(true))
         {
-            string[] quoting = [.. List("Changes", changes[true].Select(Describe)), .. undo];
+            string[] quoting = [.. List("Changes", changes[true].Select(change => change.Describe())), .. undo];
             text = text.Append(turn.Wrap(source, string.Join('\n', quoting)));
         }
 
@@ -83,11 +83,6 @@ internal static class PlanFormatter
         plan.Tier is Tier.Orange
         && tool is null or { Outside: true } or { Name: ScheduleTool }
         && (plan.Warnings.Count + plan.Changes.Count > 0 || plan.Steps is not null);
-
-    private static string Describe(Change change) =>
-        change.Before is null
-            ? $"{change.What}: {change.After}"
-            : $"{change.What}: {change.Before} → {change.After ?? "removed"}";
 
     private static string[] Describe(string label, string? text) =>
         string.IsNullOrEmpty(text) ? [] : [$"{label}: {text}"];

@@ -32,9 +32,7 @@ internal static class PlanText
             heading,
             Label("The plan has changed:", string.Join(' ', plan.WhatChanged ?? [])),
             plan.HasOwnSummary ? null : $"Arguments: {plan.Arguments}",
-            .. plan.Changes.Select(change =>
-                $"{change.What}: {change.Before ?? "not set"} → {change.After ?? "not set"}"
-            ),
+            .. plan.Changes.Select(change => change.Describe()),
             .. JobPlanText.ListSteps(plan),
             .. plan.Targets.Select(DescribeTarget),
             DestructiveActions.Includes(plan) ? "Warning: This action deletes or discards data." : null,

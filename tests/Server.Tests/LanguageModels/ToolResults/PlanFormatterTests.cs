@@ -29,6 +29,14 @@ public sealed class PlanFormatterTests
     private readonly Turn _turn = new("chat", "test");
 
     [Fact]
+    public void A_row_reads_as_on_every_other_surface() =>
+        Assert.Contains(
+            "- Tags: blue → none\n- Pool: lab\n",
+            Send(Evacuation with { Changes = [new("Tags", "blue", null), new("Pool", "", "lab")] }),
+            StringComparison.Ordinal
+        );
+
+    [Fact]
     public void The_model_gets_the_whole_plan_without_the_approval_id_or_a_taint()
     {
         Assert.Equal(
