@@ -151,6 +151,7 @@ internal sealed class PlanRenderer(OutputPolicy output)
             yield return new(consequence.Text, isDataLoss ? WarningSeverity.DataLoss : WarningSeverity.Warning)
             {
                 Cause = CauseCode.SideEffect,
+                IsDowntime = !isDataLoss,
             };
         }
 

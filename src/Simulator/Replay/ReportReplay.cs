@@ -11,6 +11,9 @@ internal sealed class ReportReplay(IReadOnlyList<RecordedResponse> responses, Ti
     /// <summary>Parameters that select different data. Other parameters filter the recorded rows, or are ignored.</summary>
     private static readonly string[] Selectors = ["timeframe", "cf", "disk"];
 
+    /// <summary>A response that was recorded with one of these filters answers only the same filter.</summary>
+    private static readonly string[] Filters = ["content", "type"];
+
     private readonly long startedAt = time.GetTimestamp();
     private readonly ILookup<string, RecordedResponse> byPath = responses.ToLookup(r => r.Path, StringComparer.Ordinal);
 
@@ -33,7 +36,7 @@ internal sealed class ReportReplay(IReadOnlyList<RecordedResponse> responses, Ti
         var query = QueryHelpers.ParseQuery(target.Query).ToDictionary(p => p.Key, p => p.Value.ToString());
         var recorded = byPath[target.ToString()]
             .Where(response => Matches(response, query))
-            .MaxBy(response => response.Query.ContainsKey("content"));
+            .MaxBy(response => Filters.Any(response.Query.ContainsKey));
         if (recorded is null)
         {
             Unrecorded?.Invoke(target.ToString());
@@ -55,7 +58,9 @@ internal sealed class ReportReplay(IReadOnlyList<RecordedResponse> responses, Ti
 
     private static bool Matches(RecordedResponse response, Dictionary<string, string> query) =>
         Selectors.All(name => response.Query.GetValueOrDefault(name) == query.GetValueOrDefault(name))
-        && (!response.Query.TryGetValue("content", out var content) || content == query.GetValueOrDefault("content"));
+        && Filters.All(name =>
+            !response.Query.TryGetValue(name, out var value) || value == query.GetValueOrDefault(name)
+        );
 
     private PveResponse FilterRows(RequestTarget target, JsonElement data, Dictionary<string, string> query)
     {
@@ -107,6 +112,7 @@ internal sealed class ReportReplay(IReadOnlyList<RecordedResponse> responses, Ti
             "vmid" => GetField(row, isTaskList ? "id" : "vmid") == value,
             "content" => GetField(row, "content").Split(',').Contains(value),
             "type" when value == "vm" => GetField(row, "type") is "qemu" or "lxc",
+            "type" when value == "any_bridge" => GetField(row, "type") is "bridge" or "OVSBridge" or "vnet",
             "type" or "typefilter" => GetField(row, "type") == value,
             "errors" when value == "1" => GetField(row, "status") is not ("" or "OK" or "RUNNING"),
             "source" when value == "archive" => GetField(row, "endtime").Length > 0,

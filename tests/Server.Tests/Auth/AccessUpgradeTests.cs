@@ -69,9 +69,13 @@ public sealed class AccessUpgradeTests
         await using var server = await TestServer.StartAsync();
         var tokens = server.Services.GetRequiredService<WallTokenService>();
         await server.Time.WaitUntilIdleAsync();
-        await tokens.AddAsync("Kitchen", null, "admin", Cancellation);
-        await tokens.AddAsync("Office", null, "ada", Cancellation);
-        await tokens.AddAsync("Garage", null, "bob", Cancellation);
+        foreach (var (name, actor) in new[] { ("Kitchen", "admin"), ("Office", "ada"), ("Garage", "bob") })
+        {
+            await tokens.AddAsync(name, null, actor, Cancellation);
+            // The wording of 0.3.0.
+            await AppendAsync(server, "wall.added", "{}", actor, $"{actor} added the wall token {name}");
+        }
+
         await RunSqlAsync(server, "UPDATE wall_tokens SET owner = NULL");
         await AppendAsync(server, "test.marker", "{}");
         server.Time.Advance(TimeSpan.FromSeconds(1));
@@ -89,7 +93,13 @@ public sealed class AccessUpgradeTests
     private static Task RunSqlAsync(TestServer server, string sql) =>
         server.Services.GetRequiredService<AppDb>().WriteSqlAsync(db => db.Run(sql), Cancellation);
 
-    private static async Task AppendAsync(TestServer server, string type, string data) =>
+    private static async Task AppendAsync(
+        TestServer server,
+        string type,
+        string data,
+        string actor = "admin",
+        string summary = "admin saved the settings"
+    ) =>
         await server
             .Services.GetRequiredService<EventLog>()
             .AppendAsync(
@@ -98,9 +108,9 @@ public sealed class AccessUpgradeTests
                     Type = type,
                     Severity = Severity.Info,
                     Source = Source.User,
-                    Actor = "admin",
+                    Actor = actor,
                     Cluster = "lab",
-                    Summary = "admin saved the settings",
+                    Summary = summary,
                     Data = JsonElement.Parse(data),
                 },
                 Cancellation

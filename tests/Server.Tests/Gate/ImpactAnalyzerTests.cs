@@ -78,9 +78,10 @@ public sealed class ImpactAnalyzerTests
             .GetProperty("plan");
         Assert.StartsWith(
             "No replica of the HA group twins",
-            plan.GetWarningTexts()[0].GetString(),
+            plan.GetWarningTexts()[1].GetString(),
             StringComparison.Ordinal
         );
+        Assert.True(plan.GetProperty("warningDetails")[1].GetProperty("isDowntime").GetBoolean());
     }
 
     [Fact]

@@ -179,7 +179,7 @@ public sealed class ToolsApiTests(SharedServers shared) : IClassFixture<SharedSe
     {
         await using var rig = await ToolRig.StartAsync();
         var approval = (await rig.SendAsync(Stop104)).Answer.GetProperty("approval");
-        await rig.PutToProxmoxAsync("/nodes/pve3/qemu/104/config", ("onboot", "1"));
+        await rig.PutToProxmoxAsync("/nodes/pve3/qemu/104/config", ("name", "renamed"));
         var before = await rig.GetGuestStatesAsync();
 
         var (status, refused) = await rig.DecideAsync(approval, new { decision = "approve" });

@@ -123,10 +123,13 @@ internal static class MigrationRules
             )
             {
                 var exception = storage.Type == "zfspool" ? ", except to a replication target" : "";
+                var reason = $"{exception}: {volume.Slot} is on the local storage {name}.";
                 return
                 [
-                    $"While it has a snapshot, {handle.Guest.DisplayName} cannot migrate while it runs{exception}: "
-                        + $"{volume.Slot} is on the local storage {name}.",
+                    new($"While it has a snapshot, {handle.Guest.DisplayName} cannot migrate while it runs{reason}")
+                    {
+                        Plural = $"While they have a snapshot, {{0}} cannot migrate while they run{reason}",
+                    },
                 ];
             }
         }

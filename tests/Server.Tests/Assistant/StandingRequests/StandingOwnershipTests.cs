@@ -190,7 +190,11 @@ public sealed class StandingOwnershipTests
             "/api/notifications/channels",
             TelegramRig.CreateChannel(rig.Api.Address, chat: TelegramRig.Olga)
         );
-        await rig.AskAsync(TelegramRig.Olga, "tell me if the memory of cache goes over 91%", "Report if the memory");
+        await rig.AskAsync(
+            TelegramRig.Olga,
+            "tell me if the memory of cache goes over 91%",
+            "I will report if the memory"
+        );
         var args = new
         {
             condition = "memory_above",

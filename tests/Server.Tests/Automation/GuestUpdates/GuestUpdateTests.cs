@@ -50,7 +50,7 @@ public sealed class GuestUpdateTests
             plan,
             StringComparison.Ordinal
         );
-        Assert.Contains("While it has a snapshot, ci (104) cannot migrate", plan, StringComparison.Ordinal);
+        Assert.Matches(@"While they have a snapshot, \S+ \(102\) and ci \(104\) cannot migrate", plan);
 
         var cleanup = new
         {

@@ -85,7 +85,7 @@ public sealed class RuleAgreementTests
                 memory_mib = 4096,
             }
         );
-        Assert.Equal(fits, !creation.Contains("of memory available", StringComparison.Ordinal));
+        Assert.Equal(fits, !creation.Contains("pve1 has only", StringComparison.Ordinal));
     }
 
     private static JsonElement FindNode(JsonElement rows) =>

@@ -233,7 +233,7 @@ public sealed class RunbookTests
         Assert.Equal("delete_backup", incident.Proposal!.Tool);
         Assert.Contains("vzdump", incident.Proposal.Arguments, StringComparison.Ordinal);
         Assert.Matches(
-            @"^Delete the backup of cache \(103\) from [-\d]+ \([.\d]+ [MG]iB\), and keep",
+            @"^Delete the backup of cache \(103\) from [-\d]+ \d\d:\d\d\u00a0UTC \([.\d]+ [MG]iB\), and keep",
             incident.Proposal.Description
         );
         Assert.Contains(incident.Evidence, e =>

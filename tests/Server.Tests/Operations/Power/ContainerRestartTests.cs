@@ -13,7 +13,7 @@ public sealed class ContainerRestartTests
 
         Assert.Contains("after 60 s, Proxmox kills it", container, StringComparison.Ordinal);
         Assert.DoesNotContain("kills", vm, StringComparison.Ordinal);
-        Assert.Contains("after 60 s, and their unsaved data is lost: cache (103).", bulk, StringComparison.Ordinal);
+        Assert.Contains("kills cache (103) if it has not shut down after 60 s", bulk, StringComparison.Ordinal);
     }
 
     [Fact]

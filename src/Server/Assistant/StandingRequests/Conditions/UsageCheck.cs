@@ -111,7 +111,7 @@ internal sealed class UsageCheck(StandingRequestEntity request, IReadOnlyList<Li
             $"{Format(peak.Value.Percent)} {peak.Key} usage on {Timestamps.Format(peak.Value.At)}"
         );
         var subject = Seen.Peaks.Count == 1 ? "The peak was" : "The peaks were";
-        return $"{subject} {DisplayFormat.List(peaks)} ({Request.GetZone().Id}).";
+        return $"{subject} {DisplayFormat.List(peaks)}.";
     }
 
     private static string Format(double percent) => string.Create(CultureInfo.InvariantCulture, $"{percent:0.#}%");
