@@ -60,7 +60,7 @@ internal sealed class TargetAssigner(TargetResolver resolver)
         var others = cluster
             .Current.View.Nodes.Where(n => !n.Missing && n.Status is NodeStatus.Online && n.Name != from)
             .ToList();
-        if (requested is null)
+        if (requested is null or [])
         {
             return others;
         }

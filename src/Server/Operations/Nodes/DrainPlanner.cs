@@ -77,7 +77,7 @@ internal sealed class DrainPlanner(TargetResolver resolver, TargetAssigner assig
             cancellationToken
         );
         var consequence =
-            $"Jarvis then stops before the reboot. HA maintenance mode cannot prevent that. {obstacle.Text}";
+            $"Jarvis then stops, and reboots nothing. HA maintenance mode cannot prevent that. {obstacle.Text}";
         return drain with
         {
             Warnings = [.. balancer.Select(warning => obstacle with { Text = $"{warning.Text} {consequence}" })],
