@@ -332,7 +332,8 @@ public sealed class ApprovalTests : IDisposable
         _rig.Cluster.SetFingerprint(101, "locked");
         Assert.Equal("DENY_STATE", Rig.Code(await _rig.Approve(approval)));
         _rig.Cluster.SetFingerprint(101, "as it was");
-        Assert.Equal("DENY_REPLAY", Rig.Code(await _rig.Redeem(approval, Guest101)));
+        // The request waits with its new plan, and the earlier decision does not count for it.
+        Assert.Equal("NEEDS_HUMAN", Rig.Code(await _rig.Redeem(approval, Guest101)));
         AssertNothingRan();
     }
 

@@ -19,7 +19,7 @@ public sealed class JobStepTests
         );
         var step = approval.Plan.Steps![3];
         Assert.Equal((true, "107"), (step.IsDeferred, Assert.Single(step.Targets).Target!.Id));
-        Assert.Equal([new Change("level", null, "7")], step.Changes);
+        Assert.Equal([new Change("Level", null, "7")], step.Changes);
 
         Assert.IsType<ToolOutcome.Completed>(await rig.Rig.Approve(approval));
 

@@ -69,7 +69,7 @@ test.describe('on a shared cluster', () => {
     await expect.poll(statuses).toEqual(before)
   })
 
-  test('a pending call is denied, refused when its target changed, or approved', {
+  test('a pending call is denied, or approved after a change of its target has renewed its plan', {
     tag: '@journey',
   }, async ({ page }) => {
     const before = await statuses()
@@ -88,20 +88,19 @@ test.describe('on a shared cluster', () => {
     ).toMatchObject({ state: 'denied', reason: 'not now' })
     expect(await statuses()).toEqual(before)
 
-    await requestApproval('stop_container', 103)
+    await requestApproval('stop_container', 101)
     await reviewApproval(page)
-    await proxmoxRequest(lab, 'PUT', '/nodes/pve2/lxc/103/config', { cores: '3' })
+    await proxmoxRequest(lab, 'PUT', '/nodes/pve1/lxc/101/config', { hostname: 'resolver' })
     const [refused] = await Promise.all([
       page.waitForResponse((response) => response.url().endsWith('/decide')),
       dialog(page).getByRole('button', { name: 'Approve' }).click(),
     ])
     expect([refused.status(), ((await refused.json()) as { code: string }).code]).toEqual([409, 'DENY_STATE'])
-    await expect(dialog(page).getByRole('alert')).toContainText('Nothing was changed')
+    await expect(dialog(page).getByRole('alert')).toContainText('changed from dns to resolver')
     expect(await statuses()).toEqual(before)
-    await page.keyboard.press('Escape')
 
-    await requestApproval('stop_container', 101)
-    await reviewApproval(page)
+    // An unrelated change leaves the new plan valid.
+    await proxmoxRequest(lab, 'PUT', '/nodes/pve1/lxc/101/config', { description: 'Answers for the lab' })
     await checkAccessibility(page, 'an approval')
     await dialog(page).getByRole('button', { name: 'Approve' }).click()
     await expect.poll(statuses).toEqual({ ...before, 101: 'stopped' })
