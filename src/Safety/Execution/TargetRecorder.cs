@@ -71,7 +71,9 @@ internal sealed class TargetRecorder(Tool tool, OutputPolicy output)
         var changedNothing = outcome is ToolOutcome.Completed && recorded.TrueForAll(NeedsNoChange);
         if (changedNothing && (recorded.Count > 0 || _nothingToDoReason is not null || verifier.FoundNothingToChange))
         {
-            var reason = _nothingToDoReason is null ? null : Sanitize(_nothingToDoReason, MaxLabelLength);
+            var reason = _nothingToDoReason is null
+                ? DescribeExclusion(recorded)
+                : Sanitize(_nothingToDoReason, MaxLabelLength);
             return verifier.HasFailedRead
                 ? verifier.Apply(outcome)
                 : AddSummary(outcome, RunSummary.NothingToDo(reason) with { Targets = recorded });
@@ -105,6 +107,12 @@ internal sealed class TargetRecorder(Tool tool, OutputPolicy output)
             };
         return AddSummary(verifier.Apply(incomplete), summary);
     }
+
+    /// <summary>A run that left out every target must not read as if all were in the requested state.</summary>
+    private string? DescribeExclusion(List<TargetResult> targets) =>
+        targets.Count > 0 && targets.TrueForAll(target => target.Outcome is TargetOutcome.Excluded)
+            ? $"{Count(targets.Count)} {(targets.Count == 1 ? "was" : "were")} excluded"
+            : null;
 
     private static bool NeedsNoChange(TargetResult target) =>
         target.Outcome is TargetOutcome.NothingToDo or TargetOutcome.Excluded;
@@ -173,10 +181,7 @@ internal sealed class TargetRecorder(Tool tool, OutputPolicy output)
 
     private RunSummary Sanitize(RunSummary summary, bool hasDetails)
     {
-        var targets =
-            summary.Targets.Count <= MaxListedTargets
-                ? summary.Targets
-                : summary.Targets.OrderBy(target => RunSummary.GetRank(target.Outcome)).Take(MaxListedTargets);
+        var targets = summary.Targets.Count <= MaxListedTargets ? summary.Targets : Shorten(summary.Targets);
         var listed = targets.Select(target => new TargetResult(
             Sanitize(target.Target, MaxLabelLength),
             target.Outcome,
@@ -188,6 +193,16 @@ internal sealed class TargetRecorder(Tool tool, OutputPolicy output)
             OmittedTargets = Math.Max(0, summary.Targets.Count - MaxListedTargets),
         };
     }
+
+    /// <summary>Keeps the worst targets, and one of each outcome, because a report depends on which outcomes occur.</summary>
+    private static List<TargetResult> Shorten(IReadOnlyList<TargetResult> targets) =>
+        [
+            .. targets
+                .DistinctBy(target => target.Outcome)
+                .Union(targets.OrderBy(target => RunSummary.GetRank(target.Outcome)))
+                .Take(MaxListedTargets)
+                .OrderBy(target => RunSummary.GetRank(target.Outcome)),
+        ];
 
     private string Sanitize(string text, int maxLength) => PlainText.Joined(output.Clean(text), maxLength);
 }

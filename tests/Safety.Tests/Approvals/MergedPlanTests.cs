@@ -28,6 +28,22 @@ public sealed class MergedPlanTests : IDisposable
     }
 
     [Fact]
+    public void A_storage_whose_name_starts_with_that_of_the_node_stays_in_the_warning() =>
+        Assert.Equal(
+            [
+                "Deletes the disks of each of web (101) and db (102) on pve1-zfs.",
+                "Keeps web (101) on pve1-zfs.",
+                "Keeps db (102) on pve2-zfs.",
+            ],
+            Merge(
+                "Deletes the disks of web (101) on pve1-zfs.",
+                "Deletes the disks of db (102) on pve1-zfs.",
+                "Keeps web (101) on pve1-zfs.",
+                "Keeps db (102) on pve2-zfs."
+            )
+        );
+
+    [Fact]
     public void A_warning_can_name_its_guest_and_its_plural_separately()
     {
         var restarts = new PlanWarning("It restarts.");
@@ -132,12 +148,25 @@ public sealed class MergedPlanTests : IDisposable
         Assert.Equal([consent], (isJob ? issued.Steps![0] : issued).Binds);
     }
 
+    [Fact]
+    public void A_summed_warning_has_the_cause_of_the_total()
+    {
+        var use = new Space(60);
+        var warning = use.Describe() with { Uses = use };
+
+        var merged = new WarningMerger([], text => text).Merge([warning, warning]);
+
+        Assert.Equal(CauseCode.FreeSpace, Assert.Single(merged).Cause);
+    }
+
     private IEnumerable<string> Merge(params PlanWarning[] warnings) =>
         new WarningMerger(_rig.Cluster.Guests.Values, text => text).Merge(warnings).Select(warning => warning.Text);
 
     private sealed record Space(long Bytes) : ResourceUse("disk", Bytes)
     {
         public override PlanWarning Describe() =>
-            Bytes > 100 ? $"{Bytes} bytes do not fit." : PlanWarning.Note($"{100 - Bytes} bytes remain.");
+            Bytes > 100
+                ? new PlanWarning($"{Bytes} bytes do not fit.") { Cause = CauseCode.FreeSpace }
+                : PlanWarning.Note($"{100 - Bytes} bytes remain.");
     }
 }

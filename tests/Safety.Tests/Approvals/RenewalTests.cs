@@ -13,12 +13,13 @@ public sealed class RenewalTests : IDisposable
     private static readonly Plan Original = new() { Summary = "Restart web.", Changes = [new("Cores", "1", "2")] };
 
     private readonly PlannedTools _tools = new() { PlanFor = _ => Original };
+    private readonly SchedulingTools _schedules = new();
     private readonly Rig _rig;
 
     public RenewalTests()
     {
         var twoPersons = new TargetRule { Kind = Kind.Guest, Tag = "critical" };
-        _rig = new(new() { TwoPersons = [twoPersons] }, extraTools: [_tools, new JobTools()]);
+        _rig = new(new() { TwoPersons = [twoPersons] }, extraTools: [_tools, _schedules, new JobTools()]);
         SetStatus("running");
     }
 
@@ -67,6 +68,35 @@ public sealed class RenewalTests : IDisposable
         Assert.Equal("DENY_STATE", Rig.Code(await _rig.Approve(approval, Rig.Anna)));
         Assert.Empty(_tools.Runs);
         Assert.IsType<ToolOutcome.Completed>(await _rig.Approve(approval, Rig.Anna, seen: renewed.Seen));
+    }
+
+    [Fact]
+    public async Task C13_the_loss_of_the_undo_gives_the_request_a_new_plan()
+    {
+        _tools.PlanFor = _ => Original with { Undo = "roll back to the snapshot" };
+        var approval = await _rig.RequestApproval("restart", Web, Rig.Model);
+        Apply("notes");
+
+        Assert.Equal("DENY_STATE", Rig.Code(await _rig.Approve(approval)));
+        var renewed = _rig.Kernel.Approvals.Find(approval.Id)!;
+        Assert.Equal(["The plan now says: The action cannot be undone."], renewed.Plan.WhatChanged);
+    }
+
+    [Fact]
+    public async Task C14_a_replaced_guest_is_the_first_of_many_changes()
+    {
+        Apply("target");
+        var approval = await _rig.RequestApproval("restart", Web, Rig.Model);
+        var guests = _rig.Cluster.Guests;
+        guests[101] = guests[101] with
+        {
+            Condition = [.. Enumerable.Range(1, 6).Select(n => new TargetFact($"fact {n}", "new"))],
+        };
+        guests[102] = guests[102] with { Identity = "another" };
+
+        Assert.Equal("DENY_STATE", Rig.Code(await _rig.Approve(approval)));
+        var renewed = _rig.Kernel.Approvals.Find(approval.Id)!;
+        Assert.Equal("db (102) was replaced by another guest with its ID.", renewed.Plan.WhatChanged![0]);
     }
 
     [Fact]
@@ -150,6 +180,31 @@ public sealed class RenewalTests : IDisposable
         _rig.Reopen();
         Assert.Equal("DENY_STATE", Rig.Code(await ConfirmAsync(Web)));
         Assert.Single(_tools.Runs);
+    }
+
+    [Fact]
+    public async Task The_refusal_of_a_scheduled_run_does_not_quote_its_plan()
+    {
+        await _rig.Approve(
+            await _rig.RequestApproval("create_schedule", SchedulingTools.Request("restart", Web), Rig.Model)
+        );
+        var schedule = Assert.Single(_schedules.Created);
+        var json = schedule.Approval.Arguments;
+        var preview = await _rig.Kernel.Invoker.PreviewAsync(
+            "restart",
+            Encoding.UTF8.GetBytes(json),
+            schedule,
+            _rig.Turn,
+            Rig.Cancellation
+        );
+        Apply("setting in the plan");
+
+        var outcome = await _rig.Invoke("restart", json, schedule, new("schedule", "s1") { Seen = preview.Seen });
+
+        Assert.Equal(
+            "The targets changed just before the run, so nothing has run.",
+            Assert.IsType<ToolOutcome.Refused>(outcome).Why
+        );
     }
 
     [Fact]

@@ -16,6 +16,13 @@ public sealed class TargetResultTests : IDisposable
     [InlineData(TargetOutcome.Done, TargetOutcome.Done, "Completed", RunResult.Done, "Moved 2 guests")]
     [InlineData(TargetOutcome.Done, TargetOutcome.Excluded, "Completed", RunResult.Done, "Moved 1 guest")]
     [InlineData(TargetOutcome.NothingToDo, TargetOutcome.Excluded, "Completed", RunResult.NothingToDo, "Nothing to do")]
+    [InlineData(
+        TargetOutcome.Excluded,
+        TargetOutcome.Excluded,
+        "Completed",
+        RunResult.NothingToDo,
+        "Nothing to do: 2 guests were excluded"
+    )]
     [InlineData(TargetOutcome.Done, TargetOutcome.Skipped, "Failed", RunResult.PartlyDone, "Moved 1 of 2 guests")]
     [InlineData(TargetOutcome.Done, TargetOutcome.Undone, "Failed", RunResult.PartlyDone, "Moved 1 of 2 guests")]
     [InlineData(TargetOutcome.Failed, TargetOutcome.NothingToDo, "Failed", RunResult.Failed, null)]
@@ -121,6 +128,28 @@ public sealed class TargetResultTests : IDisposable
 
         var summary = outcome.Summary!;
         Assert.Equal(("last", 100, 53), (summary.Targets[0].Target, summary.Targets.Count, summary.OmittedTargets));
+    }
+
+    [Fact]
+    public async Task A_long_list_keeps_a_target_that_needed_no_change()
+    {
+        var outcome = await RunAsync(run =>
+        {
+            run.Report(Verification.Verified("all are moved"));
+            foreach (var name in Enumerable.Range(1, 150).Select(number => $"g{number}").Concat(["a", "b"]))
+            {
+                run.Record(TargetResult.Done(name));
+            }
+
+            run.Record(TargetResult.NothingToDo("last"));
+        });
+
+        var summary = outcome.Summary!;
+        Assert.Equal(
+            (RunResult.Done, "last", 53),
+            (summary.Result, summary.Targets[^1].Target, summary.OmittedTargets)
+        );
+        Assert.False(summary.MatchesRequest());
     }
 
     [Fact]
