@@ -404,10 +404,10 @@ public sealed class DeleteGuestTests(SharedServers shared) : IClassFixture<Share
         Assert.Equal(
             [
                 "Not in the final backup, and lost for good: 1 snapshot.",
+                "Proxmox leaves the replicated disks on pve3. Remove them there.",
                 "The final backup also contains what other backups exclude: scsi1. "
                     + "To leave a disk out, detach it on the Hardware tab first.",
                 "nfs will have at least N GiB free.",
-                "Proxmox leaves the replicated disks on pve3. Remove them there.",
             ],
             plan.GetWarningTexts()
                 .EnumerateArray()
