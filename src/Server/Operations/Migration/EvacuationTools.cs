@@ -93,7 +93,7 @@ internal sealed class EvacuationTools(
     [ReadBack("each guest's node", MayChangeNothing = true)]
     [ReportsTargets]
     [Title("Migrate guests back")]
-    [Phrase("migrate the guests[ {guests}] back to {node}")]
+    [Phrase("migrate {guests} back to {node}", "migrate the guests back to {node}")]
     [Traits(ToolTraits.PublicPlan)]
     public async Task<EvacuationReport> ReturnGuestsAsync(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,

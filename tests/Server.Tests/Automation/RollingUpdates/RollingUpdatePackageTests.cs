@@ -74,7 +74,7 @@ public sealed class RollingUpdatePackageTests
             StringComparison.Ordinal
         );
         Assert.StartsWith("node002 may not get the updates", update.Nodes[0].Notes[0], StringComparison.Ordinal);
-        Assert.Equal(ScheduleRunStatus.Succeeded, run.Status);
+        Assert.Equal(ScheduleRunStatus.PartlyDone, run.Status);
         Assert.Contains("node003 may not get the updates", run.Warning, StringComparison.Ordinal);
         Assert.Contains("node002 may lack updates", run.Message, StringComparison.Ordinal);
         var reported = Assert.Single(await rig.Tools.WaitForEventsAsync("rolling-update.completed", 1));

@@ -15,7 +15,7 @@ internal sealed class MemoryFormatter(DateTimeOffset now)
             ? ResultTotals.JoinLimited(
                 " ",
                 rows.Select(r =>
-                    $"In {FormatWait((r.ReadTimestamp("at") ?? now) - now)}: {DisplayFormat.Sentence(r.ReadString("text"))}"
+                    $"{FormatWait((r.ReadTimestamp("at") ?? now) - now)}: {DisplayFormat.Sentence(r.ReadString("text"))}"
                 ),
                 DisplayFormat.MaxListed
             )
@@ -23,7 +23,9 @@ internal sealed class MemoryFormatter(DateTimeOffset now)
 
     /// <summary>Never rounds down by a whole unit: a reminder that was just set for 3 hours is due in 3 hours.</summary>
     private static string FormatWait(TimeSpan wait) =>
-        wait.TotalHours < 2 ? Durations.FormatMinutes(Math.Max(0, wait.TotalSeconds)) : Durations.FormatAge(wait);
+        wait.TotalSeconds < 30 ? "Due now"
+        : wait.TotalHours < 2 ? $"In {Durations.FormatMinutes(wait.TotalSeconds)}"
+        : $"In {Durations.FormatAge(wait)}";
 
     public static string DescribeMemories(JsonElement result)
     {

@@ -126,6 +126,11 @@ it.each([
   expect(screen.getByTitle('Safety tier ORANGE').textContent).toBe(label)
 })
 
+it('asks for no confirmation on the card of a finished call', () => {
+  renderWithProviders(<ToolCard tool={buildCall({ status: 'completed' })} progress={null} />)
+  expect(screen.queryByTitle('Safety tier RED')).toBeNull()
+})
+
 it('shows a finished check for updates as done', () => {
   const call = buildCall({ name: 'refresh_updates', status: 'completed', verification: 'unverifiable' })
   renderWithProviders(<ToolCard tool={call} progress={null} />)

@@ -73,8 +73,13 @@ function getStatusDisplay(
 }
 
 // The yellow tier's label says that a call runs immediately, which is wrong for one that asks.
-const showsTier = ({ tier, approvalId }: ChatToolLine): boolean =>
-  tier !== 'green' && (tier !== 'yellow' || approvalId === null)
+// The labels of red and orange ask for a decision, which is wrong once it is made.
+function showsTier({ tier, status, approvalId }: ChatToolLine): boolean {
+  if (tier === 'red' || tier === 'orange') {
+    return status === 'awaitingApproval'
+  }
+  return tier !== 'green' && (tier !== 'yellow' || approvalId === null)
+}
 
 interface Props {
   readonly tool: ChatToolLine
