@@ -86,7 +86,7 @@ test('lists node and container updates, and upgrades a container with the passph
   expect(existsSync(join(folder, 'done'))).toBe(false)
   await dialog.getByLabel('Approval passphrase').fill(passphrase)
   await dialog.getByRole('button', { name: 'Update container' }).click()
-  await expectActionResult(page, /Updated 1 package/)
+  await expectActionResult(page, /lists none of the planned updates/)
   await page.goto(`${server.url}/c/lab/node/pve1/updates`)
   await expect(container).toContainText('Up to date')
   expect(existsSync(join(folder, 'done'))).toBe(true)
