@@ -189,11 +189,7 @@ public sealed class UpgradeToolsTests
         );
 
         Assert.Equal((HttpStatusCode.Conflict, "DENY_STATE"), (status, answer.GetProperty("code").GetString()));
-        Assert.Contains(
-            "gamma: 3.0 → removed",
-            answer.GetProperty("detail").GetString(),
-            StringComparison.Ordinal
-        );
+        Assert.Contains("gamma: 3.0 → removed", answer.GetProperty("detail").GetString(), StringComparison.Ordinal);
     }
 
     [Fact]
