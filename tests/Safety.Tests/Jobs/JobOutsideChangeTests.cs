@@ -30,11 +30,11 @@ public sealed class JobOutsideChangeTests : IDisposable
         Assert.IsType<ToolOutcome.Completed>(await RunAsync(() => Edit("notes"), steps));
 
     [Fact]
-    public async Task C33_another_status_stops_the_job() =>
+    public async Task C13_another_status_stops_the_job() =>
         AssertStopped(await RunAsync(() => Edit("paused", "paused"), "tune 101", "tune 102"), Changed, First);
 
     [Fact]
-    public async Task C33_a_replaced_guest_stops_the_job()
+    public async Task C13_a_replaced_guest_stops_the_job()
     {
         var guests = _rig.Cluster.Guests;
 
@@ -48,11 +48,11 @@ public sealed class JobOutsideChangeTests : IDisposable
     }
 
     [Fact]
-    public async Task C33_every_change_matters_to_a_later_removal() =>
+    public async Task C13_every_change_matters_to_a_later_removal() =>
         AssertStopped(await RunAsync(() => Edit("notes"), "tune 101", "tune 102", "shred 102"), Changed, First);
 
     [Fact]
-    public async Task C33_a_change_of_the_plan_stops_the_job_even_after_its_own_change_of_the_guest()
+    public async Task C13_a_change_of_the_plan_stops_the_job_even_after_its_own_change_of_the_guest()
     {
         var outcome = await RunAsync(
             () =>

@@ -16168,7 +16168,7 @@ export interface components {
             readonly result: components["schemas"]["RunResult"];
             /** @description Such as "Migrated 4 of 5 guests". Null if no target is known to have its change. */
             readonly headline: null | string;
-            /** @description The result of each target. A long list keeps the worst. Empty for a job, which has a report. */
+            /** @description The result of each target. A long list keeps the worst, and one of each outcome. Empty for a job, which has a report. */
             readonly targets: readonly components["schemas"]["TargetResult"][];
             /**
              * Format: int32
