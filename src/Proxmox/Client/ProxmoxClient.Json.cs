@@ -14,7 +14,23 @@ public sealed partial class ProxmoxClient
         IReadOnlyList<string> segments,
         IEnumerable<KeyValuePair<string, string>> query,
         CancellationToken cancellationToken
-    )
+    ) => ReadUncachedAsync<JsonElement>(CreatePath(template, segments).WithQuery(CreateForm(query)), cancellationToken);
+
+    /// <summary>Sends a POST, PUT or DELETE request that starts no task, and returns the response's <c>data</c>.</summary>
+    /// <param name="method">The method.</param>
+    /// <param name="template">A path below <c>/api2/json</c>, such as <c>/storage/{storage}</c>.</param>
+    /// <param name="segments">The values of the template's placeholders, in order.</param>
+    /// <param name="parameters">The parameters. A list repeats its name.</param>
+    /// <param name="cancellationToken">Cancels the request.</param>
+    public Task<JsonElement> WriteJsonAsync(
+        HttpMethod method,
+        string template,
+        IReadOnlyList<string> segments,
+        IEnumerable<KeyValuePair<string, string>> parameters,
+        CancellationToken cancellationToken
+    ) => WriteAsync(method, CreatePath(template, segments), CreateForm(parameters), cancellationToken);
+
+    private static ApiPath CreatePath(string template, IReadOnlyList<string> segments)
     {
         if (!template.StartsWith('/') || template.Count(c => c == '{') != segments.Count)
         {
@@ -24,13 +40,18 @@ public sealed partial class ProxmoxClient
             );
         }
 
+        string[] values = [.. segments];
+        return ApiPath.Create(template, values);
+    }
+
+    private static Form CreateForm(IEnumerable<KeyValuePair<string, string>> parameters)
+    {
         var form = new Form();
-        foreach (var (name, value) in query)
+        foreach (var (name, value) in parameters)
         {
             form.Add(name, value);
         }
 
-        string[] values = [.. segments];
-        return ReadUncachedAsync<JsonElement>(ApiPath.Create(template, values).WithQuery(form), cancellationToken);
+        return form;
     }
 }
