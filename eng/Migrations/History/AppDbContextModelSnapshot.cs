@@ -1368,6 +1368,25 @@ namespace Jarvis.Migrations.History
                     b.ToTable("vmid_records", (string)null);
                 });
 
+            modelBuilder.Entity("Jarvis.Server.Clusters.ProxmoxApi.SettingFamilyEntity", b =>
+                {
+                    b.Property<string>("Cluster")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("cluster");
+
+                    b.Property<string>("Family")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("family");
+
+                    b.Property<bool>("IsEnabled")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("is_enabled");
+
+                    b.HasKey("Cluster", "Family");
+
+                    b.ToTable("setting_families", (string)null);
+                });
+
             modelBuilder.Entity("Jarvis.Server.Clusters.Registry.ClusterEntity", b =>
                 {
                     b.Property<string>("Key")

@@ -52,7 +52,18 @@ public sealed record Plan
     /// <see cref="Binds"/> become <see cref="ScheduleApproval.Binds"/>, so they must hold no secret.
     /// </summary>
     public Plan? OnSchedule { get; init; }
+
+    /// <summary>
+    /// Set it if the call needs a <see cref="SecretText"/> argument that is missing. The approver then enters the secret,
+    /// and the call cannot run without it. The rest of the plan must be the same with and without the secret.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public SecretRequest? AsksForSecret { get; init; }
 }
+
+/// <param name="Argument">The name of the tool's <see cref="SecretText"/> argument, in snake_case.</param>
+/// <param name="Label">The label of its field, such as "Password".</param>
+public sealed record SecretRequest(string Argument, string Label);
 
 /// <summary>A tool and its arguments as JSON.</summary>
 public sealed record ScheduledCall(string Tool, string Arguments)

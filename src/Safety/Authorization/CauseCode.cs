@@ -70,6 +70,9 @@ public enum CauseCode
 
     /// <summary>The guest is not in the power state that the action starts from.</summary>
     PowerState,
+
+    /// <summary>No administrator has allowed changes of this family of Proxmox settings.</summary>
+    SettingFamilyOff,
 }
 
 public static class CauseCodeExtensions

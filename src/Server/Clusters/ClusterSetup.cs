@@ -7,6 +7,7 @@ using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.Privileges;
+using Jarvis.Server.Clusters.ProxmoxApi;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.Queries.Guests;
@@ -87,6 +88,7 @@ internal static class ClusterSetup
             .AddSingleton<CephLocator>()
             .AddSingleton<UncheckedItems>()
             .AddSingleton<BackgroundReader>()
+            .AddClusterData<SettingFamilies>()
             .AddSingleton<WriteAccess>();
         builder
             .Services.AddSingleton<ClusterRepository>()

@@ -15,6 +15,9 @@ internal enum ChangeEntryKind
     /// <summary>A change of files or software that Jarvis has made inside a guest, or its undo.</summary>
     InsideGuest,
 
+    /// <summary>A change that Jarvis has made to a pool, a mapping, a firewall, a job or another setting.</summary>
+    Setting,
+
     /// <summary>Any other task, such as a start, a backup or a snapshot.</summary>
     Task,
 }

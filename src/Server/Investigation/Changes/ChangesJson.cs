@@ -5,4 +5,5 @@ namespace Jarvis.Server.Investigation.Changes;
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
 [JsonSerializable(typeof(IReadOnlyDictionary<string, string>))]
+[JsonSerializable(typeof(StoredSettingChange))]
 internal sealed partial class ChangesJson : JsonSerializerContext;

@@ -14,6 +14,7 @@ internal static class ChangesSetup
         builder.Services.AddSingleton<ChangeSourceReader>();
         builder.Services.AddSingleton<ConfigRecorder>();
         builder.Services.AddSingleton<IGuestEditObserver>(services => services.GetRequiredService<ConfigRecorder>());
+        builder.Services.AddSingleton<ISettingChangeLog, SettingChangeLog>();
         builder.Services.AddSingleton<RebootRecorder>();
         builder.Services.AddSingleton<ChangeTimeline>();
         builder.Services.AddWorker<ConfigTrackingWorker>();

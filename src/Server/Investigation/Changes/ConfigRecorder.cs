@@ -58,16 +58,23 @@ internal sealed class ConfigRecorder(ChangeSourceReader reader, ConfigVersionSto
         }
     }
 
-    /// <summary>Records the configuration before an edit and, when the result is disposed, after it with its user.</summary>
-    public async Task<IAsyncDisposable?> BeginAsync(
+    public Task<IAsyncDisposable?> BeginAsync(
         LiveCluster cluster,
         ProxmoxClient client,
         int vmid,
         Caller caller,
         CancellationToken cancellationToken
+    ) => BeginAsync(cluster, client, ConfigSubject.ForGuest(vmid), caller, cancellationToken);
+
+    /// <summary>Records the configuration before an edit and, when the result is disposed, after it with its user.</summary>
+    public async Task<IAsyncDisposable?> BeginAsync(
+        LiveCluster cluster,
+        ProxmoxClient client,
+        ConfigSubject subject,
+        Caller caller,
+        CancellationToken cancellationToken
     )
     {
-        var subject = ConfigSubject.ForGuest(vmid);
         if (!await TryRecordNowAsync(cluster, client, subject, cancellationToken))
         {
             return null;
@@ -79,7 +86,8 @@ internal sealed class ConfigRecorder(ChangeSourceReader reader, ConfigVersionSto
             null,
             ActorNames.GetLabel(caller.Actor, caller.Person, showKeyName: false)
         );
-        state.Editor = editor;
+        var edit = new OpenEdit(editor, client, state.LastSighting?.Id);
+        state.Edit = edit;
         return new Edit(async () =>
         {
             try
@@ -88,9 +96,26 @@ internal sealed class ConfigRecorder(ChangeSourceReader reader, ConfigVersionSto
             }
             finally
             {
-                state.Editor = ReferenceEquals(state.Editor, editor) ? null : state.Editor;
+                state.Edit = ReferenceEquals(state.Edit, edit) ? null : state.Edit;
             }
         });
+    }
+
+    /// <summary>Records the configuration during an edit. Returns whether the edit has led to a new version.</summary>
+    public async Task<bool> RecordEditAsync(
+        LiveCluster cluster,
+        ConfigSubject subject,
+        CancellationToken cancellationToken
+    )
+    {
+        var state = GetState(cluster, subject);
+        if (state.Edit is not { } edit)
+        {
+            return false;
+        }
+
+        await TryRecordNowAsync(cluster, edit.Client, subject, cancellationToken);
+        return state.LastSighting?.Id != edit.PreviousVersion;
     }
 
     /// <summary>Stores the boot times in the polled state, which has only each node's latest. Makes no Proxmox call.</summary>
@@ -195,7 +220,7 @@ internal sealed class ConfigRecorder(ChangeSourceReader reader, ConfigVersionSto
             }
 
             version.PreviousSettings = latest.Settings;
-            (version.At, version.NotBefore, version.User) = state.Editor
+            (version.At, version.NotBefore, version.User) = state.Edit?.Editor
                 ?? ChangeAttribution.Create(
                     subject,
                     [.. changes.Select(change => change.Key)],
@@ -235,6 +260,8 @@ internal sealed class ConfigRecorder(ChangeSourceReader reader, ConfigVersionSto
         public ValueTask DisposeAsync() => new(end());
     }
 
+    private sealed record OpenEdit(ChangeAttribution Editor, ProxmoxClient Client, long? PreviousVersion);
+
     private sealed record SeenVersion(long Id, DateTimeOffset At);
 
     private sealed class SubjectState(SemaphoreSlim semaphore)
@@ -246,7 +273,7 @@ internal sealed class ConfigRecorder(ChangeSourceReader reader, ConfigVersionSto
         public string? Error { get; set; }
 
         /// <summary>Set while Jarvis edits the configuration, so that any read in the meantime credits its user.</summary>
-        public ChangeAttribution? Editor { get; set; }
+        public OpenEdit? Edit { get; set; }
 
         public SeenVersion? LastSighting { get; set; }
 

@@ -13,6 +13,9 @@ internal enum ConfigKind
 
     /// <summary>A node's boot. It has a time and, once it is classified, a summary.</summary>
     Boot = 4,
+
+    /// <summary>A change that a tool has reported. Its name is the VMID of its guest, or empty.</summary>
+    Setting = 5,
 }
 
 /// <summary>A configuration whose versions are kept. One Proxmox call reads it.</summary>

@@ -20,7 +20,7 @@ internal sealed class ConfigVersionEntity : IClusterOwned
     /// <summary>The settings as a JSON object, without secrets.</summary>
     public required string Settings { get; set; }
 
-    /// <summary>Null for the first version, which is not a change.</summary>
+    /// <summary>Null for the first version, which is not a change, and for a boot or a reported change.</summary>
     public string? PreviousSettings { get; set; }
 
     public required DateTimeOffset At { get; set; }

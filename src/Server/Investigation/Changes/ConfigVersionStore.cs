@@ -25,7 +25,12 @@ internal sealed class ConfigVersionStore(AppDb db) : IGuestData
 
     public Task DeleteAsync(GuestKey guest, CancellationToken cancellationToken) =>
         db.WriteAsync(
-            context => GetVersions(context, guest.Cluster, ConfigSubject.ForGuest(guest.Vmid)).ExecuteDelete(),
+            context =>
+            {
+                var subject = ConfigSubject.ForGuest(guest.Vmid);
+                GetVersions(context, guest.Cluster, subject).ExecuteDelete();
+                GetVersions(context, guest.Cluster, subject with { Kind = ConfigKind.Setting }).ExecuteDelete();
+            },
             cancellationToken
         );
 
@@ -54,13 +59,14 @@ internal sealed class ConfigVersionStore(AppDb db) : IGuestData
                 var rows = context
                     .Set<ConfigVersionEntity>()
                     .Where(e => e.Cluster == cluster && e.At >= since && (e.NotBefore ?? e.At) <= until)
-                    .Where(e => e.PreviousSettings != null || e.Kind == ConfigKind.Boot);
+                    .Where(e => e.PreviousSettings != null || e.Kind == ConfigKind.Boot || e.Kind == ConfigKind.Setting);
                 if (query.Vmid is { } vmid)
                 {
                     var name = ConfigSubject.ForGuest(vmid).Name;
                     rows = rows.Where(e =>
-                        (e.Kind == ConfigKind.Guest && e.Name == name)
-                        || (e.Kind != ConfigKind.Guest && (e.Node == null || e.Node == node))
+                        e.Kind == ConfigKind.Guest || e.Kind == ConfigKind.Setting
+                            ? e.Name == name
+                            : e.Node == null || e.Node == node
                     );
                 }
                 else if (node is not null)

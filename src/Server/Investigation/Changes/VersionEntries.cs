@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Investigation.Changes;
@@ -11,6 +12,12 @@ internal static class VersionEntries
     /// <summary>Returns one entry, or one for each storage that changed.</summary>
     public static IEnumerable<ChangeEntry> Create(ConfigVersionEntity version)
     {
+        var id = string.Create(CultureInfo.InvariantCulture, $"version/{version.Id}");
+        if (version.Kind is ConfigKind.Setting)
+        {
+            return [CreateForSetting(id, version)];
+        }
+
         var before = ConfigSettings.Parse(version.PreviousSettings ?? "{}");
         var after = ConfigSettings.Parse(version.Settings);
         var changes = after.GetChangesSince(before);
@@ -33,7 +40,6 @@ internal static class VersionEntries
             ),
             _ => (ChangeEntryKind.StorageConfig, ""),
         };
-        var id = string.Create(CultureInfo.InvariantCulture, $"version/{version.Id}");
         var entry = new ChangeEntry(id, kind, version.At, summary)
         {
             NotBefore = version.NotBefore,
@@ -48,6 +54,20 @@ internal static class VersionEntries
                 CreateForStorage(entry, name, before.GetSection(name), after.GetSection(name))
             ),
             _ => [entry with { Settings = changes, Diff = after.GetDiffSince(before) }],
+        };
+    }
+
+    private static ChangeEntry CreateForSetting(string id, ConfigVersionEntity version)
+    {
+        var change = JsonSerializer.Deserialize(version.Settings, ChangesJson.Default.StoredSettingChange)!;
+        return new(id, ChangeEntryKind.Setting, version.At, change.Summary.TrimEnd('.'))
+        {
+            Node = version.Node,
+            Vmid = change.Vmid,
+            NamesGuest = true,
+            Storage = change.Storage,
+            User = version.User,
+            Settings = change.Settings,
         };
     }
 
