@@ -260,13 +260,15 @@ public sealed partial class ProxmoxClient : IDisposable
     )
     {
         var requestContext = new RequestContext(method, path, endpoint, session.Redact);
-        using var request = new HttpRequestMessage(method, new Uri(endpoint.Address, "/api2/json" + path.Value))
+        var isApiCall = path.Template != SchemaPath;
+        var address = new Uri(endpoint.Address, isApiCall ? "/api2/json" + path.Value : path.Value);
+        using var request = new HttpRequestMessage(method, address)
         {
             Version = System.Net.HttpVersion.Version11,
             VersionPolicy = HttpVersionPolicy.RequestVersionExact,
             Content = body,
         };
-        if (path.Template != TicketPath)
+        if (isApiCall && path.Template != TicketPath)
         {
             try
             {
@@ -317,7 +319,7 @@ public sealed partial class ProxmoxClient : IDisposable
             status = (int)response.StatusCode;
             body = new LimitedResponseStream(
                 await response.Content.ReadAsStreamAsync(timeoutToken),
-                options.MaxAnswerBytes
+                requestContext.Path.Template == SchemaPath ? MaxSchemaBytes : options.MaxAnswerBytes
             );
             var result = response.IsSuccessStatusCode
                 ? await ParseAsync<T>(requestContext, status, response.ReasonPhrase, body, timeoutToken)
@@ -373,7 +375,10 @@ public sealed partial class ProxmoxClient : IDisposable
     )
     {
         var typeInfo = (JsonTypeInfo<Envelope<T>>)json.GetTypeInfo(typeof(Envelope<T>))!;
-        var envelope = await ResponseJson.DeserializeAsync(body, typeInfo, timeoutToken);
+        var envelope =
+            requestContext.Path.Template == SchemaPath
+                ? await ParseSchemaAsync(body, timeoutToken) as Envelope<T>
+                : await ResponseJson.DeserializeAsync(body, typeInfo, timeoutToken);
         var isComplete =
             envelope is { Data: not null }
             && (envelope.Data is not IReadOnlyList<object?> rows || !rows.Contains(null));

@@ -43,7 +43,7 @@ internal readonly record struct ApiPath(string Template, string Value)
 
     public bool IsNodePath => Template.StartsWith("/nodes/", StringComparison.Ordinal);
 
-    /// <summary>Whether reading this path waits for storages or disks, which may be large, remote or asleep.</summary>
+    /// <summary>Whether reading this path is a large download, or waits for storages or disks, which may be remote or asleep.</summary>
     public bool IsSlowRead =>
         Template
             is "/nodes/{node}/storage"
@@ -51,7 +51,8 @@ internal readonly record struct ApiPath(string Template, string Value)
                 or "/nodes/{node}/storage/{storage}/content"
                 or "/nodes/{node}/storage/{storage}/file-restore/list"
                 or "/nodes/{node}/disks/list"
-                or "/nodes/{node}/disks/smart";
+                or "/nodes/{node}/disks/smart"
+                or "/pve-docs/api-viewer/apidoc.js";
 
     public bool IsGuestStatus =>
         Template is "/nodes/{node}/qemu/{vmid}/status/current" or "/nodes/{node}/lxc/{vmid}/status/current";

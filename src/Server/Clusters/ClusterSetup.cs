@@ -114,6 +114,7 @@ internal static class ClusterSetup
             .AddSingleton<NodeJournalReader>()
             .AddSingleton<JournalRateLimiter>()
             .AddSingleton<FanOutQuery>();
+        builder.Services.AddSingleton<ApiSchemaSource>();
         builder.Services.AddHealthChecks().AddCheck<ClusterHealthCheck>("clusters");
         return builder;
     }
