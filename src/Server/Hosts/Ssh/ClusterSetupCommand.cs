@@ -24,7 +24,7 @@ internal static partial class ClusterSetupCommand
 
     public static string BuildRemoval() =>
         RunOnAllNodes([
-            $"rm -f /etc/sudoers.d/{User} {ExecEachProgram.Path}",
+            $"rm -f /etc/sudoers.d/{User} /etc/sudoers.d/{User}-jarvis-* {ExecEachProgram.Path}",
             $"{{ ! id -u {User} >/dev/null 2>&1 || userdel --force --remove {User}; }}",
             $"echo \"Removed the account {User} from $1.\"",
         ]);

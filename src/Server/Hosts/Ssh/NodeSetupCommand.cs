@@ -112,25 +112,41 @@ internal static partial class NodeSetupCommand
     }
 
     /// <summary>The commands that create an unprivileged account. Each must succeed before the next one runs.</summary>
-    public static string[] GetAccountSteps(string user, string publicKey)
-    {
-        // sudo ignores a file whose name has a dot, so the rules take effect only after they have been checked.
-        var draft = $"/etc/sudoers.d/{user}.new";
-        var helperDraft = $"{ExecEachProgram.Path}.new";
-        return
+    public static string[] GetAccountSteps(string user, string publicKey) =>
         [
             "{ command -v sudo >/dev/null || apt-get install -y sudo || { apt-get update; apt-get install -y sudo; }; }",
             $"{{ id -u {user} >/dev/null 2>&1 || useradd --create-home --shell /bin/bash --password '*' {user}; }}",
             // The first two groups read the logs, and www-data reads /etc/pve except for /etc/pve/priv.
             $"usermod -aG adm,systemd-journal,www-data {user}",
-            $"printf '%s\\n' {string.Join(' ', ExecEachProgram.Lines.Select(line => $"'{line}'"))} > {helperDraft}",
-            $"chmod 755 {helperDraft} && mv {helperDraft} {ExecEachProgram.Path}",
-            $"echo '{user} ALL=(root) NOPASSWD: {string.Join(", ", SudoCommands)}' > {draft}",
-            $"echo 'Defaults:{user} env_keep += \"{string.Join(' ', AptEnvironment.Select(v => v.Name))}\"' >> {draft}",
-            $"chmod 440 {draft} && visudo -cqf {draft} && mv {draft} /etc/sudoers.d/{user}",
+            GetWriteStep($"{ExecEachProgram.Path}.new", ExecEachProgram.Lines),
+            GetActivationStep(ExecEachProgram.Path),
+            .. GetSudoRuleSteps(
+                user,
+                [
+                    $"{user} ALL=(root) NOPASSWD: {string.Join(", ", SudoCommands)}",
+                    $"Defaults:{user} env_keep += \"{string.Join(' ', AptEnvironment.Select(v => v.Name))}\"",
+                ]
+            ),
             .. GetKeySteps(user, publicKey),
         ];
+
+    /// <summary>The command that replaces a program with its draft, whose name ends with <c>.new</c>.</summary>
+    public static string GetActivationStep(string path) => $"chmod 755 {path}.new && mv {path}.new {path}";
+
+    /// <summary>The commands that write a file of sudo rules.</summary>
+    public static string[] GetSudoRuleSteps(string fileName, IEnumerable<string> lines)
+    {
+        // sudo ignores a file whose name has a dot, so the rules take effect only after they have been checked.
+        var draft = $"/etc/sudoers.d/{fileName}.new";
+        return
+        [
+            GetWriteStep(draft, lines),
+            $"chmod 440 {draft} && visudo -cqf {draft} && mv {draft} /etc/sudoers.d/{fileName}",
+        ];
     }
+
+    private static string GetWriteStep(string path, IEnumerable<string> lines) =>
+        $"printf '%s\\n' {string.Join(' ', lines.Select(RemoteCommand.Quote))} > {path}";
 
     private static string[] GetKeySteps(string user, string publicKey) =>
         [
