@@ -1,5 +1,6 @@
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Hosts.Guests;
+using Jarvis.Server.Hosts.RootPrograms;
 
 namespace Jarvis.Server.Hosts.Tools;
 
@@ -18,6 +19,7 @@ internal static class HostToolsSetup
         builder
             .Services.AddSingleton<NodeShellService>()
             .AddSingleton<ContainerBatchRunner>()
+            .AddSingleton<IRootProgramRunner, RootProgramRunner>()
             .AddSingleton<IContainerMountReader, ContainerMountReader>()
             .AddSingleton<NodeStorageProbe>()
             .AddSingleton<ApiServiceRestarter>();
