@@ -33,6 +33,7 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
         ?? CheckUserIntent(call)
         ?? CheckSecret(call)
         ?? CheckToolRole(call)
+        ?? GeneralToolRules.CheckRequester(call)
         ?? InclusionRules.CheckRequester(call)
         ?? CheckTargetState(call)
         ?? MessengerRules.CheckRequester(call.Caller)
@@ -363,6 +364,11 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
         if (call.Caller is Caller.Operator { Confirmed: true })
         {
             return PreApproved(Consent.Own, "the user confirmed the call in the request");
+        }
+
+        if (call.Tool.IsGeneral)
+        {
+            return RequireApproval(call, null);
         }
 
         if (!IsPossiblePromptInjection(call) && HasGrant(call))

@@ -15,7 +15,8 @@ internal sealed class SignatureReader(string location, ICollection<string> probl
     public const int DefaultMaxItems = 100;
     private readonly NullabilityInfoContext _nullability = new();
 
-    public static bool IsInjected(Type type) => type == typeof(CancellationToken) || type == typeof(ToolRun);
+    public static bool IsInjected(Type type) =>
+        type == typeof(CancellationToken) || type == typeof(ToolRun) || type == typeof(CallOrigin);
 
     public static string ToJsonName(string member) => JsonNamingPolicy.SnakeCaseLower.ConvertName(member);
 
@@ -118,7 +119,14 @@ internal sealed class SignatureReader(string location, ICollection<string> probl
                 RemotePath.Parse(text, pathPolicy)
             ),
             _ when type == typeof(PublicUrl) => new ParsedStringType(PublicUrl.Legal, PublicUrl.Parse),
-            _ when type == typeof(ToolArguments) => new ToolArgumentsType(),
+            _ when type == typeof(ToolArguments) => new JsonObjectType<ToolArguments>(
+                json => new(json),
+                value => value.Json
+            ),
+            _ when type == typeof(ApiArguments) => new JsonObjectType<ApiArguments>(
+                json => new(json),
+                value => value.Json
+            ),
             _ when type == typeof(FileHash) => new TextValueType<FileHash>(),
             _ => null,
         };

@@ -136,7 +136,8 @@ internal sealed class ToolCallPreparer(
         WrongStateException? stateError = null;
         try
         {
-            plan = needsPlan ? await tool.PlanAsync(values, linkedSource.Token) : null;
+            var origin = undo is null ? CallOrigin.Caller : CallOrigin.Undo;
+            plan = needsPlan ? await tool.PlanAsync(values, origin, linkedSource.Token) : null;
         }
         catch (WrongStateException e)
         {

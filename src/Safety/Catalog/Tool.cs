@@ -51,6 +51,7 @@ public sealed class Tool
         Waits = attribute.Waits;
         PlansManyGuests = attribute.PlansManyGuests;
         RunsJob = parameters.Members.Any(m => m.Type == typeof(IReadOnlyList<JobStepCall>));
+        IsGeneral = Tier > Tier.Green && parameters.Members.Any(m => m.Type == typeof(ApiArguments));
         Schema = JsonSerializer.SerializeToElement(parameters.Schema(), SafetyJson.Default.JsonObject);
         ResultType = resultType;
         _resultSchema = new(() => OutputPolicy.GetResultSchema(resultType));
@@ -89,6 +90,12 @@ public sealed class Tool
 
     /// <summary>Whether the tool takes a list of <see cref="JobStepCall"/>.</summary>
     public bool RunsJob { get; }
+
+    /// <summary>
+    /// Whether the tool changes something and takes <see cref="ApiArguments"/>. Its name then stands for many actions, so
+    /// no grant, schedule or runbook covers it.
+    /// </summary>
+    public bool IsGeneral { get; }
 
     public bool Unrecorded { get; }
     public TimeSpan Timeout { get; }
@@ -129,9 +136,11 @@ public sealed class Tool
 
     internal bool ChangesNothing => ReadBack?.Kind is ReadBackKind.ChangesNothing;
 
-    /// <summary>Whether the tool is ORANGE, or contains other calls, as a job or a schedule does.</summary>
+    /// <summary>Whether the tool is ORANGE or general, or contains other calls, as a job or a schedule does.</summary>
     internal bool CanPlanOrangeCall =>
-        Tier is Tier.Orange || ToolCatalogue.FlattenParameters(Parameters).Any(m => m.Type == typeof(ToolArguments));
+        Tier is Tier.Orange
+        || IsGeneral
+        || ToolCatalogue.FlattenParameters(Parameters).Any(m => m.Type == typeof(ToolArguments));
 
     private MethodInfo Declaration { get; }
 
@@ -168,8 +177,11 @@ public sealed class Tool
     internal ValueTask<object?> InvokeAsync(object?[] values, ToolRun run, CancellationToken cancellationToken) =>
         _body.InvokeAsync(_toolset, values, run, cancellationToken);
 
-    internal async ValueTask<Plan?> PlanAsync(object?[] values, CancellationToken cancellationToken) =>
-        _plan is null ? null : (Plan?)await _plan.InvokeAsync(_toolset, values, null, cancellationToken);
+    internal async ValueTask<Plan?> PlanAsync(
+        object?[] values,
+        CallOrigin origin,
+        CancellationToken cancellationToken
+    ) => _plan is null ? null : (Plan?)await _plan.InvokeAsync(_toolset, values, origin, cancellationToken);
 
     internal Raised? GetEscalation(object?[] values) =>
         (Raised?)_escalate?.Invoke(null, values, null, CancellationToken.None);

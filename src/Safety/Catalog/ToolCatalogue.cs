@@ -137,6 +137,10 @@ public sealed class ToolCatalogue
             !attribute.CanIncludeProtected || attribute.Tier == Tier.Orange,
             "CanIncludeProtected requires the tier Orange"
         );
+        Require(
+            attribute.Tier != Tier.Yellow || objectType.Members.All(m => m.Type != typeof(ApiArguments)),
+            "a general tool cannot be Yellow"
+        );
         Require(attribute.Waits is WaitKind.None || attribute.Tier == Tier.Green, "Waits requires the tier Green");
         Require(
             attribute.Tier > Tier.Green || FlattenParameters(objectType).All(m => m.Type != typeof(ToolArguments)),

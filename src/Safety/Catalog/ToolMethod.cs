@@ -7,7 +7,10 @@ namespace Jarvis.Safety;
 internal sealed class ToolMethod
 {
     private const int CancellationTokenArgument = -1;
-    private const int ToolRunArgument = -2;
+
+    /// <summary>The <see cref="ToolRun"/> of a tool, or the <see cref="CallOrigin"/> of a plan method.</summary>
+    private const int ContextArgument = -2;
+
     private readonly MethodInvoker _invoker;
     private readonly int[] _argumentSources;
     private readonly PropertyInfo? _resultProperty;
@@ -44,11 +47,11 @@ internal sealed class ToolMethod
     public async ValueTask<object?> InvokeAsync(
         object? toolset,
         object?[] values,
-        ToolRun? run,
+        object? context,
         CancellationToken cancellationToken
     )
     {
-        var returned = Invoke(toolset, values, run, cancellationToken);
+        var returned = Invoke(toolset, values, context, cancellationToken);
         if (returned is ValueTask valueTask)
         {
             await valueTask;
@@ -65,7 +68,7 @@ internal sealed class ToolMethod
         return _resultProperty?.GetValue(task);
     }
 
-    public object? Invoke(object? toolset, object?[] values, ToolRun? run, CancellationToken cancellationToken)
+    public object? Invoke(object? toolset, object?[] values, object? context, CancellationToken cancellationToken)
     {
         var arguments = new object?[_argumentSources.Length];
         for (var i = 0; i < arguments.Length; i++)
@@ -73,7 +76,7 @@ internal sealed class ToolMethod
             arguments[i] = _argumentSources[i] switch
             {
                 CancellationTokenArgument => cancellationToken,
-                ToolRunArgument => run,
+                ContextArgument => context,
                 var source => values[source],
             };
         }
@@ -89,7 +92,7 @@ internal sealed class ToolMethod
             return CancellationTokenArgument;
         }
 
-        return parameter.ParameterType == typeof(ToolRun) ? ToolRunArgument : IndexOf(parameter, members);
+        return SignatureReader.IsInjected(parameter.ParameterType) ? ContextArgument : IndexOf(parameter, members);
     }
 
     private static int IndexOf(ParameterInfo parameter, IReadOnlyList<Parameter> members)

@@ -181,6 +181,7 @@ internal sealed class ToolExecutor(KernelContext context)
         )
         {
             Plan = call.Plan,
+            Origin = call.Undo is null ? CallOrigin.Caller : CallOrigin.Undo,
             IsApprovedByUser = verdict.Consent is Consent.Approval,
             ApprovedBy = verdict.ApprovedBy,
             Rechecker = new(context, call, caller),

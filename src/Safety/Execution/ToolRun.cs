@@ -53,6 +53,8 @@ public sealed class ToolRun
     /// <summary>The plan that was authorized.</summary>
     public Plan? Plan { get; internal init; }
 
+    public CallOrigin Origin { get; internal init; }
+
     /// <summary>The standing approval for the call in <see cref="Jarvis.Safety.Plan.Schedules"/>, or null.</summary>
     public ScheduleApproval? ScheduleApproval { get; internal init; }
 

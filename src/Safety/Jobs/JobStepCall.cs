@@ -33,6 +33,14 @@ public sealed record StepOutline
     /// <summary>Refuses the job instead, because the plan holds consent that an outline cannot give, such as a list of packages.</summary>
     public bool NeedsPlan { get; init; }
 
+    /// <summary>
+    /// Names what a step of a general tool changes, such as a list of rules. A later step with the same item is deferred.
+    /// </summary>
+    public string? Item { get; init; }
+
+    /// <summary>The targets in the arguments of a general tool, which has no parameters for them.</summary>
+    public IReadOnlyList<PlannedTarget> Targets { get; init; } = [];
+
     /// <summary>Replaces the list of the step's arguments.</summary>
     public IReadOnlyList<Change>? Changes { get; init; }
 

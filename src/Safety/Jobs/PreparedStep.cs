@@ -15,6 +15,9 @@ internal sealed record PreparedStep(PreparedToolCall Call)
     /// <summary>The guests in the arguments, also those that are not targets.</summary>
     public IReadOnlyList<TargetState> NamedGuests { get; init; } = [];
 
+    /// <inheritdoc cref="StepOutline.Item"/>
+    public string? Item { get; init; }
+
     /// <summary>The guest that the step creates, or null.</summary>
     public TargetState? NewGuest { get; init; }
 

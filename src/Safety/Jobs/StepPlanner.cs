@@ -44,12 +44,26 @@ internal sealed class StepPlanner(
             targets.Add(new(newGuest, Effect.Adds));
         }
 
+        var outline = tool.IsGeneral ? tool.GetOutline(call.Values) : null;
+        foreach (var (query, effect) in call.Plan is null ? outline?.Targets ?? [] : [])
+        {
+            var states = await FindAsync(query with { Effect = effect }, cancellationToken);
+            targets.AddRange(
+                ScopeRules.Filter(states, AmbientScope.Current).Select(state => new Touched(state, effect))
+            );
+        }
+
         var named = await FindGuestsAsync(
             call,
             GuestReferences.Find(call).Select(guest => TargetVisitor.ToText(guest)),
             cancellationToken
         );
-        var step = new PreparedStep(call with { Targets = targets }) { NamedGuests = named, NewGuest = newGuest };
+        var step = new PreparedStep(call with { Targets = targets })
+        {
+            NamedGuests = named,
+            NewGuest = newGuest,
+            Item = outline?.Item,
+        };
         step = await DeferIfNeededAsync(step, cancellationToken);
         _steps.Add(step);
         _changed.UnionWith(step.ChangedTargets);
@@ -171,7 +185,11 @@ internal sealed class StepPlanner(
     private async Task<PreparedStep> DeferIfNeededAsync(PreparedStep step, CancellationToken cancellationToken)
     {
         var call = step.Call;
-        var sharing = _steps.FindAll(earlier => SharesBoundState(earlier.Call.Plan, call.Plan));
+        var sharing = _steps.FindAll(earlier =>
+            SharesBoundState(earlier.Call.Plan, call.Plan) || (step.Item is not null && step.Item == earlier.Item)
+        );
+        // A general tool can create or remove what any other step needs, without having it as a target.
+        var followsGeneralChange = _steps.Exists(earlier => earlier.Call.Tool.IsGeneral || call.Tool.IsGeneral);
         var leftOut = await FindGuestsAsync(
             call,
             ListLeftOutVmids(call.Plan).Intersect(ChangedVmids),
@@ -185,7 +203,7 @@ internal sealed class StepPlanner(
         ];
         List<TargetState> states = [.. call.Targets.Select(touched => touched.State), .. candidates];
         var hasChangedTarget = states.Exists(IsChanged);
-        var isDependent = hasChangedTarget || sharing.Count > 0;
+        var isDependent = hasChangedTarget || sharing.Count > 0 || followsGeneralChange;
         var isOutdated = leftOut.Count + sharing.Count > 0 || states.Exists(s => s.IsPlanned && s != step.NewGuest);
         isOutdated |= hasChangedTarget && call.Tool.GetOutline(call.Values) is { Blocks.Count: > 0 };
         var isDeferred = call.StateErrorKind switch
@@ -211,7 +229,10 @@ internal sealed class StepPlanner(
             Call = listsArguments ? StepOutliner.Outline(call, isDeferred ? candidates : [], note, host) : call,
             IsDeferred = isDeferred,
             ListsArguments = listsArguments,
-            HasChangedBinds = sharing.Count > 0 || (hasChangedTarget && (hasOwnTarget || call.Plan is null)),
+            HasChangedBinds =
+                sharing.Count > 0
+                || (hasChangedTarget && (hasOwnTarget || call.Plan is null))
+                || (followsGeneralChange && call.Plan is null),
         };
     }
 

@@ -122,7 +122,7 @@ internal sealed class SelectionReader(KernelContext context)
         {
             var values = GuestSelection.GetArguments(call, guest);
             // The plan holds the checks that would refuse a call for this guest alone.
-            await call.Tool.PlanAsync(values, cancellationToken);
+            await call.Tool.PlanAsync(values, CallOrigin.Caller, cancellationToken);
             return await invoke(values, cancellationToken);
         }
         finally

@@ -159,6 +159,11 @@ internal static class ApiKeysApi
                 return $"{tool.Name} is {tool.Tier.ToString().ToUpperInvariant()}: only YELLOW and RED tools can be granted.";
             }
 
+            if (tool.IsGeneral)
+            {
+                return $"{tool.Name} cannot be granted, because it stands for many actions.";
+            }
+
             if (grant.Targets.Count is 0 or > MaxTargetsPerGrant)
             {
                 return $"A grant must have 1 to {MaxTargetsPerGrant} targets.";

@@ -3,7 +3,9 @@ using System.Text.Json.Nodes;
 
 namespace Jarvis.Safety;
 
-internal sealed class ToolArgumentsType : ParameterType
+/// <summary>An object with any members, which stays JSON.</summary>
+internal sealed class JsonObjectType<T>(Func<string, T> create, Func<T, string> getJson) : ParameterType
+    where T : class
 {
     // The canonical form is bound again on approval, and its escapes make a script up to six times as long.
     [Limit("Characters of JSON in the arguments of a job's step or a scheduled action")]
@@ -29,7 +31,7 @@ internal sealed class ToolArgumentsType : ParameterType
         try
         {
             var node = JsonNode.Parse(json, documentOptions: new() { AllowDuplicateProperties = false });
-            return new ToolArguments(node!.ToJsonString());
+            return create(node!.ToJsonString());
         }
         catch (Exception e) when (e is JsonException or ArgumentException)
         {
@@ -37,6 +39,5 @@ internal sealed class ToolArgumentsType : ParameterType
         }
     }
 
-    public override void Write(Utf8JsonWriter writer, object value) =>
-        writer.WriteRawValue(((ToolArguments)value).Json);
+    public override void Write(Utf8JsonWriter writer, object value) => writer.WriteRawValue(getJson((T)value));
 }
