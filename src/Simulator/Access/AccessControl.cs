@@ -145,6 +145,8 @@ internal sealed class AccessControl
 
     public void Grant(Acl acl) => Write(() => acls = acls.RemoveAll(a => IsSameEntry(a, acl)).Add(acl));
 
+    public void RevokeAll(string path) => Write(() => acls = acls.RemoveAll(a => a.Path == path));
+
     public void Revoke(Acl acl) => Write(() => acls = acls.RemoveAll(a => IsSameEntry(a, acl)));
 
     private static bool IsSameEntry(Acl a, Acl b) =>

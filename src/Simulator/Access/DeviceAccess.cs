@@ -21,11 +21,21 @@ internal static class DeviceAccess
                 "net" => ("bridge=", "/sdn/zones/localnetwork/", "SDN.Use"),
                 "hostpci" => ("mapping=", "/mapping/pci/", "Mapping.Use"),
                 "usb" => ("mapping=", "/mapping/usb/", "Mapping.Use"),
+                "virtiofs" => ("dirid=", "/mapping/dir/", "Mapping.Use"),
+                "rng" when value.Contains("/dev/hwrng", StringComparison.Ordinal) => ("source=/dev/", "/mapping/", "Mapping.Use"),
                 _ => ("", "", ""),
             };
+
+            // The name of the first property of these devices is optional.
+            var parts = value.Split(',');
+            if (property is "dirid=" or "source=/dev/" && !parts[0].Contains('=', StringComparison.Ordinal))
+            {
+                parts[0] = $"{property.Split('=')[0]}={parts[0]}";
+            }
+
             if (
                 property.Length > 0
-                && Array.Find(value.Split(','), part => part.StartsWith(property, StringComparison.Ordinal)) is { } used
+                && Array.Find(parts, part => part.StartsWith(property, StringComparison.Ordinal)) is { } used
             )
             {
                 permissions.Require(parent + used[property.Length..], privilege);

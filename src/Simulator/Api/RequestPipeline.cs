@@ -83,16 +83,24 @@ internal sealed class RequestPipeline(
 
     // As on the real login page, only the manager's script has the Proxmox VE version.
     private PveResponse RenderPage(HttpContext http) =>
-        http.Request.Path == "/" && HttpMethods.IsGet(http.Request.Method)
-            ? PveResponse.Html(
+        (http.Request.Method, http.Request.Path.Value) switch
+        {
+            ("GET", ApiSchema.Path) when !context.Cluster.Read(c => c.Faults.OfKind("schema-missing").Any()) => new(
+                200,
+                "OK",
+                ApiSchema.GetScript(context.Cluster.Release),
+                "application/javascript"
+            ),
+            ("GET", "/") => PveResponse.Html(
                 $"""
                 <!doctype html><title>Proxmox VE (simulated)</title>
                 <script type="text/javascript" src="/pve2/ext6/ext-all.js?ver=7.0.0"></script>
                 <script type="text/javascript" src="/pve2/js/pvemanagerlib.js?ver={PageVersion}"></script>
                 <p>The API is below /api2/json.
                 """
-            )
-            : PveResponse.Text(404, $"no such file '{http.Request.Path}'");
+            ),
+            _ => PveResponse.Text(404, $"no such file '{http.Request.Path}'"),
+        };
 
     private async Task<(PveResponse? Answer, TimeSpan Pause)> CreateResponseAsync(
         HttpContext http,

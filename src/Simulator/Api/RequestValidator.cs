@@ -90,10 +90,7 @@ internal static class RequestValidator
 
         foreach (var (name, value) in call.Path)
         {
-            var format = name is "vmid" or "node" or "storage" or "snapname"
-                ? EndpointParameter.Parse($"{name}:{name}").Validate([value])
-                : null;
-            if (format is not null)
+            if (EndpointParameter.ForPath(name).Validate([value]) is { } format)
             {
                 errors[name] = format + "\n";
             }

@@ -182,6 +182,9 @@ internal sealed class StatusCache(VirtualCluster cluster)
     private NodeRow GetLastRow(VirtualNode node) =>
         nodeRows.Find(r => r.Node == node) is { Node: not null } row ? row : new NodeRow(node, "offline", null);
 
+    /// <summary>Shows a change of the storage configuration at once.</summary>
+    public void RefreshStorages() => storageRows = [.. BuildStorageRows(viewAt)];
+
     private IEnumerable<StorageRow> BuildStorageRows(DateTimeOffset at)
     {
         foreach (var storage in cluster.Storages.Values.Where(s => s.Enabled))

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Jarvis.Simulator.Engine.Config;
 using Jarvis.Simulator.Engine.Guests;
 using Jarvis.Simulator.Engine.Ha;
 using Jarvis.Simulator.Engine.Nodes;
@@ -34,7 +35,11 @@ internal sealed class VirtualCluster
         Release = PveRelease.Parse(scenario.Version);
         IsQuick = scenario.IsQuick;
         Vnets = scenario.Vnets;
-        Mappings = scenario.Mappings;
+        foreach (var mapping in scenario.Mappings)
+        {
+            Mappings[mapping.Type].Add(mapping.ToSection());
+        }
+
         Random = new SeededRandom(Noise.Key(seed, scenario.Name));
         Origin = Now = TruncateToSeconds(clock.GetUtcNow());
         Faults = new FaultInjector(this);
@@ -91,7 +96,13 @@ internal sealed class VirtualCluster
     /// <summary>The share of their usual time that boots, shutdowns and HA's cycles take.</summary>
     public double PowerTimeFactor => IsQuick ? 0.1 : 1;
     public IReadOnlyList<string> Vnets { get; }
-    public IReadOnlyList<MappingSpec> Mappings { get; }
+
+    /// <summary>The resource mappings by type.</summary>
+    public Dictionary<string, ConfigList> Mappings { get; } = new() { ["dir"] = [], ["pci"] = [], ["usb"] = [] };
+
+    /// <summary>The firewalls by owner: <c>nodes/NAME</c>, <c>vms/VMID</c>, or "" for the cluster.</summary>
+    public SortedDictionary<string, VirtualFirewall> Firewalls { get; } = new(StringComparer.Ordinal);
+    public List<VirtualStorage> RemovedStorages { get; } = [];
 
     /// <summary>When the simulation started. Earlier history is generated.</summary>
     public DateTimeOffset Origin { get; }
@@ -198,6 +209,7 @@ internal sealed class VirtualCluster
     public void Remove(VirtualGuest guest)
     {
         guests.Remove(guest.VmId);
+        Firewalls.Remove($"vms/{guest.VmId}");
         IdPolicy.Retire(guest.VmId);
     }
 
@@ -205,7 +217,22 @@ internal sealed class VirtualCluster
 
     public void Add(VirtualStorage storage) => storages.Add(storage.Id, storage);
 
+    public void Remove(VirtualStorage storage)
+    {
+        storages.Remove(storage.Id);
+        RemovedStorages.Add(storage);
+        foreach (var pool in pools.Values)
+        {
+            pool.Storages.Remove(storage.Id);
+        }
+    }
+
     public void Add(VirtualPool pool) => pools.Add(pool.Id, pool);
+
+    public void Remove(VirtualPool pool) => pools.Remove(pool.Id);
+
+    public VirtualFirewall GetFirewall(string owner) =>
+        Firewalls.TryGetValue(owner, out var firewall) ? firewall : Firewalls[owner] = new();
 
     public VirtualNode GetNode(string name) =>
         nodes.GetValueOrDefault(name)
@@ -275,27 +302,6 @@ internal sealed class VirtualCluster
 
     public VirtualPool GetPool(string id) =>
         pools.GetValueOrDefault(id) ?? throw PveException.Failed($"pool '{id}' does not exist");
-
-    public void CreatePool(string id, string comment)
-    {
-        if (!pools.TryAdd(id, new VirtualPool { Id = id, Comment = comment }))
-        {
-            throw PveException.Failed(
-                $"create pool failed: error during cfs-locked 'file-user_cfg' operation: pool '{id}' already exists"
-            );
-        }
-    }
-
-    public void DeletePool(string id)
-    {
-        var pool = GetPool(id);
-        if (pool.Storages.Count > 0 || guests.Values.Any(g => g.Pool == id))
-        {
-            throw PveException.Failed($"delete pool failed: pool '{id}' is not empty");
-        }
-
-        pools.Remove(id);
-    }
 
     private static DateTimeOffset TruncateToSeconds(DateTimeOffset at) =>
         DateTimeOffset.FromUnixTimeSeconds(at.ToUnixTimeSeconds());

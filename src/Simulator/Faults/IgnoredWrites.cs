@@ -11,11 +11,19 @@ internal static class IgnoredWrites
         var segments = call.Endpoint.Segments;
         if (
             call.Endpoint.Method == "GET"
-            || segments[0] is not ("nodes" or "cluster")
+            || segments[0] is not ("nodes" or "cluster" or "storage" or "pools")
             || !call.Cluster.Faults.OfKind("writes-ignored").Any(f => f.Target == "*" || f.Target == call.Node)
         )
         {
             return null;
+        }
+
+        if (
+            segments is ["storage" or "pools", ..] or ["cluster", "mapping" or "backup" or "replication", ..]
+            || segments.Contains("firewall")
+        )
+        {
+            return PveResponse.Data(json => json.WriteNullValue());
         }
 
         var verb = segments.Last(segment => !segment.StartsWith('{'));

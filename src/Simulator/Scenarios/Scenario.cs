@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Jarvis.Simulator.Engine.Config;
 
 namespace Jarvis.Simulator.Scenarios;
 
@@ -42,6 +43,16 @@ internal sealed record MappingSpec
     public required string Device { get; init; }
     public required IReadOnlyList<string> Nodes { get; init; }
     public string? Description { get; set; }
+
+    public ConfigSection ToSection()
+    {
+        var path = Type == "pci" ? ",path=0000:01:00.0" : "";
+        var entries = Nodes.Select(node => $"id={Device},node={node}{path}");
+        var section = new ConfigSection { ["id"] = Id, ["type"] = Type };
+        section.Set("map", string.Join(ConfigSection.ValueSeparator, entries));
+        section.Set("description", Description);
+        return section;
+    }
 }
 
 internal sealed record NodeSpec

@@ -94,7 +94,6 @@ internal sealed class ScenarioLoader(VirtualCluster cluster, Scenario scenario)
             Key = Key("storage" + spec.Id),
             GrowthPerDay = spec.GrowthGibPerDay * ByteSizes.GiB,
             Origin = now,
-            Digest = Noise.Hash(Key("digest" + spec.Id)).ToString("x16", CultureInfo.InvariantCulture),
         };
         IEnumerable<string> nodeKeys = spec.Shared ? [""] : cluster.Nodes.Keys.Where(storage.IsConfiguredOn);
         foreach (var nodeKey in nodeKeys)

@@ -204,22 +204,6 @@ internal static class ClusterApi
         json.WriteEndArray();
     }
 
-    public static void FirewallOptions(ApiCall call, Utf8JsonWriter json)
-    {
-        if (call.Path.ContainsKey("vmid"))
-        {
-            _ = call.Guest;
-        }
-
-        json.WriteStartObject();
-        if (!call.Path.ContainsKey("node"))
-        {
-            json.WriteNumber("enable"u8, 0);
-        }
-
-        json.WriteEndObject();
-    }
-
     private static void WriteMember(ApiCall call, VirtualNode node, Utf8JsonWriter json)
     {
         json.WriteString("name"u8, node.Name);

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using Jarvis.Simulator.Access;
+using Jarvis.Simulator.Api.Routing;
 using Jarvis.Simulator.Engine;
 using Jarvis.Simulator.Engine.Guests;
 
@@ -10,7 +11,6 @@ namespace Jarvis.Simulator.Api.Cluster;
 internal static class PoolsApi
 {
     private static readonly Privileges Audit = Privileges.From("Pool.Audit");
-    private static readonly Privileges VmAudit = Privileges.From("VM.Audit");
 
     public static void List(ApiCall call, Utf8JsonWriter json)
     {
@@ -40,6 +40,7 @@ internal static class PoolsApi
     {
         var pool = call.Cluster.GetPool(call.Path["poolid"]);
         json.WriteStartObject();
+        json.WriteString("poolid"u8, pool.Id);
         json.WriteOptionalString("comment"u8, pool.Comment);
         WriteMembers(call, pool, json);
         json.WriteEndObject();
@@ -48,70 +49,112 @@ internal static class PoolsApi
     public static void Add(ApiCall call, Utf8JsonWriter json)
     {
         call.Cluster.Quorum.Require(call.LocalNode);
-        call.Cluster.CreatePool(call.GetRequired("poolid"), call.GetOptional("comment") ?? "");
+        var id = call.GetRequired("poolid");
+        var parent = id[..Math.Max(0, id.LastIndexOf('/'))];
+        if (parent.Length > 0 && call.Cluster.Release < new Version(8, 1))
+        {
+            throw PveException.InvalidParameter("poolid", $"invalid format - pool name '{id}' contains invalid characters");
+        }
+
+        if (call.Cluster.Pools.ContainsKey(id))
+        {
+            throw PveException.Failed($"create pool failed: pool '{id}' already exists");
+        }
+
+        if (parent.Length > 0 && !call.Cluster.Pools.ContainsKey(parent))
+        {
+            throw PveException.Failed($"create pool failed: parent '{parent}' of pool '{id}' does not exist");
+        }
+
+        call.Cluster.Add(new VirtualPool { Id = id, Comment = call.GetOptional("comment") ?? "" });
     }
 
     public static void Remove(ApiCall call, Utf8JsonWriter json)
     {
-        call.Cluster.Quorum.Require(call.LocalNode);
-        call.Cluster.DeletePool(call.Path["poolid"]);
-    }
-
-    public static void Update(ApiCall call, Utf8JsonWriter json)
-    {
-        call.Cluster.Quorum.Require(call.LocalNode);
-        var pool = call.Cluster.GetPool(call.Path["poolid"]);
-        pool.Comment = call.GetOptional("comment") ?? pool.Comment;
-        var remove = call.GetFlag("delete");
-        foreach (var text in call.GetList("vms"))
+        var pool = GetForChange(call, "delete pool failed");
+        string[] contents =
+        [
+            .. call
+                .Cluster.Pools.Keys.Where(id => id.StartsWith(pool.Id + "/", StringComparison.Ordinal))
+                .Select(id => $"pool '{id}'"),
+            .. call.Cluster.Guests.Values.Where(g => g.Pool == pool.Id).Select(g => $"VM {g.VmId}"),
+            .. pool.Storages.Select(id => $"storage '{id}'"),
+        ];
+        if (contents.Length > 0)
         {
-            var guest = int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var vmid)
-                ? call.Cluster.FindGuest(vmid)
-                : null;
-            if (guest is null)
-            {
-                throw PveException.Failed($"VM {text} does not exist");
-            }
-
-            call.Permissions.RequireAny($"/vms/{guest.VmId}", "Permissions.Modify", "VM.Allocate");
-            UpdateMembership(call, pool, guest, remove);
+            throw PveException.Failed($"delete pool failed: pool '{pool.Id}' is not empty (contains {contents[0]})");
         }
 
-        foreach (var storage in call.GetList("storage").Select(s => call.Cluster.GetStorage(s).Id))
+        call.Cluster.Remove(pool);
+        call.Context.Access.RevokeAll("/pool/" + pool.Id);
+    }
+
+    /// <summary>As in Proxmox, adding a guest or storage that does not exist succeeds, and lists no member.</summary>
+    public static void Update(ApiCall call, Utf8JsonWriter json)
+    {
+        var pool = GetForChange(call, "update pools failed");
+        var remove = call.GetFlag("delete");
+        var guests = call.GetList("vms").Select(vmid => CheckGuest(call, pool, vmid)).OfType<VirtualGuest>().ToList();
+        foreach (var storage in call.GetList("storage"))
         {
             call.Permissions.RequireAny("/storage/" + storage, "Permissions.Modify", "Datastore.Allocate");
+            RequireChange($"Storage '{storage}'", pool.Storages.Contains(storage), remove);
+        }
+
+        pool.Comment = call.GetOptional("comment") ?? pool.Comment;
+        guests.ForEach(guest => guest.Pool = remove ? null : pool.Id);
+        foreach (var storage in call.GetList("storage").Where(call.Cluster.Storages.ContainsKey))
+        {
             _ = remove ? pool.Storages.Remove(storage) : pool.Storages.Add(storage);
         }
     }
 
-    private static void UpdateMembership(ApiCall call, VirtualPool pool, VirtualGuest guest, bool remove)
+    private static VirtualPool GetForChange(ApiCall call, string failure)
     {
-        if (remove)
+        call.Cluster.Quorum.Require(call.LocalNode);
+        var id = call.GetRequired("poolid");
+        return call.Cluster.Pools.GetValueOrDefault(id)
+            ?? throw PveException.Failed($"{failure}: pool '{id}' does not exist");
+    }
+
+    private static VirtualGuest? CheckGuest(ApiCall call, VirtualPool pool, string vmid)
+    {
+        if (EndpointParameter.ForPath("vmid").Validate([vmid]) is { } error)
         {
-            guest.Pool =
-                guest.Pool == pool.Id ? null : throw PveException.Failed($"VM {guest.VmId} is not a pool member");
-            return;
+            throw PveException.InvalidParameter("vms", error);
         }
 
-        if (guest.Pool is { } other && other != pool.Id && !call.GetFlag("allow-move"))
+        var guest = call.Cluster.FindGuest(int.Parse(vmid, CultureInfo.InvariantCulture));
+        call.Permissions.RequireAny("/vms/" + vmid, "Permissions.Modify", "VM.Allocate");
+        RequireChange("VM " + vmid, guest?.Pool == pool.Id, call.GetFlag("delete"));
+        if (guest?.Pool is { } other && other != pool.Id)
         {
-            throw PveException.Failed($"VM {guest.VmId} belongs already to pool '{other}' and 'allow-move' is not set");
+            if (!call.GetFlag("allow-move"))
+            {
+                throw PveException.Failed(
+                    $"update pools failed: VM {vmid} belongs already to pool '{other}' and 'allow-move' is not set"
+                );
+            }
+
+            call.Permissions.Require("/pool/" + other, "Pool.Allocate");
         }
 
-        guest.Pool = pool.Id;
+        return guest;
+    }
+
+    private static void RequireChange(string member, bool isMember, bool remove)
+    {
+        if (isMember != remove)
+        {
+            throw PveException.Failed($"update pools failed: {member} is {(remove ? "not" : "already")} a pool member");
+        }
     }
 
     private static void WriteMembers(ApiCall call, VirtualPool pool, Utf8JsonWriter json)
     {
         var type = call.GetOptional("type");
         json.WriteStartArray("members"u8);
-        foreach (
-            var guest in call.Cluster.Guests.Values.Where(g =>
-                g.Pool == pool.Id
-                && (type is null || type == g.TypeName)
-                && call.Permissions.HasAnyOnGuest(g.VmId, VmAudit)
-            )
-        )
+        foreach (var guest in call.Cluster.Guests.Values.Where(g => g.Pool == pool.Id && (type ?? g.TypeName) == g.TypeName))
         {
             json.WriteStartObject();
             json.WriteString("id"u8, $"{guest.TypeName}/{guest.VmId}");
@@ -123,17 +166,15 @@ internal static class PoolsApi
             json.WriteEndObject();
         }
 
-        foreach (var storage in pool.Storages.Where(_ => type is null or "storage"))
+        foreach (var storage in pool.Storages.Where(_ => type is null or "storage").Select(call.Cluster.GetStorage))
         {
-            foreach (var node in call.Cluster.Nodes.Keys.Where(call.Cluster.GetStorage(storage).IsConfiguredOn))
-            {
-                json.WriteStartObject();
-                json.WriteString("id"u8, $"storage/{node}/{storage}");
-                json.WriteString("type"u8, "storage");
-                json.WriteString("storage"u8, storage);
-                json.WriteString("node"u8, node);
-                json.WriteEndObject();
-            }
+            var node = storage.IsConfiguredOn(call.LocalNode) ? call.LocalNode : storage.Nodes[0];
+            json.WriteStartObject();
+            json.WriteString("id"u8, $"storage/{node}/{storage.Id}");
+            json.WriteString("type"u8, "storage");
+            json.WriteString("storage"u8, storage.Id);
+            json.WriteString("node"u8, node);
+            json.WriteEndObject();
         }
 
         json.WriteEndArray();

@@ -184,6 +184,11 @@ internal static class ConfigApi
             }
         }
 
+        if (settings.TryGetValue("vmstatestorage", out var stateStorage))
+        {
+            call.Permissions.Require("/storage/" + stateStorage, "Datastore.AllocateSpace");
+        }
+
         if (settings.TryGetValue("cipassword", out var password))
         {
             settings["cipassword"] = LoginParameters.Hash(password);
@@ -207,7 +212,8 @@ internal static class ConfigApi
         {
             _ when drive is { IsCdrom: true, IsCloudInit: false } => "VM.Config.CDROM",
             "features" => "VM.Allocate",
-            "boot" or "tpmstate" => "VM.Config.Disk",
+            "freeze" => "VM.PowerMgmt",
+            "boot" or "tpmstate" or "vmstatestorage" or "virtiofs" => "VM.Config.Disk",
             "cores" or "sockets" or "cpu" or "cpulimit" or "cpuunits" or "numa" or "vcpus" or "smp" or "affinity" =>
                 "VM.Config.CPU",
             "memory" or "balloon" or "shares" or "swap" or "hugepages" => "VM.Config.Memory",
@@ -215,8 +221,9 @@ internal static class ConfigApi
             "nameserver" or "searchdomain" or "hostname" when call.Kind == GuestKind.Lxc => "VM.Config.Network",
             "scsi" or "virtio" or "sata" or "ide" or "efidisk" or "rootfs" or "mp" or "unused" => "VM.Config.Disk",
             "usb" or "hostpci" or "serial" or "scsihw" or "vga" or "machine" or "rng" or "kvm" => "VM.Config.HWType",
-            "ipconfig" or "ciuser" or "cipassword" or "sshkeys" or "citype" or "nameserver" or "searchdomain" =>
-                "VM.Config.Cloudinit",
+            "acpi" or "hotplug" or "tablet" or "watchdog" or "audio" or "smbios" => "VM.Config.HWType",
+            "ipconfig" or "sshkeys" or "nameserver" or "searchdomain" => "VM.Config.Cloudinit",
+            "ciuser" or "cipassword" or "citype" or "ciupgrade" or "cicustom" => "VM.Config.Cloudinit",
             _ => "VM.Config.Options",
         };
         if (privilege == "VM.Config.Cloudinit")

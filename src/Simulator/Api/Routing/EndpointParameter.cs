@@ -12,7 +12,7 @@ internal enum PveParameterType
     Array,
 }
 
-/// <summary>One parameter as the endpoint table declares it, e.g. <c>limit?:integer(0..)</c> or <c>net[n]?</c>.</summary>
+/// <summary>One parameter as the endpoint table declares it, e.g. <c>limit?:integer(0..)=50</c> or <c>net[n]?</c>.</summary>
 internal sealed record EndpointParameter(string Name, PveParameterType Type, bool Optional)
 {
     public double Minimum { get; init; } = double.NegativeInfinity;
@@ -20,12 +20,31 @@ internal sealed record EndpointParameter(string Name, PveParameterType Type, boo
     public string[]? Values { get; init; }
     public string? Format { get; init; }
 
+    /// <summary>Only shown in the schema.</summary>
+    public string? Default { get; init; }
+    public string TypeName => Type == PveParameterType.Text ? "string" : Type.ToString().ToLowerInvariant();
+
     /// <summary>The name without the [n] of a numbered parameter, which matches name0, name1 and so on.</summary>
     public string BaseName => IsNumbered ? Name[..^3] : Name;
     public bool IsNumbered => Name.EndsWith("[n]", StringComparison.Ordinal);
 
+    public static EndpointParameter ForPath(string name) =>
+        Parse(
+            name switch
+            {
+                "vmid" or "node" or "storage" or "snapname" => $"{name}:{name}",
+                "pos" => "pos:integer(0..)",
+                _ => name,
+            }
+        );
+
     public static EndpointParameter Parse(string text)
     {
+        if (text.Split('=') is [var declaration, var defaultValue])
+        {
+            return Parse(declaration) with { Default = defaultValue };
+        }
+
         var colon = text.IndexOf(':', StringComparison.Ordinal);
         var name = colon < 0 ? text : text[..colon];
         var type = colon < 0 ? "string" : text[(colon + 1)..];
@@ -59,8 +78,7 @@ internal sealed record EndpointParameter(string Name, PveParameterType Type, boo
 
         if (values.Length > 1)
         {
-            return $"type check ('{Type.ToString().ToLowerInvariant().Replace("text", "string", StringComparison.Ordinal)}') "
-                + $"failed - got ARRAY";
+            return $"type check ('{TypeName}') failed - got ARRAY";
         }
 
         var value = values[0];

@@ -6,6 +6,9 @@ namespace Jarvis.Simulator.Api.Routing;
 
 internal static partial class EndpointTable
 {
+    private const string PoolAllocate = "/pool/{poolid} Pool.Allocate";
+    private const string PoolChanges = "allow-move?:boolean=0 comment? delete?:boolean=0 storage? vms?";
+
     private static IEnumerable<PveEndpoint> Cluster() =>
         [
             Get("/version", "all", "", ClusterApi.Version),
@@ -72,7 +75,7 @@ internal static partial class EndpointTable
             ),
             Delete("/cluster/ha/rules/{rule}", "/ Sys.Console", "", HaRulesApi.RemoveRule),
             Get("/cluster/backup", Audit, "", BackupJobsApi.List),
-            Post("/cluster/backup", "/ Sys.Modify", $"{VzdumpParameters} {BackupJobParameters} id?", BackupJobsApi.Add),
+            Post("/cluster/backup", "/ Sys.Modify", $"{VzdumpParameters} {BackupJobParameters} id?:id", BackupJobsApi.Add),
             Put(
                 "/cluster/backup/{id}",
                 "/ Sys.Modify",
@@ -85,10 +88,11 @@ internal static partial class EndpointTable
             Post(
                 "/cluster/replication",
                 "all",
-                "id target:node type:enum(local) comment? disable?:boolean rate?:number(1..) schedule?",
+                "id target:node type:enum(local) comment? disable?:boolean rate?:number(1..) schedule? source?:node",
                 ReplicationApi.Add
             ),
-            Delete("/cluster/replication/{id}", "all", "force?:boolean keep?:boolean", ReplicationApi.Remove),
+            Get("/cluster/replication/{id}", "all", "", ReplicationApi.Read),
+            Delete("/cluster/replication/{id}", "all", "force?:boolean=0 keep?:boolean=0", ReplicationApi.Remove),
             Get("/cluster/ceph/status", CephAudit, "", CephApi.Status),
             Get("/cluster/ceph/flags/{flag}", Audit, "", CephMaintenanceApi.ReadFlag),
             Put("/cluster/ceph/flags/{flag}", "/ Sys.Modify", "value:boolean", CephMaintenanceApi.UpdateFlag),
@@ -107,20 +111,16 @@ internal static partial class EndpointTable
             Get("/cluster/ha/resources/{sid}", Audit, "", HaApi.Read),
             Get("/cluster/backup/{id}", Audit, "", BackupJobsApi.Read),
             Get("/cluster/backup/{id}/included_volumes", Audit, "", BackupJobVolumesApi.List),
-            Post("/pools", "/pool/{poolid} Pool.Allocate", "poolid comment?", PoolsApi.Add),
-            Put(
-                "/pools/{poolid}",
-                "/pool/{poolid} Pool.Allocate",
-                "allow-move?:boolean comment? delete?:boolean storage? vms?",
-                PoolsApi.Update
-            ),
-            Delete("/pools/{poolid}", "/pool/{poolid} Pool.Allocate", "", PoolsApi.Remove),
+            Post("/pools", PoolAllocate, "poolid:pool comment?", PoolsApi.Add),
+            Put("/pools", PoolAllocate, "poolid:pool " + PoolChanges, PoolsApi.Update),
+            Put("/pools/{poolid}", PoolAllocate, PoolChanges, PoolsApi.Update),
+            Delete("/pools", PoolAllocate, "poolid:pool", PoolsApi.Remove),
+            Delete("/pools/{poolid}", PoolAllocate, "", PoolsApi.Remove),
             Get(
                 "/cluster/sdn/zones",
                 "all",
                 "pending?:boolean running?:boolean type?:enum(evpn|faucet|qinq|simple|vlan|vxlan)",
                 ClusterApi.EmptyList
             ),
-            Get("/cluster/firewall/options", Audit, "", ClusterApi.FirewallOptions),
         ];
 }

@@ -103,6 +103,5 @@ internal static partial class EndpointTable
                 HostApi.UpdateConfig
             ),
             Get("/nodes/{node}/network/{iface}", NodeAudit, "", NetworkApi.Read),
-            Get("/nodes/{node}/firewall/options", NodeAudit, "", ClusterApi.FirewallOptions),
         ];
 }

@@ -133,6 +133,5 @@ internal static partial class EndpointTable
             {
                 IsWebSocket = true,
             },
-            Get("/nodes/{node}/lxc/{vmid}/firewall/options", GuestAudit, "", ClusterApi.FirewallOptions),
         ];
 }

@@ -9,8 +9,6 @@ internal static partial class EndpointTable
         [
             Get("/nodes/{node}/qemu", "all", "full?:boolean", GuestsApi.List),
             Get("/nodes/{node}/capabilities/qemu/cpu", "all", "", HardwareApi.CpuModels),
-            Get("/cluster/mapping/pci", "all", "", HardwareApi.PciMappings),
-            Get("/cluster/mapping/usb", "all", "", HardwareApi.UsbMappings),
             Get("/nodes/{node}/qemu/{vmid}/status/current", GuestAudit, "", GuestsApi.Current),
             Post(
                 "/nodes/{node}/qemu/{vmid}/status/start",
@@ -179,7 +177,6 @@ internal static partial class EndpointTable
             {
                 IsWebSocket = true,
             },
-            Get("/nodes/{node}/qemu/{vmid}/firewall/options", GuestAudit, "", ClusterApi.FirewallOptions),
             Get(
                 "/nodes/{node}/qemu/{vmid}/snapshot/{snapname}/config",
                 "/vms/{vmid} VM.Snapshot|VM.Snapshot.Rollback|VM.Audit",

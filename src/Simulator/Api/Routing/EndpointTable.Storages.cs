@@ -8,12 +8,6 @@ internal static partial class EndpointTable
     private static IEnumerable<PveEndpoint> Storages() =>
         [
             Get(
-                "/storage",
-                "all",
-                "type?:enum(btrfs|cephfs|cifs|dir|esxi|iscsi|iscsidirect|lvm|lvmthin|nfs|pbs|rbd|zfs|zfspool)",
-                StorageApi.ListConfigurations
-            ),
-            Get(
                 "/nodes/{node}/storage",
                 "all",
                 "content? enabled?:boolean format?:boolean storage?:storage target?:node",
@@ -85,12 +79,5 @@ internal static partial class EndpointTable
                 "filepath volume",
                 FileRestoreApi.Download
             ),
-            Put(
-                "/storage/{storage}",
-                "/storage Datastore.Allocate",
-                "max-protected-backups?:integer(-1..) prune-backups?",
-                StorageApi.Update
-            ),
-            Get("/storage/{storage}", "/storage/{storage} Datastore.Allocate", "", StorageApi.ReadConfiguration),
         ];
 }

@@ -24,6 +24,7 @@ internal static partial class EndpointTable
         .. Nodes(),
         .. Host(),
         .. Storages(),
+        .. Settings(),
         .. Qemu(),
         .. Lxc(),
     ];

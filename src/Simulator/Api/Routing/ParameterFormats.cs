@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Jarvis.Simulator.Api.Config;
 
 namespace Jarvis.Simulator.Api.Routing;
 
@@ -20,7 +21,12 @@ internal static partial class ParameterFormats
             "tokenid" when !TokenId().IsMatch(value) => "value does not match the regex pattern",
             "size" when !Size().IsMatch(value) => "value does not match the regex pattern",
             "digest" when value.Length > 64 => "value may only be 64 characters long",
-            "list" => null,
+            "name" when !Identifier().IsMatch(value) => "value does not match the regex pattern",
+            "path" when !value.StartsWith('/') => "invalid format - value does not look like a valid absolute path",
+            "pool" when !Pool().IsMatch(value) => $"invalid format - pool name '{value}' contains invalid characters",
+            "cidr-or-alias" when FirewallAddresses.IsAlias(value) => null,
+            "cidr" or "cidr-or-alias" when !FirewallAddresses.IsIpOrNetwork(value) =>
+                "invalid format - value does not look like a valid IP address or CIDR network",
             _ => null,
         };
 
@@ -41,6 +47,9 @@ internal static partial class ParameterFormats
 
     [GeneratedRegex(@"^[^\s:/]+@[A-Za-z][A-Za-z0-9.\-_]+$")]
     private static partial Regex UserId();
+
+    [GeneratedRegex(@"\A[A-Za-z0-9._-]+(/[A-Za-z0-9._-]+){0,2}\z")]
+    private static partial Regex Pool();
 
     [GeneratedRegex(@"^\+?\d+(\.\d+)?[KMGT]?$")]
     private static partial Regex Size();

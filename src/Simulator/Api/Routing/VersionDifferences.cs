@@ -5,10 +5,14 @@ namespace Jarvis.Simulator.Api.Routing;
 /// <summary>The endpoint table describes Proxmox VE 9. These are the endpoints and parameters that older releases lack.</summary>
 internal static class VersionDifferences
 {
+    // The method * stands for every endpoint at or below the path.
     private static readonly (string Method, string Path, Version Since)[] Endpoints =
     [
-        ("GET", "/cluster/mapping/pci", new(8, 0)),
-        ("GET", "/cluster/mapping/usb", new(8, 0)),
+        ("*", "/cluster/mapping/pci", new(8, 0)),
+        ("*", "/cluster/mapping/usb", new(8, 0)),
+        ("*", "/cluster/mapping/dir", new(8, 4)),
+        ("PUT", "/pools", new(8, 1)),
+        ("DELETE", "/pools", new(8, 1)),
         ("GET", "/nodes/{node}/lxc/{vmid}/interfaces", new(8, 0)),
         ("GET", "/nodes/{node}/lxc/{vmid}/migrate", new(9, 0)),
         ("GET", "/cluster/ha/rules", new(9, 0)),
@@ -20,6 +24,7 @@ internal static class VersionDifferences
 
     private static readonly FrozenDictionary<string, Version> Parameters = new Dictionary<string, Version>
     {
+        ["allow-move"] = new(8, 1),
         ["overrule-shutdown"] = new(8, 2),
         ["import-working-storage"] = new(8, 3),
         ["auto-rebalance"] = new(9, 0),
@@ -36,7 +41,7 @@ internal static class VersionDifferences
             .Append(new Version(0, 0))
             .Distinct()
             .Order()
-            .Select(since => (since, new Lazy<RouteTree>(() => BuildRoutes(since)))),
+            .Select(since => (since, new Lazy<RouteTree>(() => new(GetEndpoints(since))))),
     ];
 
     /// <summary>Returns the endpoints of a release. All simulators in the process share the result.</summary>
@@ -45,9 +50,13 @@ internal static class VersionDifferences
     public static bool HasParameter(Version release, string name) =>
         !Parameters.TryGetValue(name, out var since) || release >= since;
 
-    private static RouteTree BuildRoutes(Version release) =>
-        new(EndpointTable.All().Where(e => HasEndpoint(release, e)));
+    public static IEnumerable<PveEndpoint> GetEndpoints(Version release) =>
+        EndpointTable
+            .All()
+            .Where(endpoint => !Array.Exists(Endpoints, e => release < e.Since && Matches(endpoint, e.Method, e.Path)));
 
-    private static bool HasEndpoint(Version release, PveEndpoint endpoint) =>
-        !Array.Exists(Endpoints, e => e.Method == endpoint.Method && e.Path == endpoint.Path && release < e.Since);
+    private static bool Matches(PveEndpoint endpoint, string method, string path) =>
+        method == "*"
+            ? endpoint.Path.StartsWith(path, StringComparison.Ordinal)
+            : endpoint.Method == method && endpoint.Path == path;
 }

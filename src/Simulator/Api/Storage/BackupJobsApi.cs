@@ -1,6 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
 using Jarvis.Simulator.Access;
+using Jarvis.Simulator.Api.Config;
+using Jarvis.Simulator.Engine.Config;
 using Jarvis.Simulator.Engine.Storage;
 
 namespace Jarvis.Simulator.Api.Storage;
@@ -8,8 +10,18 @@ namespace Jarvis.Simulator.Api.Storage;
 /// <summary>Scheduled backup jobs.</summary>
 internal static class BackupJobsApi
 {
+    private static readonly string[] TypedOptions =
+        "all comment dow enabled exclude id mode node notes-template pool prune-backups schedule starttime storage vmid".Split(' ');
+
     public static void List(ApiCall call, Utf8JsonWriter json) =>
-        json.WriteObjectArray(call.Cluster.BackupJobs.All.Values, job => Write(job, json));
+        json.WriteObjectArray(call.Cluster.BackupJobs.All.Values, job =>
+        {
+            Write(job, json);
+            if (job.NextRun is { } next)
+            {
+                json.WriteNumber("next-run"u8, next.ToUnixTimeSeconds());
+            }
+        });
 
     public static void Read(ApiCall call, Utf8JsonWriter json)
     {
@@ -26,6 +38,7 @@ internal static class BackupJobsApi
         {
             Id = id,
             Prune = "",
+            NotesTemplate = null,
             Storage = call.Cluster.GetStorage(call.GetOptional("storage") ?? "local").Id,
         };
         RequireStorageAccess(call, job.Storage);
@@ -39,7 +52,7 @@ internal static class BackupJobsApi
         call.Cluster.Quorum.Require(call.LocalNode);
         var job = call.Cluster.BackupJobs.All.GetValueOrDefault(call.Path["id"])
             ?? throw PveException.Failed("no such vzdump job");
-        if (job.NodePaths.ContainsKey("dumpdir") && !call.Permissions.Principal.IsRoot)
+        if (job.Options.ContainsKey("dumpdir") && !call.Permissions.Principal.IsRoot)
         {
             throw PveException.Failed("only root@pam may edit jobs with a 'dumpdir' option.");
         }
@@ -95,16 +108,10 @@ internal static class BackupJobsApi
         job.Pool = delete.Contains("pool") ? null : call.GetOptional("pool") ?? job.Pool;
         job.Comment = delete.Contains("comment") ? null : call.GetOptional("comment") ?? job.Comment;
         job.NotesTemplate = call.GetOptional("notes-template") ?? job.NotesTemplate;
-        foreach (var option in (string[])["dumpdir", "script", "tmpdir"])
+        call.ApplyTo(job.Options);
+        foreach (var option in TypedOptions)
         {
-            if (call.GetOptional(option) is { } path)
-            {
-                job.NodePaths[option] = path;
-            }
-            else if (delete.Contains(option))
-            {
-                job.NodePaths.Remove(option);
-            }
+            job.Options.Remove(option);
         }
 
         Replace(call, "vmid", job.Guests);
@@ -178,21 +185,24 @@ internal static class BackupJobsApi
         json.WriteOptionalString("node"u8, job.Node);
         json.WriteOptionalString("comment"u8, job.Comment);
         json.WriteOptionalString("notes-template"u8, job.NotesTemplate);
-        foreach (var (option, path) in job.NodePaths)
+        var options = new ConfigSection(job.Options);
+        options.Set("prune-backups", job.Prune);
+
+        // These are sent as property strings, and returned as objects.
+        foreach (var key in (string[])["fleecing", "performance", "prune-backups"])
         {
-            json.WriteString(option, path);
+            if (options.Remove(key, out var text))
+            {
+                json.WriteStartObject(key);
+                foreach (var pair in text.Split(',').Select(property => property.Split('=', 2)))
+                {
+                    json.WriteString(pair.Length == 2 ? pair[0] : "enabled", pair[^1]);
+                }
+
+                json.WriteEndObject();
+            }
         }
 
-        json.WriteStartObject("prune-backups"u8);
-        foreach (var pair in job.Prune.Split(',').Select(p => p.Split('=')).Where(p => p.Length == 2))
-        {
-            json.WriteString(pair[0], pair[1]);
-        }
-
-        json.WriteEndObject();
-        if (job.NextRun is { } next)
-        {
-            json.WriteNumber("next-run"u8, next.ToUnixTimeSeconds());
-        }
+        json.WriteOptions(options, null);
     }
 }

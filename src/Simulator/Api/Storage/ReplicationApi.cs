@@ -16,6 +16,15 @@ internal static partial class ReplicationApi
             Write(call, job, json)
         );
 
+    public static void Read(ApiCall call, Utf8JsonWriter json)
+    {
+        var job = call.Cluster.Replication.Get(call.Path["id"]);
+        call.Permissions.Require($"/vms/{job.VmId}", "VM.Audit");
+        json.WriteStartObject();
+        Write(call, job, json);
+        json.WriteEndObject();
+    }
+
     public static void OnNode(ApiCall call, Utf8JsonWriter json)
     {
         var node = call.LiveNode.Name;
@@ -76,11 +85,23 @@ internal static partial class ReplicationApi
         );
     }
 
-    /// <summary>Proxmox only marks the job, and removes it in its next run.</summary>
+    /// <summary>Without <c>force</c>, Proxmox only marks the job, and removes it in its next run.</summary>
     public static void Remove(ApiCall call, Utf8JsonWriter json)
     {
         RequireWriteAccess(call, call.Path["id"]);
-        call.Cluster.Replication.Remove(call.Path["id"]);
+        call.Cluster.Quorum.Require(call.LocalNode);
+        if (!call.GetFlag("force"))
+        {
+            call.Cluster.Replication.MarkForRemoval(call.Path["id"], call.GetFlag("keep"));
+        }
+        else if (call.GetFlag("keep"))
+        {
+            throw PveException.InvalidParameter("keep", "conflicts with parameter 'force'");
+        }
+        else
+        {
+            call.Cluster.Replication.Remove(call.Path["id"]);
+        }
     }
 
     public static void ScheduleNow(ApiCall call, Utf8JsonWriter json)
@@ -137,6 +158,7 @@ internal static partial class ReplicationApi
         json.WriteString("schedule"u8, job.Schedule);
         json.WriteOptionalString("source"u8, call.Cluster.FindGuest(job.VmId)?.Node);
         json.WriteOptionalString("comment"u8, job.Comment);
+        json.WriteOptionalString("remove_job"u8, job.Removal);
         if (job.Rate is { } rate)
         {
             json.WriteNumber("rate"u8, rate);

@@ -4,47 +4,12 @@ using Jarvis.Simulator.Engine.Storage;
 
 namespace Jarvis.Simulator.Api.Storage;
 
-/// <summary>Storage configuration and per-node storage status.</summary>
+/// <summary>The status of the storages on a node.</summary>
 internal static class StorageApi
 {
     private static readonly Privileges StorageAudit = Privileges.From("Datastore.Audit", "Datastore.AllocateSpace");
 
     private static readonly TimeSpan OfflineMountDelay = TimeSpan.FromSeconds(2);
-
-    public static void ListConfigurations(ApiCall call, Utf8JsonWriter json) =>
-        json.WriteObjectArray(
-            call.Cluster.Storages.Values.Where(s =>
-                call.Permissions.HasAny("/storage/" + s.Id, StorageAudit)
-                && (call.GetOptional("type") is not { } type || s.Type == type)
-            ),
-            storage => WriteConfiguration(storage, json)
-        );
-
-    public static void ReadConfiguration(ApiCall call, Utf8JsonWriter json)
-    {
-        json.WriteStartObject();
-        WriteConfiguration(call.Cluster.GetStorage(call.Path["storage"]), json);
-        json.WriteEndObject();
-    }
-
-    /// <summary>Only the backup retention and the limit of protected backups can be changed.</summary>
-    public static void Update(ApiCall call, Utf8JsonWriter json)
-    {
-        call.Cluster.Quorum.Require(call.LocalNode);
-        var storage = call.Cluster.GetStorage(call.Path["storage"]);
-        foreach (var key in (string[])["prune-backups", "max-protected-backups"])
-        {
-            if (call.GetOptional(key) is { } value)
-            {
-                storage.Settings = new Dictionary<string, string>(storage.Settings) { [key] = value };
-            }
-        }
-
-        json.WriteStartObject();
-        json.WriteString("storage"u8, storage.Id);
-        json.WriteString("type"u8, storage.Type);
-        json.WriteEndObject();
-    }
 
     public static void List(ApiCall call, Utf8JsonWriter json)
     {
@@ -107,39 +72,5 @@ internal static class StorageApi
         json.WriteNumber("total"u8, total);
         json.WriteNumber("used"u8, used);
         json.WriteNumber("avail"u8, total - used);
-    }
-
-    private static void WriteConfiguration(VirtualStorage storage, Utf8JsonWriter json)
-    {
-        json.WriteString("storage"u8, storage.Id);
-        json.WriteString("type"u8, storage.Type);
-        json.WriteString("content"u8, storage.Content);
-        json.WriteString("digest"u8, storage.Digest);
-        if (storage.Shared)
-        {
-            json.WriteNumber("shared"u8, 1);
-        }
-
-        if (!storage.Enabled)
-        {
-            json.WriteNumber("disable"u8, 1);
-        }
-
-        if (storage.Nodes.Count > 0)
-        {
-            json.WriteString("nodes"u8, string.Join(',', storage.Nodes));
-        }
-
-        foreach (var (key, value) in storage.Settings)
-        {
-            if (key == "max-protected-backups")
-            {
-                json.WriteNumber(key, storage.MaxProtectedBackups!.Value);
-            }
-            else
-            {
-                json.WriteString(key, value);
-            }
-        }
     }
 }

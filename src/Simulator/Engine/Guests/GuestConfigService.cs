@@ -22,6 +22,21 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
         "cpuunits",
         "shares",
         "balloon",
+        "migrate_downtime",
+        "migrate_speed",
+        "vmstatestorage",
+    ];
+
+    private static readonly FrozenSet<string> CloudInitKeys =
+    [
+        "cicustom",
+        "cipassword",
+        "citype",
+        "ciupgrade",
+        "ciuser",
+        "nameserver",
+        "searchdomain",
+        "sshkeys",
     ];
 
     /// <summary>The options of a VM's disk that cannot change while it runs.</summary>
@@ -392,6 +407,11 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
             return value.ToLowerInvariant();
         }
 
+        if (guest.Kind == GuestKind.Lxc && key is "nameserver" or "searchdomain")
+        {
+            return string.Join(' ', value.Split([',', ';', ' '], StringSplitOptions.RemoveEmptyEntries));
+        }
+
         return IsNet(key) ? WithMac(guest.Kind, value) : value;
     }
 
@@ -432,9 +452,19 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
             return CanHotPlugDisk(guest, key, value);
         }
 
-        return guest.Kind == GuestKind.Lxc
-            ? key is "cores" or "memory" or "swap" or "hostname"
-            : key.StartsWith("usb", StringComparison.Ordinal);
+        if (guest.Kind == GuestKind.Lxc)
+        {
+            return key is "cores" or "memory" or "swap" or "hostname";
+        }
+
+        var hotplug = guest.Config["hotplug"] is null or "1" ? "disk,network,usb" : guest.Config["hotplug"]!;
+        return key switch
+        {
+            "tablet" => hotplug.Split(',').Contains("usb"),
+            "vcpus" => hotplug.Split(',').Contains("cpu"),
+            "hotplug" => !$"{hotplug},{value}".Split(',').Any(feature => feature is "cpu" or "memory"),
+            _ => CloudInitKeys.Contains(key) || key.StartsWith("usb", StringComparison.Ordinal),
+        };
     }
 
     private static bool CanHotPlugDisk(VirtualGuest guest, string key, string? value)

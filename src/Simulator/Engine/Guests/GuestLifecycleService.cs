@@ -265,7 +265,7 @@ internal sealed class GuestLifecycleService(VirtualCluster cluster)
             cluster.GetNode(target);
             if (
                 disks.Any(d =>
-                    !cluster.Storages[d.Storage].Shared || (storage is not null && !cluster.Storages[storage].Shared)
+                    !cluster.GetStorage(d.Storage).Shared || (storage is not null && !cluster.GetStorage(storage).Shared)
                 )
             )
             {
@@ -317,7 +317,7 @@ internal sealed class GuestLifecycleService(VirtualCluster cluster)
                     VolumeService.Allocate(
                         copy,
                         disk.Slot,
-                        targetStorage ?? cluster.Storages[disk.Storage],
+                        targetStorage ?? cluster.GetStorage(disk.Storage),
                         disk.Size,
                         i,
                         cluster.Now,

@@ -109,7 +109,8 @@ internal sealed partial class GuestStartRules(VirtualCluster cluster, VirtualGue
         }
 
         var type = key.StartsWith("usb", StringComparison.Ordinal) ? "usb" : "pci";
-        if (!cluster.Mappings.Any(m => m.Type == type && m.Id == id && m.Nodes.Contains(node.Name)))
+        var entries = cluster.Mappings[type].Find("id", id)?.GetValues("map") ?? [];
+        if (!entries.Any(entry => GetOption(entry, "node") == node.Name))
         {
             yield return new($"{type.ToUpperInvariant()} device mapping not found for '{id}'");
         }

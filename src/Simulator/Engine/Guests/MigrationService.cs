@@ -17,7 +17,7 @@ internal sealed class MigrationService(VirtualCluster cluster)
             var missingStorages = disks
                 .Select(d => d.Storage)
                 .Distinct()
-                .Where(s => !cluster.Storages[s].IsActiveOn(node.Name))
+                .Where(s => !cluster.GetStorage(s).IsActiveOn(node.Name))
                 .ToArray();
             missing[node.Name] = missingStorages;
             if (missingStorages.Length == 0)
@@ -31,7 +31,7 @@ internal sealed class MigrationService(VirtualCluster cluster)
             allowed,
             missing,
             [
-                .. disks.Where(d => !cluster.Storages[d.Storage].Shared),
+                .. disks.Where(d => !cluster.GetStorage(d.Storage).Shared),
                 .. guest.Config.Disks().Where(d => d.IsBoundToNode),
             ]
         );
@@ -181,7 +181,7 @@ internal sealed class MigrationService(VirtualCluster cluster)
                     var storageId =
                         options.TargetStorage is { } targetStorage
                         && targetStorage != "1"
-                        && !cluster.Storages[disk.Storage].Shared
+                        && !cluster.GetStorage(disk.Storage).Shared
                             ? targetStorage
                             : disk.Storage;
                     if (!cluster.GetStorage(storageId).IsActiveOn(targetNode.Name))
@@ -218,7 +218,7 @@ internal sealed class MigrationService(VirtualCluster cluster)
                 {
                     throw PveException.Failed(
                         $"storage migration for '{incompatible.Volume}' to storage '{options.TargetStorage}' failed - cannot migrate from storage type "
-                            + $"'{cluster.Storages[incompatible.Storage].Type}' to '{cluster.Storages[options.TargetStorage!].Type}'"
+                            + $"'{cluster.GetStorage(incompatible.Storage).Type}' to '{cluster.Storages[options.TargetStorage!].Type}'"
                     );
                 }
 
@@ -375,7 +375,7 @@ internal sealed class MigrationService(VirtualCluster cluster)
                 var copy = VolumeService.Allocate(
                     guest,
                     disk.Slot,
-                    cluster.Storages[storage],
+                    cluster.GetStorage(storage),
                     volume.Size,
                     0,
                     cluster.Now,
@@ -418,8 +418,8 @@ internal sealed class MigrationService(VirtualCluster cluster)
             return true;
         }
 
-        var target = cluster.Storages[targetStorage];
-        return (cluster.Storages[disk.Storage].Type == "zfspool") == (target.Type == "zfspool")
+        var target = cluster.GetStorage(targetStorage);
+        return (cluster.GetStorage(disk.Storage).Type == "zfspool") == (target.Type == "zfspool")
             && (disk.Format == "raw" || target.IsFile);
     }
 
@@ -460,7 +460,7 @@ internal sealed class MigrationService(VirtualCluster cluster)
             }
 
             if (
-                cluster.Storages[disk.Storage].Type is not ("zfspool" or "btrfs")
+                cluster.GetStorage(disk.Storage).Type is not ("zfspool" or "btrfs")
                 && !(vm && GuestConfigService.IsQcow2(disk))
             )
             {

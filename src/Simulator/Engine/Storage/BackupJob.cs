@@ -1,3 +1,4 @@
+using Jarvis.Simulator.Engine.Config;
 using Jarvis.Simulator.Engine.Guests;
 
 namespace Jarvis.Simulator.Engine.Storage;
@@ -22,8 +23,8 @@ internal sealed class BackupJob
     public string? Comment { get; set; }
     public string? NotesTemplate { get; set; } = "{{guestname}}";
 
-    /// <summary>The options <c>dumpdir</c>, <c>script</c> and <c>tmpdir</c>. They are listed, and have no effect on a run.</summary>
-    public SortedDictionary<string, string> NodePaths { get; } = new(StringComparer.Ordinal);
+    /// <summary>All other options. They are listed, and have no effect on a run.</summary>
+    public ConfigSection Options { get; } = [];
     public bool Enabled { get; set; } = true;
     public DateTimeOffset? NextRun { get; set; }
 

@@ -11,6 +11,9 @@ internal sealed class ReplicationJob
     public double? Rate { get; init; }
     public string? Comment { get; set; }
     public bool Disabled { get; set; }
+
+    /// <summary>Set while the job waits for its removal: full, or local to keep the replica.</summary>
+    public string? Removal { get; set; }
     public DateTimeOffset? LastSync { get; set; }
     public DateTimeOffset? LastTry { get; set; }
     public DateTimeOffset? NextSync { get; set; }

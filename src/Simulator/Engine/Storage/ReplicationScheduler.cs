@@ -52,7 +52,15 @@ internal sealed class ReplicationScheduler(VirtualCluster cluster)
         RunSoon(job);
     }
 
-    public void Remove(string id) => jobs.Remove(Get(id).Id);
+    public void Remove(string id) => jobs.Remove(id);
+
+    /// <summary>The job's next run removes it, even if the job is disabled.</summary>
+    public void MarkForRemoval(string id, bool keepReplica)
+    {
+        var job = jobs.GetValueOrDefault(id) ?? throw PveException.Failed($"no such job '{id}'");
+        job.Removal = keepReplica ? "local" : "full";
+        RunSoon(job);
+    }
 
     public void RunSoon(ReplicationJob job)
     {
@@ -115,11 +123,21 @@ internal sealed class ReplicationScheduler(VirtualCluster cluster)
     private void Replicate(ReplicationJob job)
     {
         if (
-            job.Disabled
+            jobs.GetValueOrDefault(job.Id) != job
             || !cluster.Guests.TryGetValue(job.VmId, out var guest)
             || !cluster.Nodes[guest.Node].IsResponding
-            || guest.Node == job.Target
         )
+        {
+            return;
+        }
+
+        if (job.Removal is not null)
+        {
+            jobs.Remove(job.Id);
+            return;
+        }
+
+        if (job.Disabled || guest.Node == job.Target)
         {
             return;
         }

@@ -14,7 +14,7 @@ internal sealed class VirtualStorage
     /// <summary>dir, lvmthin, zfspool, nfs, pbs …</summary>
     public required string Type { get; init; }
     public required string Content { get; set; }
-    public required bool Shared { get; init; }
+    public required bool Shared { get; set; }
     public required ulong Key { get; init; }
 
     /// <summary>Restricted to these nodes; empty means all.</summary>
@@ -55,7 +55,9 @@ internal sealed class VirtualStorage
 
     /// <summary>Whether the fill is a ZFS reservation, which the storage counts as used but its pool not as allocated.</summary>
     public bool IsFillReserved { get; set; }
-    public string Digest { get; set; } = "";
+
+    /// <summary>The API never returns it.</summary>
+    public string? Password { get; set; }
 
     public IReadOnlyList<StorageVolume> Volumes => volumes;
     public bool IsFile => Type is "dir" or "nfs" or "cifs" or "cephfs";

@@ -123,7 +123,8 @@ internal sealed class VolumeService(VirtualCluster cluster)
     // QEMU pauses a VM whose image cannot grow, until an operator frees space and resumes it.
     public void StallOnFullStorage()
     {
-        foreach (var storage in cluster.Faults.OfKind("disk-fill").Select(f => cluster.Storages[f.Target]))
+        var filled = cluster.Faults.OfKind("disk-fill").Select(f => cluster.Storages.GetValueOrDefault(f.Target));
+        foreach (var storage in filled.OfType<VirtualStorage>())
         {
             if (storage.Type is "lvmthin")
             {
