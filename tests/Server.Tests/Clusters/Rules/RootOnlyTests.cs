@@ -101,7 +101,7 @@ public sealed class RootOnlyTests
             ("storage", "nfs"),
             ("vmid", "104,105")
         );
-        rig.Cluster.Simulators[0].Cluster.Read(c => c.BackupJobs.Get("own").NodePaths[option] = "/srv/a");
+        rig.Cluster.Simulators[0].Cluster.Read(c => c.BackupJobs.Get("own").Options[option] = "/srv/a");
 
         await rig.AssertRefusedAsync("run_backup_job", new { job = "own" }, $"--{option} /srv/a");
         var listed = (await rig.ReadAsync("get_backup_jobs"))
