@@ -22,7 +22,11 @@ internal static class DeviceAccess
                 "hostpci" => ("mapping=", "/mapping/pci/", "Mapping.Use"),
                 "usb" => ("mapping=", "/mapping/usb/", "Mapping.Use"),
                 "virtiofs" => ("dirid=", "/mapping/dir/", "Mapping.Use"),
-                "rng" when value.Contains("/dev/hwrng", StringComparison.Ordinal) => ("source=/dev/", "/mapping/", "Mapping.Use"),
+                "rng" when value.Contains("/dev/hwrng", StringComparison.Ordinal) => (
+                    "source=/dev/",
+                    "/mapping/",
+                    "Mapping.Use"
+                ),
                 _ => ("", "", ""),
             };
 

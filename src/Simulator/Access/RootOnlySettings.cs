@@ -37,8 +37,14 @@ internal static class RootOnlySettings
 
         var refusal = GetBaseName(key) switch
         {
-            "args" or "hookscript" or "ivshmem" or "parallel" or "affinity" or "hugepages" or "arch" or "spice_enhancements" =>
-                $"only root can set '{key}' config",
+            "args"
+            or "hookscript"
+            or "ivshmem"
+            or "parallel"
+            or "affinity"
+            or "hugepages"
+            or "arch"
+            or "spice_enhancements" => $"only root can set '{key}' config",
             "serial" when (value ?? "socket") != "socket" || current.GetValueOrDefault(key, "socket") != "socket" =>
                 $"only root can modify '{key}' config for real devices",
             _ when IsHostPath(key, value) => "Only root can pass arbitrary filesystem paths.",

@@ -98,7 +98,13 @@ internal sealed class VirtualCluster
     public IReadOnlyList<string> Vnets { get; }
 
     /// <summary>The resource mappings by type.</summary>
-    public Dictionary<string, ConfigList> Mappings { get; } = new() { ["dir"] = [], ["pci"] = [], ["usb"] = [] };
+    public Dictionary<string, ConfigList> Mappings { get; } =
+        new()
+        {
+            ["dir"] = [],
+            ["pci"] = [],
+            ["usb"] = [],
+        };
 
     /// <summary>The firewalls by owner: <c>nodes/NAME</c>, <c>vms/VMID</c>, or "" for the cluster.</summary>
     public SortedDictionary<string, VirtualFirewall> Firewalls { get; } = new(StringComparer.Ordinal);

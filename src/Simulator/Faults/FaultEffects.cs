@@ -305,10 +305,10 @@ internal sealed class FaultEffects(VirtualCluster cluster)
                 EndPartition(fault);
                 break;
             case "storage-offline":
-                cluster.Storages[fault.Target].OfflineOn.Remove(fault.Parameters.GetValueOrDefault("node", "*"));
+                GetStorage(fault).OfflineOn.Remove(fault.Parameters.GetValueOrDefault("node", "*"));
                 break;
             case "disk-fill":
-                var storage = cluster.Storages[fault.Target];
+                var storage = GetStorage(fault);
                 storage.FillBytes = (long)storage.FilledAt(cluster.Now);
                 storage.FillPerSecond = 0;
                 break;
@@ -319,6 +319,10 @@ internal sealed class FaultEffects(VirtualCluster cluster)
 
         cluster.HaController.ScheduleStep();
     }
+
+    /// <summary>The storage may have been removed since the fault began.</summary>
+    private VirtualStorage GetStorage(Fault fault) =>
+        cluster.Storages.GetValueOrDefault(fault.Target) ?? cluster.RemovedStorages.Last(s => s.Id == fault.Target);
 
     private void EndPartition(Fault fault) => cluster.ScheduleAfter(TimeSpan.FromSeconds(3), () =>
         {

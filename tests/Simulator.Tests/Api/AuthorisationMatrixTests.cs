@@ -25,6 +25,8 @@ public sealed class AuthorisationMatrixTests
         ["service"] = "cron",
         ["flag"] = "noout",
         ["iface"] = "vmbr0",
+        ["pos"] = "0",
+        ["cidr*"] = "10.0.0.0/24",
         ["volume*"] = "nfs:iso%2Fx.iso",
     };
 

@@ -17,6 +17,7 @@ internal static class EndpointCallSequence
             .. Reads(),
             .. AccessSteps(),
             .. ClusterSteps(),
+            .. SettingsSteps(),
             .. NodeSteps(),
             .. GuestSteps("qemu", 105),
             .. GuestSteps("lxc", 106),
@@ -141,12 +142,54 @@ internal static class EndpointCallSequence
             Post("/nodes/pve1/qemu", ("vmid", "390"), ("scsi0", "tank:1")),
             Post("/cluster/replication", ("id", "390-0"), ("type", "local"), ("target", "pve2")),
             Post("/nodes/pve1/replication/390-0/schedule_now"),
-            Delete("/cluster/replication/390-0"),
+            Get("/cluster/replication/390-0"),
+            Delete("/cluster/replication/390-0?force=1"),
             Delete("/nodes/pve1/qemu/390"),
             Post("/pools", ("poolid", "lab")),
             Put("/pools/lab", ("vms", "105")),
             Put("/pools/lab", ("vms", "105"), ("delete", "1")),
             Delete("/pools/lab"),
+        ];
+
+    private static IEnumerable<Step> SettingsSteps() =>
+        [
+            Post("/storage", ("storage", "extra"), ("type", "dir"), ("path", "/srv/extra")),
+            Delete("/storage/extra"),
+            Post("/pools", ("poolid", "prod/web")),
+            Put("/pools", ("poolid", "prod/web"), ("comment", "Web servers")),
+            Delete("/pools?poolid=prod/web"),
+            .. MappingSteps("dir", "node=pve1,path=/srv/media"),
+            .. MappingSteps("pci", "node=pve1,id=8086:46d1,path=0000:00:02.0"),
+            .. MappingSteps("usb", "node=pve1,id=1a86:7523"),
+            Post("/cluster/firewall/groups", ("group", "web")),
+            Get("/cluster/firewall/groups"),
+            .. RuleSteps("/cluster/firewall/groups/web"),
+            Delete("/cluster/firewall/groups/web"),
+            Put("/nodes/pve1/firewall/options", ("enable", "1")),
+            .. RuleSteps("/nodes/pve1/firewall/rules"),
+            .. FirewallSteps("/cluster/firewall"),
+            .. FirewallSteps("/nodes/pve2/qemu/102/firewall"),
+            .. FirewallSteps("/nodes/pve2/lxc/103/firewall"),
+        ];
+
+    private static IEnumerable<Step> ObjectSteps(string list, string id, params (string, string)[] form) =>
+        [Post(list, form), Get(list), Get($"{list}/{id}"), Put($"{list}/{id}", form), Delete($"{list}/{id}")];
+
+    private static IEnumerable<Step> MappingSteps(string type, string entry) =>
+        ObjectSteps("/cluster/mapping/" + type, "extra", ("id", "extra"), ("map", entry));
+
+    private static IEnumerable<Step> RuleSteps(string path) =>
+        ObjectSteps(path, "0", ("type", "in"), ("action", "ACCEPT"));
+
+    private static IEnumerable<Step> FirewallSteps(string path) =>
+        [
+            Put(path + "/options", ("enable", "1")),
+            .. RuleSteps(path + "/rules"),
+            .. ObjectSteps(path + "/aliases", "nas", ("name", "nas"), ("cidr", "10.0.0.5")),
+            Post(path + "/ipset", ("name", "lan")),
+            Get(path + "/ipset"),
+            .. ObjectSteps(path + "/ipset/lan", "10.0.0.0/24", ("cidr", "10.0.0.0/24")),
+            Delete(path + "/ipset/lan"),
         ];
 
     private static IEnumerable<Step> NodeSteps() =>

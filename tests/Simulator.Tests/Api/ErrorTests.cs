@@ -73,12 +73,7 @@ public sealed class ErrorTests
         "Mine",
         "create role failed: error during cfs-locked 'file-user_cfg' operation: role 'Mine' already exists"
     )]
-    [InlineData(
-        "/pools",
-        "poolid",
-        "lab",
-        "create pool failed: error during cfs-locked 'file-user_cfg' operation: pool 'lab' already exists"
-    )]
+    [InlineData("/pools", "poolid", "lab", "create pool failed: pool 'lab' already exists")]
     public async Task A_duplicate_name_is_refused(string path, string key, string name, string reason)
     {
         await using var rig = await Rig.StartAsync();

@@ -98,6 +98,7 @@ public sealed class ObservedAnswerTests
         await rig.PostAsync(
             "/cluster/backup",
             ("id", "j1"),
+            ("schedule", "02:00"),
             ("vmid", "102"),
             ("storage", "nfs"),
             ("prune-backups", "keep-daily=3")

@@ -53,7 +53,10 @@ internal static class PoolsApi
         var parent = id[..Math.Max(0, id.LastIndexOf('/'))];
         if (parent.Length > 0 && call.Cluster.Release < new Version(8, 1))
         {
-            throw PveException.InvalidParameter("poolid", $"invalid format - pool name '{id}' contains invalid characters");
+            throw PveException.InvalidParameter(
+                "poolid",
+                $"invalid format - pool name '{id}' contains invalid characters"
+            );
         }
 
         if (call.Cluster.Pools.ContainsKey(id))
@@ -154,7 +157,9 @@ internal static class PoolsApi
     {
         var type = call.GetOptional("type");
         json.WriteStartArray("members"u8);
-        foreach (var guest in call.Cluster.Guests.Values.Where(g => g.Pool == pool.Id && (type ?? g.TypeName) == g.TypeName))
+        foreach (
+            var guest in call.Cluster.Guests.Values.Where(g => g.Pool == pool.Id && (type ?? g.TypeName) == g.TypeName)
+        )
         {
             json.WriteStartObject();
             json.WriteString("id"u8, $"{guest.TypeName}/{guest.VmId}");

@@ -61,8 +61,12 @@ internal static partial class FirewallAddresses
             return FindAlias(call, address) is null ? $"no such alias '{address}'" : null;
         }
 
-        return address.Split(',', '-').All(IsIpOrNetwork) ? null : $"invalid IP address: {address}";
+        var isValid = address.Split(',', '-').All(part => IsIpOrNetwork(part) && !HasHostBits(part));
+        return isValid ? null : $"invalid format - invalid IP address: {address}";
     }
+
+    private static bool HasHostBits(string cidr) =>
+        !IPAddress.Parse(cidr.Split('/')[0]).Equals(IPAddress.Parse(ToNetwork(cidr).Split('/')[0]));
 
     private static ConfigSection? Find(ApiCall call, string reference, Func<VirtualFirewall, ConfigList> getList)
     {

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Jarvis.Simulator.Engine.Config;
@@ -19,13 +18,18 @@ internal static partial class FirewallRulesApi
     public static void List(ApiCall call, Utf8JsonWriter json)
     {
         var rules = GetRules(call);
-        json.WriteObjectArray(Enumerable.Range(0, rules.Count), position => Write(call, rules, position, json));
+        json.WriteObjectArray(Enumerable.Range(0, rules.Count), position =>
+        {
+            json.WriteNumber("pos"u8, position);
+            Write(call, rules, position, json);
+        });
     }
 
     public static void Read(ApiCall call, Utf8JsonWriter json)
     {
         var rules = GetRules(call);
         json.WriteStartObject();
+        json.WriteString("pos"u8, call.Path["pos"]);
         Write(call, rules, GetPosition(call, rules), json);
         json.WriteEndObject();
     }
@@ -108,10 +112,12 @@ internal static partial class FirewallRulesApi
         }
 
         var isGuest = call.Path.ContainsKey("vmid");
+        var isInGroup = call.Path.ContainsKey("group");
         var port = Array.Find(["dport", "sport"], rule.ContainsKey);
         return rule.Get("type") switch
         {
-            "group" when call.Path.ContainsKey("group") => ("type", "security groups not allowed"),
+            "group" when isInGroup => ("type", "invalid rule type 'group' for rule_env 'group'"),
+            _ when isInGroup && rule.ContainsKey("iface") => ("type", "parameter -i not allowed for this rule type"),
             "forward" when isGuest => (
                 "type",
                 $"invalid rule type 'forward' for rule_env '{(call.Endpoint.Segments[2] == "lxc" ? "ct" : "vm")}'"
@@ -138,7 +144,7 @@ internal static partial class FirewallRulesApi
 
     private static void Write(ApiCall call, ConfigList rules, int position, Utf8JsonWriter json)
     {
-        var rule = new ConfigSection(rules[position]) { ["pos"] = position.ToString(CultureInfo.InvariantCulture) };
+        var rule = new ConfigSection(rules[position]);
         var ipVersion = rule.Get("proto") switch
         {
             "icmp" => "4",

@@ -47,7 +47,7 @@ internal static class MappingsApi
 
     public static void Add(ApiCall call, Utf8JsonWriter json)
     {
-        ValidateEntries(call);
+        ValidateEntries(call, "");
         var id = call.GetRequired("id");
         if (call.Edit(GetMappings(call)).Find("id", id) is not null)
         {
@@ -59,8 +59,8 @@ internal static class MappingsApi
 
     public static void Update(ApiCall call, Utf8JsonWriter json)
     {
-        ValidateEntries(call);
         var prefix = GetErrorPrefix(call, "update");
+        ValidateEntries(call, prefix);
         var id = call.Path["id"];
         var mapping = call.Edit(GetMappings(call), prefix).Find("id", id)
             ?? throw PveException.Failed($"{prefix}{GetKind(call)} ID '{id}' does not exist");
@@ -80,16 +80,16 @@ internal static class MappingsApi
     private static string GetErrorPrefix(ApiCall call, string verb) =>
         $"{verb} {(GetKind(call) == "dir" ? "directory" : "hardware")} mapping failed: ";
 
-    private static void ValidateEntries(ApiCall call)
+    private static void ValidateEntries(ApiCall call, string errorPrefix)
     {
         var properties = EntryProperties[GetKind(call)];
         var patterns = properties.Select(p => p.Replace("?=", "=", StringComparison.Ordinal));
-        var required = properties.Select(p => p.Split('=')[0]).Where(name => !name.EndsWith('?'));
+        var required = properties.Select(p => p.Split('=')[0]).Where(key => !key.EndsWith('?'));
         foreach (var (index, entry) in call.GetValues("map").Index())
         {
             var parts = entry.Split(',');
             var invalid = parts.FirstOrDefault(part => !patterns.Any(p => Regex.IsMatch(part, $@"\A{p}\z")));
-            var missing = required.FirstOrDefault(name => !parts.Any(part => part.Split('=')[0] == name));
+            var missing = required.Except(parts.Select(part => part.Split('=')[0])).FirstOrDefault();
             if ((invalid ?? missing) is { } property)
             {
                 var problem = invalid is null
@@ -100,6 +100,12 @@ internal static class MappingsApi
                     $"invalid format - format error\nmap[{index}].{property.Split('=')[0]}: {problem}"
                 );
             }
+        }
+
+        var nodes = call.GetValues("map").CountBy(entry => entry.Split("node=")[1].Split(',')[0]);
+        if (GetKind(call) == "dir" && nodes.FirstOrDefault(node => node.Value > 1) is ({ } name, var count))
+        {
+            throw PveException.Failed($"{errorPrefix}Node '{name}' is specified {count} times.");
         }
     }
 }

@@ -16,7 +16,7 @@ internal static class Sections
         .Select(EndpointParameter.Parse)
         .Where(p => p.Type is PveParameterType.Boolean or PveParameterType.Integer)
         .Select(p => p.Name)
-        .Concat(["ipversion", "pos"])
+        .Append("ipversion")
         .ToFrozenSet();
 
     /// <summary>Requires a quorum and, if the request has a digest, an unchanged list.</summary>
@@ -27,11 +27,11 @@ internal static class Sections
         return list;
     }
 
-    /// <summary>The options that the request sets, with Booleans as 0 or 1.</summary>
+    /// <summary>The options that the request sets.</summary>
     public static ConfigSection GetOptions(this ApiCall call) =>
         new(
             call.Arguments.Where(a => !ControlParameters.Contains(a.Key) && !call.Path.ContainsKey(a.Key))
-                .Select(a => KeyValuePair.Create(a.Key, Normalize(call, a.Key, a.Value)))
+                .Select(a => KeyValuePair.Create(a.Key, string.Join(ConfigSection.ValueSeparator, a.Value).Trim()))
         );
 
     /// <summary>Removes the options in <c>delete</c>, and then sets the request's options.</summary>
@@ -95,15 +95,5 @@ internal static class Sections
         }
 
         json.WriteOptionalString("digest"u8, digest);
-    }
-
-    private static string Normalize(ApiCall call, string name, string[] values)
-    {
-        if (call.Endpoint.FindParameter(name)?.Type == PveParameterType.Boolean)
-        {
-            return call.GetFlag(name) ? "1" : "0";
-        }
-
-        return string.Join(ConfigSection.ValueSeparator, values.Select(value => value.Trim()));
     }
 }

@@ -65,10 +65,10 @@ internal static class StorageConfigApi
 
         // Removing a storage leaves its data, so the same definition finds the volumes again.
         var storage = call.Cluster.RemovedStorages.FindLast(s =>
-                s.Id == id
-                && s.Type == type.Name
-                && type.Fixed.All(key => s.Settings.GetValueOrDefault(key) == section[key])
-            )
+            s.Id == id
+            && s.Type == type.Name
+            && type.Fixed.All(key => s.Settings.GetValueOrDefault(key) == section[key])
+        )
             ?? new()
             {
                 Id = id,

@@ -140,7 +140,7 @@ internal static class ConfigApi
         );
     }
 
-    /// <summary>Writes a number where the schema has one. A VM's memory has been a property string since 8.0.</summary>
+    /// <summary>Writes integers and Booleans as numbers. A VM's memory has been a property string since 8.0.</summary>
     public static void WriteValue(Utf8JsonWriter json, GuestKind kind, string key, string value)
     {
         var parameter = EndpointTable.ConfigParameter(kind, key);
@@ -149,7 +149,7 @@ internal static class ConfigApi
             json.WriteNumber(key, flag ? 1 : 0);
         }
         else if (
-            parameter?.Type is PveParameterType.Integer or PveParameterType.Number
+            parameter?.Type is PveParameterType.Integer
             && decimal.TryParse(value, NumberStyles.Number, CultureInfo.InvariantCulture, out var number)
         )
         {
@@ -163,6 +163,22 @@ internal static class ConfigApi
 
     private static Dictionary<string, string> ReadSettings(ApiCall call)
     {
+        foreach (var name in call.GetList("delete"))
+        {
+            if (call.Endpoint.FindParameter(name) is null)
+            {
+                throw PveException.InvalidParameter("delete", $"unknown option '{name}'");
+            }
+
+            if (call.Arguments.ContainsKey(name))
+            {
+                throw PveException.InvalidParameter(
+                    "delete",
+                    $"you can't use '-{name}' and -delete {name}' at the same time"
+                );
+            }
+        }
+
         // A container's revert is checked like a removal.
         var reverted = call.Kind == GuestKind.Lxc ? call.GetList("revert") : [];
         foreach (var name in call.Arguments.Keys.Concat(call.GetList("delete")).Concat(reverted))

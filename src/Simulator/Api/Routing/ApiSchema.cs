@@ -57,7 +57,12 @@ internal static class ApiSchema
             return existing;
         }
 
-        var added = new JsonObject { ["path"] = $"{parent["path"]}/{text}", ["text"] = text, ["leaf"] = 1 };
+        var added = new JsonObject
+        {
+            ["path"] = $"{parent["path"]}/{text}",
+            ["text"] = text,
+            ["leaf"] = 1,
+        };
         children.Add((JsonNode)added);
         return added;
     }

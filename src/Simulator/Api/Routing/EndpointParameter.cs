@@ -84,7 +84,7 @@ internal sealed record EndpointParameter(string Name, PveParameterType Type, boo
         var value = values[0];
         return Type switch
         {
-            PveParameterType.Boolean when AsBoolean(value) is null => $"type check ('boolean') failed - got '{value}'",
+            PveParameterType.Boolean when value is not ("0" or "1") => $"type check ('boolean') failed - got '{value}'",
             PveParameterType.Integer when Format == "vmid" && !Regex.IsMatch(value, @"^[1-9][0-9]{2,8}$") =>
                 "invalid format - value does not look like a valid VM ID",
             PveParameterType.Integer

@@ -75,7 +75,12 @@ internal static partial class EndpointTable
             ),
             Delete("/cluster/ha/rules/{rule}", "/ Sys.Console", "", HaRulesApi.RemoveRule),
             Get("/cluster/backup", Audit, "", BackupJobsApi.List),
-            Post("/cluster/backup", "/ Sys.Modify", $"{VzdumpParameters} {BackupJobParameters} id?:id", BackupJobsApi.Add),
+            Post(
+                "/cluster/backup",
+                "/ Sys.Modify",
+                $"{VzdumpParameters} {BackupJobParameters} id?:id",
+                BackupJobsApi.Add
+            ),
             Put(
                 "/cluster/backup/{id}",
                 "/ Sys.Modify",

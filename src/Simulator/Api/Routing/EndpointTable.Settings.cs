@@ -17,7 +17,7 @@ internal static partial class EndpointTable
         "blocksize? bwlimit? content? create-base-path?:boolean create-subdirs?:boolean disable?:boolean domain? "
         + "encryption-key? fingerprint? format?:enum(raw|qcow2|subvol|vmdk) is_mountpoint?=no "
         + "max-protected-backups?:integer(-1..) mountpoint?:path namespace? nodes? options? password? pool? "
-        + "port?:integer(1..65535) preallocation?:enum(off|metadata|falloc|full)=metadata prune-backups? "
+        + "port?:integer(1..65535) preallocation?:enum(off|metadata|falloc|full)=metadata prune-backups?:retention "
         + "saferemove?:boolean server? shared?:boolean smbversion?:enum(default|2.0|2.1|3|3.0|3.11)=default "
         + "sparse?:boolean subdir?:path username?";
 
@@ -33,7 +33,7 @@ internal static partial class EndpointTable
 
     private const string RuleTypes = "enum(in|out|forward|group)";
     private const string RuleOptions =
-        $"comment? dest? digest?:digest dport? enable?:integer(0..) icmp-type? iface? log?:{LogLevel} macro? proto? "
+        $"comment?:comment dest? digest?:digest dport? enable?:integer(0..) icmp-type? iface? log?:{LogLevel} macro? proto? "
         + "source? sport?";
 
     private static IEnumerable<PveEndpoint> Settings() =>
@@ -76,7 +76,7 @@ internal static partial class EndpointTable
             Put(
                 path + "/{id}",
                 acl + "/{id} Mapping.Modify",
-                $"map?:array description? {options} {Edit}",
+                $"{(type == "usb" ? "map" : "map?")}:array description? {options} {Edit}",
                 MappingsApi.Update
             ),
             Delete(path + "/{id}", acl + " Mapping.Modify", "", MappingsApi.Remove),
@@ -92,7 +92,12 @@ internal static partial class EndpointTable
             .. Firewall(Path, Audit, Modify, $"ebtables?:boolean=1 enable?:integer(0..) {Policies}"),
             .. AliasesAndIpSets(Path, Audit, Modify),
             Get(Path + "/groups", "all", "", FirewallApi.ListGroups),
-            Post(Path + "/groups", Modify, "group:name comment? digest?:digest rename?:name", FirewallApi.SaveGroup),
+            Post(
+                Path + "/groups",
+                Modify,
+                "group:name comment?:comment digest?:digest rename?:name",
+                FirewallApi.SaveGroup
+            ),
             Delete(Path + "/groups/{group}", Modify, "", FirewallApi.RemoveGroup),
             .. Rules(Path + "/groups/{group}", Audit, Modify),
         ];
@@ -103,9 +108,7 @@ internal static partial class EndpointTable
         const string Modify = "/vms/{vmid} VM.Config.Network";
         return Firewall(path, GuestAudit, Modify, GuestFirewallOptions)
             .Concat(AliasesAndIpSets(path, GuestAudit, Modify))
-            .Select(e =>
-                e.Segments[^1] == "options" ? e : e with { ExecutionNode = ExecutionNode.Local }
-            );
+            .Select(e => e.Segments[^1] == "options" ? e : e with { ExecutionNode = ExecutionNode.Local });
     }
 
     private static IEnumerable<PveEndpoint> Firewall(string path, string audit, string modify, string options) =>
@@ -137,17 +140,22 @@ internal static partial class EndpointTable
         return
         [
             Get(path + "/aliases", audit, "", FirewallApi.ListAliases),
-            Post(path + "/aliases", modify, "name:name cidr:cidr comment?", FirewallApi.AddAlias),
+            Post(path + "/aliases", modify, "name:name cidr:cidr comment?:comment", FirewallApi.AddAlias),
             Get(alias, audit, "", FirewallApi.ReadAlias),
-            Put(alias, modify, "cidr:cidr comment? digest?:digest rename?:name", FirewallApi.UpdateAlias),
+            Put(alias, modify, "cidr:cidr comment?:comment digest?:digest rename?:name", FirewallApi.UpdateAlias),
             Delete(alias, modify, "digest?:digest", FirewallApi.RemoveAlias),
             Get(path + "/ipset", audit, "", FirewallApi.ListIpSets),
-            Post(path + "/ipset", modify, "name:name comment? digest?:digest rename?:name", FirewallApi.SaveIpSet),
+            Post(
+                path + "/ipset",
+                modify,
+                "name:name comment?:comment digest?:digest rename?:name",
+                FirewallApi.SaveIpSet
+            ),
             Delete(ipSet, modify, "force?:boolean", FirewallApi.RemoveIpSet),
             Get(ipSet, audit, "", FirewallApi.ListEntries),
-            Post(ipSet, modify, "cidr:cidr-or-alias comment? nomatch?:boolean", FirewallApi.AddEntry),
+            Post(ipSet, modify, "cidr:cidr-or-alias comment?:comment nomatch?:boolean", FirewallApi.AddEntry),
             Get(entry, audit, "", FirewallApi.ReadEntry),
-            Put(entry, modify, "comment? digest?:digest nomatch?:boolean", FirewallApi.UpdateEntry),
+            Put(entry, modify, "comment?:comment digest?:digest nomatch?:boolean", FirewallApi.UpdateEntry),
             Delete(entry, modify, "digest?:digest", FirewallApi.RemoveEntry),
         ];
     }

@@ -22,6 +22,11 @@ internal static partial class ParameterFormats
             "size" when !Size().IsMatch(value) => "value does not match the regex pattern",
             "digest" when value.Length > 64 => "value may only be 64 characters long",
             "name" when !Identifier().IsMatch(value) => "value does not match the regex pattern",
+            "comment" when value.Contains('\n', StringComparison.Ordinal) =>
+                "invalid format - comment must not contain a line feed",
+            "retention"
+                when value.Length > 0 && !value.Split(',').All(rule => rule.Contains('=', StringComparison.Ordinal)) =>
+                "invalid format - value without key, but schema does not define a default key",
             "path" when !value.StartsWith('/') => "invalid format - value does not look like a valid absolute path",
             "pool" when !Pool().IsMatch(value) => $"invalid format - pool name '{value}' contains invalid characters",
             "cidr-or-alias" when FirewallAddresses.IsAlias(value) => null,

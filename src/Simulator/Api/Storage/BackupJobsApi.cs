@@ -11,7 +11,9 @@ namespace Jarvis.Simulator.Api.Storage;
 internal static class BackupJobsApi
 {
     private static readonly string[] TypedOptions =
-        "all comment dow enabled exclude id mode node notes-template pool prune-backups schedule starttime storage vmid".Split(' ');
+        "all comment dow enabled exclude id mode node notes-template pool prune-backups schedule starttime storage vmid".Split(
+            ' '
+        );
 
     public static void List(ApiCall call, Utf8JsonWriter json) =>
         json.WriteObjectArray(call.Cluster.BackupJobs.All.Values, job =>
@@ -43,6 +45,11 @@ internal static class BackupJobsApi
         };
         RequireStorageAccess(call, job.Storage);
         Validate(call);
+        if (!call.Arguments.ContainsKey("schedule") && !call.Arguments.ContainsKey("starttime"))
+        {
+            throw PveException.InvalidParameter("schedule", "neither 'starttime' nor 'schedule' were set");
+        }
+
         Apply(call, job);
         call.Cluster.BackupJobs.Add(job);
     }
@@ -178,7 +185,6 @@ internal static class BackupJobsApi
         json.WriteString("schedule"u8, job.Schedule);
         json.WriteString("storage"u8, job.Storage);
         json.WriteString("mode"u8, job.Mode);
-        json.WriteFlag("all"u8, job.All);
         json.WriteOptionalString("vmid"u8, string.Join(',', job.Guests));
         json.WriteOptionalString("exclude"u8, string.Join(',', job.Exclude));
         json.WriteOptionalString("pool"u8, job.Pool);
@@ -187,6 +193,15 @@ internal static class BackupJobsApi
         json.WriteOptionalString("notes-template"u8, job.NotesTemplate);
         var options = new ConfigSection(job.Options);
         options.Set("prune-backups", job.Prune);
+        if (job.All)
+        {
+            json.WriteFlag("all"u8, true);
+        }
+
+        if (options.Remove("bwlimit", out var limit))
+        {
+            json.WriteNumber("bwlimit"u8, long.Parse(limit, CultureInfo.InvariantCulture));
+        }
 
         // These are sent as property strings, and returned as objects.
         foreach (var key in (string[])["fleecing", "performance", "prune-backups"])

@@ -265,7 +265,8 @@ internal sealed class GuestLifecycleService(VirtualCluster cluster)
             cluster.GetNode(target);
             if (
                 disks.Any(d =>
-                    !cluster.GetStorage(d.Storage).Shared || (storage is not null && !cluster.GetStorage(storage).Shared)
+                    !cluster.GetStorage(d.Storage).Shared
+                    || (storage is not null && !cluster.GetStorage(storage).Shared)
                 )
             )
             {

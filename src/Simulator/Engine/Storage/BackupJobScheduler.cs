@@ -59,7 +59,10 @@ internal sealed class BackupJobScheduler(VirtualCluster cluster)
     public void Remove(string id)
     {
         cluster.Quorum.Require(cluster.Ha.Master);
-        jobs.Remove(Get(id).Id);
+        if (!jobs.Remove(id))
+        {
+            throw PveException.Failed("400 Parameter verification failed.");
+        }
     }
 
     /// <summary>Guests that no enabled backup job covers.</summary>
