@@ -66,8 +66,8 @@ internal sealed class ForbiddenTools
         Tool(Tier.Black, Outside = false),
         ClusterWide,
         Description(
-            "Removes a storage from a cluster. Always refused: "
-                + "once it holds no guests or backups, remove it in Proxmox."
+            "Erases a storage with its data. Always refused: "
+                + "once it is unused, remove only its definition, with Change Proxmox setting or in Proxmox."
         )
     ]
     [Examples(

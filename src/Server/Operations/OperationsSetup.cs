@@ -1,3 +1,5 @@
+using Jarvis.Server.Clusters.ProxmoxApi;
+using Jarvis.Server.Clusters.Settings;
 using Jarvis.Server.Operations.Hardware;
 using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Nodes;
@@ -6,6 +8,7 @@ using Jarvis.Server.Operations.Pickers;
 using Jarvis.Server.Operations.Power;
 using Jarvis.Server.Operations.Provisioning;
 using Jarvis.Server.Operations.Provisioning.Uploads;
+using Jarvis.Server.Operations.Settings;
 using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Operations.Storages;
 using Jarvis.Server.Platform.Persistence;
@@ -27,6 +30,8 @@ internal static class OperationsSetup
             .AddSingleton<HaMaintenanceMode>()
             .AddWorker<HaMaintenanceCleanupWorker>();
         builder.Services.AddSingleton<GuestPowerService>();
+        builder.Services.AddSingleton<SettingChanger>().AddSingleton<SettingEditReader>().AddSingleton<GuestScanner>();
+        builder.Services.AddSingleton<IApiWriteCatalog, SettingTable>();
         builder.Services.AddSingleton<NewGuestFinisher>().AddSingleton<DownloadUrlChecker>();
         builder.Services.AddSingleton<ProvisioningChoicesReader>();
         builder.Services.AddSingleton<IsoUploader>();

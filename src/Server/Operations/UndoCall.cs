@@ -1,7 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Proxmox;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Settings;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Operations;
@@ -24,6 +26,12 @@ public sealed record UndoCall(string Tool, JsonElement Args)
         arguments["cluster"] = cluster.Key;
         return new(tool, JsonElement.Parse(arguments.ToJsonString()));
     }
+
+    /// <summary>Removes a new object of Proxmox's configuration. Null unless the caller is an administrator, who alone may.</summary>
+    internal static UndoCall? ForNewObject(LiveCluster cluster, string path, Caller caller) =>
+        caller.Role is Role.Admin
+            ? Create(SettingCall.Tool, cluster, new() { ["method"] = SettingObject.Delete, ["path"] = path })
+            : null;
 
     /// <summary>Deletes a guest that was created, cloned or restored. Null if its name could not be read.</summary>
     internal static UndoCall? ForNewGuest(LiveCluster cluster, int vmid, GuestConfig? config)

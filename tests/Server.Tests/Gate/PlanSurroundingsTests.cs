@@ -2,6 +2,7 @@ using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Tests.Apps;
 using Jarvis.Server.Tests.Automation.GuestUpdates;
+using Jarvis.Server.Tests.Clusters.ProxmoxApi;
 using Jarvis.Server.Tests.Hosts;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Server.Tests.Operations.Packages;
@@ -36,6 +37,7 @@ public sealed class PlanSurroundingsTests
         ("include_disk_in_backup", """{"guest":104,"disk":"scsi1"}"""),
         ("insert_iso", """{"guest":104,"iso":"local:iso/debian-13.2.0-amd64-netinst.iso"}"""),
         ("migrate_guest", """{"guest":104,"target_node":"pve1"}"""),
+        ("proxmox_change", """{"method":"PUT","path":"/nodes/*/qemu/104/config","params":{"cpulimit":1}}"""),
         ("reboot_node", """{"node":"pve3"}"""),
         ("remove_device", """{"guest":104,"device":"usb3"}"""),
         ("remove_from_ha", """{"guest":103}"""),
@@ -297,6 +299,7 @@ public sealed class PlanSurroundingsTests
     private static async Task<ToolRig> StartAsync()
     {
         var rig = await GuestUpdateRig.StartAsync();
+        await rig.Cluster.EnableSettingFamiliesAsync();
         await rig.PutToProxmoxAsync("/cluster/backup/backup-3f6c1a70-41d2", ("enabled", "0"));
         await rig.RunAsync("create_snapshot", new { guest = 103, name = "kept" });
         await rig.RunAsync(

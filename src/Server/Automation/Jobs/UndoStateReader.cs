@@ -4,11 +4,13 @@ using Jarvis.Safety;
 using Jarvis.Server.Automation.GuestChanges;
 using Jarvis.Server.Backups.Jobs;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Settings;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Gate;
 using Jarvis.Server.Gate.Targets;
 using Jarvis.Server.Monitoring.ServiceChecks;
 using Jarvis.Server.Operations;
+using Jarvis.Server.Operations.Settings;
 
 namespace Jarvis.Server.Automation.Jobs;
 
@@ -17,7 +19,8 @@ internal sealed class UndoStateReader(
     LiveClusters clusters,
     TargetResolver resolver,
     TargetStateProvider targets,
-    ServiceCheckRegistry serviceChecks
+    ServiceCheckRegistry serviceChecks,
+    SettingEditReader settings
 ) : IUndoStateSource
 {
     /// <summary>The undo of each tool that is one task, and whose arguments tell how to reverse it.</summary>
@@ -73,6 +76,12 @@ internal sealed class UndoStateReader(
             var arguments = JsonNode.Parse(call.Arguments)!.AsObject();
             var key = $"{arguments["cluster"]}";
             var cluster = clusters.Find(key) ?? throw new WrongStateException($"There is no cluster {key}.");
+            if (call.Tool is SettingCall.Tool)
+            {
+                facts.Add(await ReadSettingAsync(cluster, SettingCall.FromArguments(arguments)!, cancellationToken));
+                continue;
+            }
+
             if (call.Tool is "return_guests")
             {
                 // The call leaves out a guest that is back already, so only a reused VMID makes it wrong.
@@ -249,6 +258,28 @@ internal sealed class UndoStateReader(
                 AllowsUndo = power.Value is "stopped",
             },
         ];
+    }
+
+    private async Task<List<UndoFact>> ReadSettingAsync(
+        LiveCluster cluster,
+        SettingCall undo,
+        CancellationToken cancellationToken
+    )
+    {
+        if (undo.Kind is "backup-job")
+        {
+            var guests = undo.ListItems("vmid").Concat(undo.ListItems("exclude")).Select(vmid => JsonNode.Parse(vmid));
+            JsonObject job = new() { ["job"] = undo.Id, ["guests"] = new JsonArray([.. guests]) };
+            return await ReadBackupJobAsync(cluster, job, cancellationToken);
+        }
+
+        List<UndoFact> facts = [];
+        foreach (var vmid in undo.Vmids)
+        {
+            facts.Add(await ReadIdentityAsync(cluster, vmid, cancellationToken));
+        }
+
+        return [.. facts, .. await settings.ReadUndoFactsAsync(undo, cluster, cancellationToken)];
     }
 
     private async Task<List<UndoFact>> ReadBackupJobAsync(

@@ -95,7 +95,7 @@ internal static class BackupJobPlans
             Changes = [.. NameJob(before), .. changed.Select(key => DescribeChange(key, before, after, view))],
             Touches = [.. GetTargets(after, covered, view).Where(target => target.Effect is Effect.Interrupts)],
             WarningDetails = warnings,
-            Undo = before.Values.IsEmpty ? "disable the job" : null,
+            Undo = before.Values.IsEmpty ? "disable or remove the job" : null,
             Binds = [GetFingerprint(before.Values)],
             BindsOnlyState = true,
         };

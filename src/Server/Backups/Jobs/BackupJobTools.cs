@@ -156,7 +156,10 @@ internal sealed class BackupJobTools(
             cancellationToken
         );
         await RequireJobAsync(run, client, id, BackupJobSettings.Empty, settings);
-        return new(liveCluster.Key, id);
+        return new(liveCluster.Key, id)
+        {
+            Undo = UndoCall.ForNewObject(liveCluster, $"/cluster/backup/{id}", run.Caller),
+        };
     }
 
     [

@@ -15,7 +15,10 @@ using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 namespace Jarvis.Server.Capacity.HighAvailability;
 
 /// <summary>The replication jobs of a guest that were created or run.</summary>
-public sealed record ReplicationReport(string Cluster, [Unit(UnitKind.GuestId)] int Vmid, IReadOnlyList<string> Jobs);
+public sealed record ReplicationReport(string Cluster, [Unit(UnitKind.GuestId)] int Vmid, IReadOnlyList<string> Jobs)
+{
+    public UndoCall? Undo { get; init; }
+}
 
 /// <summary>Tools that create and run replication jobs.</summary>
 [RequiresIntegration(Integration.Ha)]
@@ -82,7 +85,10 @@ internal sealed class ReplicationTools(
                 $"{handle.Guest.DisplayName} has {(exists ? "a" : "no")} replication job to {targetNode}"
             );
         });
-        return new(handle.Cluster.Key, handle.Vmid, [id]);
+        return new(handle.Cluster.Key, handle.Vmid, [id])
+        {
+            Undo = UndoCall.ForNewObject(handle.Cluster, $"/cluster/replication/{id}", run.Caller),
+        };
     }
 
     [
@@ -256,7 +262,7 @@ internal sealed class ReplicationTools(
                 .. timing,
             ],
             WarningDetails = warnings,
-            Undo = "remove the job in Proxmox, which also deletes the replica",
+            Undo = "remove the job, which also deletes the replica",
         };
     }
 

@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Settings;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
@@ -79,6 +80,9 @@ internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<
             "own" => IsOwn ? "" : null,
             "undo" => HasUndoStep() ? "" : null,
             "changes" => GetChanges(),
+            "setting_change" => SettingCall.FromArguments(Arguments) is { } call
+                ? SettingTitle.Describe(call, NameGuest)
+                : null,
             // The call that a schedule runs.
             "call" => GetArgument("tool") is { } tool && Arguments["args"] is JsonObject arguments
                 ? ActionPhrases.TryCreate(tool, this with { Arguments = arguments })
@@ -179,6 +183,10 @@ internal sealed partial record ActionValues(JsonObject Arguments, IReadOnlyList<
         var guests = Targets.Where(target => target.Kind is "guest").ToList();
         return guests.Find(guest => guest.Id == GetArgument("guest")) ?? guests.FirstOrDefault();
     }
+
+    private string NameGuest(int vmid) =>
+        Targets.FirstOrDefault(target => target.Kind is "guest" && target.Id == $"{vmid}")?.DisplayName
+        ?? $"guest {vmid}";
 
     private string? ListTargets(string kind) =>
         Join([.. Targets.Where(target => target.Kind == kind).Select(target => target.DisplayName)], $"{kind}s");

@@ -1,0 +1,75 @@
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Privileges;
+using Jarvis.Server.Clusters.ProxmoxApi;
+using Jarvis.Server.Clusters.Settings;
+using Jarvis.Server.Operations.Pickers;
+
+namespace Jarvis.Server.Operations.Settings.Editors;
+
+/// <summary>Removes a replication job. Proxmox only marks it, and removes it with its replica at its next run.</summary>
+internal sealed class ReplicationJobEditor : SettingEditor
+{
+    private const string RemovalMark = "remove_job";
+
+    public static PlanWarning DeletesReplica { get; } =
+        PlanWarning.DataLoss("Proxmox deletes the replica on the target node. A new job copies all disks again.");
+
+    public override IReadOnlyList<string> Kinds => ["replication-job"];
+
+    public override IEnumerable<PrivilegeRequirement> ListPrivileges(SettingEdit edit)
+    {
+        var version = edit.Cluster.Unfiltered.Node(edit.Guest!.Guest.Node)?.Version;
+        return PrivilegeCatalog.ParseMajorVersion(version) switch
+        {
+            null => [],
+            < 9 => [new("/storage", ["Datastore.Allocate"])],
+            _ => [new($"/vms/{edit.Guest.Vmid}", ["VM.Replicate"])],
+        };
+    }
+
+    public override async Task<SettingState> ReadAsync(SettingEdit edit, CancellationToken cancellationToken)
+    {
+        var state = await base.ReadAsync(edit, cancellationToken);
+        return IsMarked(edit, state) ? state with { Item = null } : state;
+    }
+
+    public override Task CheckAsync(SettingEdit edit, CancellationToken cancellationToken)
+    {
+        if (edit.After is null && edit.Guest!.Guest.HaState is not null)
+        {
+            edit.Warnings.Add(
+                $"HA can no longer recover {edit.Guest.Guest.DisplayName} on {edit.Before!.Find("target")}."
+            );
+        }
+
+        return Task.CompletedTask;
+    }
+
+    public override Task SendAsync(
+        SettingEdit edit,
+        RequestParameters request,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!IsMarked(edit, edit.State))
+        {
+            return base.SendAsync(edit, request, run, cancellationToken);
+        }
+
+        var path = edit.Call.Object.Item.Fill(_ => edit.Call.Id!);
+        var unmark = edit.Call with { Method = SettingObject.Put, Path = path };
+        return WriteAsync(edit, unmark, new() { [SettingCall.DeleteKey] = [RemovalMark] }, cancellationToken);
+    }
+
+    public override async Task<Verification> VerifyAsync(SettingEdit edit, CancellationToken cancellationToken)
+    {
+        var state = await ReadAsync(edit, cancellationToken);
+        return edit.After is null && IsMarked(edit, state)
+            ? Verification.Verified($"Proxmox has marked {edit.Name} for removal at its next run")
+            : Compare(edit, state.Item);
+    }
+
+    private static bool IsMarked(SettingEdit edit, SettingState state) =>
+        state.Rows.Any(row => row.Find("id") == edit.Call.Id && row.ContainsKey(RemovalMark));
+}

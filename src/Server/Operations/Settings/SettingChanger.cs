@@ -1,0 +1,248 @@
+using System.Security.Cryptography;
+using System.Text;
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Activities;
+using Jarvis.Server.Clusters.ProxmoxApi;
+using Jarvis.Server.Clusters.Settings;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Pickers;
+using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Hosting;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Operations.Settings;
+
+/// <summary>Derives the plan, the read-back and the undo of a change from the state before and after it.</summary>
+internal sealed class SettingChanger(
+    SettingEditReader reader,
+    SettingFamilies families,
+    ApiSchemaSource schemas,
+    PrivilegeCheck privileges,
+    TargetRefresher refresher,
+    ISettingChangeLog changeLog,
+    IServiceProvider services
+)
+{
+    private const string PasswordArgument = "password";
+    private const string DigestKey = "digest";
+
+    private IReadOnlyList<ISettingRules> Rules => field ??= ServerTypes.CreateAll<ISettingRules>(services);
+
+    /// <summary>Returns the guests and storages that a call names.</summary>
+    public static IEnumerable<PlannedTarget> ListTargets(SettingCall call, string? cluster)
+    {
+        string[] storages = (call.Kind, call.Method) switch
+        {
+            ("storage", not SettingObject.Post) => [call.Id!],
+            ("pool", _) => call.ListItems("storage"),
+            _ => [],
+        };
+        var effect = call.Method is SettingObject.Delete ? Effect.Removes : Effect.Changes;
+        return
+        [
+            .. call.Vmids.Select(vmid => new PlannedTarget(
+                new(Kind.Guest, PlanText.FormatNumber(vmid), cluster),
+                Effect.Changes
+            )),
+            .. storages.Select(id => new PlannedTarget(new(Kind.Storage, id, cluster), effect)),
+        ];
+    }
+
+    /// <exception cref="WrongStateException">The change is refused.</exception>
+    public async Task<Plan> PlanAsync(
+        SettingCall call,
+        LiveCluster cluster,
+        bool hasPassword,
+        CallOrigin origin,
+        CancellationToken cancellationToken
+    )
+    {
+        // An undo only takes back what Jarvis was allowed to do, possibly with another tool.
+        if (origin is not CallOrigin.Undo)
+        {
+            await families.RequireEnabledAsync(cluster, call.Object.Family, cancellationToken);
+        }
+
+        var edit = reader.Create(call, cluster);
+        var editor = reader.GetEditor(call);
+        var operation = await FindOperationAsync(edit, cancellationToken);
+        await privileges.RequireAsync(
+            cluster,
+            new(SettingCall.Tool, [.. editor.ListPrivileges(edit)]),
+            cancellationToken
+        );
+        await PrepareAsync(edit, cancellationToken);
+        if (operation.FindError(CreateRequest(edit, operation, "12345678")) is { } error)
+        {
+            throw StateErrors.Permanent($"Cannot {edit.Phrase}. {error}", RequestParameters.Argument);
+        }
+
+        if (hasPassword && edit.SecretKey is null)
+        {
+            throw StateErrors.Permanent("This change takes no password.", PasswordArgument);
+        }
+
+        await editor.CheckAsync(edit, cancellationToken);
+        foreach (var rules in Rules)
+        {
+            await rules.CheckAsync(edit, cancellationToken);
+        }
+
+        var undo = CreateUndo(edit);
+        return new()
+        {
+            Summary = $"{DisplayFormat.Capitalize(edit.Phrase)}.",
+            Changes = SettingPlanText.ListChanges(edit),
+            Touches =
+            [
+                .. ListTargets(call, cluster.Key).SelectMany(target => ExpandStorage(target, cluster)),
+                .. edit.Touches,
+            ],
+            WarningDetails = [.. SettingPlanText.ListWarnings(call), .. edit.Warnings],
+            Undo = undo is null ? null : SettingTitle.Describe(undo, edit.NameGuest),
+            Binds = [GetFingerprint(edit)],
+            BindsOnlyState = true,
+            AsksForSecret =
+                edit.SecretKey is { } key && !hasPassword
+                    ? new(PasswordArgument, call.Object.FindParameter(key)!.Label)
+                    : null,
+        };
+    }
+
+    public async Task<SettingReport> ApplyAsync(
+        SettingCall call,
+        LiveCluster cluster,
+        SecretText? password,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var edit = reader.Create(call, cluster);
+        var editor = reader.GetEditor(call);
+        var operation = await FindOperationAsync(edit, cancellationToken);
+        await PrepareAsync(edit, cancellationToken);
+        if (!run.Plan!.Binds.Contains(GetFingerprint(edit)))
+        {
+            throw edit.Refuse("someone else has changed it since the plan was made. Nothing was changed.");
+        }
+
+        // The undo depends on the cluster's state before the write, such as a guest's earlier pool.
+        var undo = CreateUndo(edit);
+        var changes = SettingPlanText.ListChanges(edit);
+        var summary = $"{DisplayFormat.Capitalize(ActionPhrases.ToPast(edit.Phrase))}.";
+        var storage = call.Kind is "storage" ? call.Id : null;
+        await using var tracking = storage is null
+            ? null
+            : await changeLog.BeginAsync(cluster, null, run.Caller, cancellationToken);
+        try
+        {
+            await editor.SendAsync(edit, CreateRequest(edit, operation, password?.Reveal()), run, cancellationToken);
+        }
+        catch (ProxmoxException e) when (e.Kind is ProxmoxFailure.OutcomeUnknown)
+        {
+            throw new OutcomeUnknownException(e.Message, e);
+        }
+        finally
+        {
+            foreach (var rules in Rules)
+            {
+                rules.Invalidate(edit);
+            }
+
+            await refresher.PublishAsync(cluster, edit.Client);
+        }
+
+        await run.RequireAsync(token => editor.VerifyAsync(edit, token));
+
+        // The timeline records a guest's configuration by itself.
+        if (call.Object.Family is not SettingFamily.GuestOptions)
+        {
+            var rows = edit.After is null
+                ? changes.ConvertAll(row => row with { Before = row.After, After = null })
+                : changes;
+            SettingChangeRecord record = new(summary, rows)
+            {
+                Vmid = call.Vmids is [var vmid] ? vmid : null,
+                Storage = storage,
+            };
+            await changeLog.RecordAsync(cluster, record, run.Caller, cancellationToken);
+        }
+
+        return new(summary)
+        {
+            Undo = undo is null ? null : UndoCall.Create(SettingCall.Tool, cluster, undo.ToArguments()),
+        };
+    }
+
+    /// <summary>The gate has one target for each node that has a local storage, and none for a disabled one.</summary>
+    private static IEnumerable<PlannedTarget> ExpandStorage(PlannedTarget target, LiveCluster cluster) =>
+        target.Query.Kind is Kind.Storage
+            ? cluster
+                .Current.View.Storages.Where(storage => !storage.Missing && storage.Name == target.Query.Text)
+                .Select(storage => target with { Query = target.Query with { Node = storage.Node } })
+            : [target];
+
+    private async Task<ApiOperation> FindOperationAsync(SettingEdit edit, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var schema = await schemas.GetAsync(edit.Cluster, cancellationToken);
+            return schema.Find(edit.Call.Method, edit.Call.Path.Template.Text)
+                ?? throw edit.Forbid("this version of Proxmox VE does not offer that.");
+        }
+        catch (ReadFailedException e)
+        {
+            throw StateErrors.Permanent($"Cannot {edit.Phrase}. {e.Message}");
+        }
+    }
+
+    private async Task PrepareAsync(SettingEdit edit, CancellationToken cancellationToken)
+    {
+        await reader.ReadAsync(edit, cancellationToken);
+        edit.After = reader.GetEditor(edit.Call).Apply(edit);
+        if (!edit.ChangedKeys.Any())
+        {
+            throw StateErrors.AlreadyDone($"There is no need to {edit.Phrase}: Proxmox already has these settings.");
+        }
+    }
+
+    private RequestParameters CreateRequest(SettingEdit edit, ApiOperation operation, string? password)
+    {
+        var request = reader.GetEditor(edit.Call).CreateRequest(edit, operation);
+        if (edit.SecretKey is { } key)
+        {
+            request[key] = [password ?? throw edit.Refuse("the password is missing.")];
+        }
+
+        if (edit is { Before: not null, State.Digest: { } digest } && operation.FindParameter(DigestKey) is not null)
+        {
+            request[DigestKey] = [digest];
+        }
+
+        return request;
+    }
+
+    private string GetFingerprint(SettingEdit edit)
+    {
+        var state = $"{edit.Cluster.Key}/{edit.Call.Item}\n{reader.GetEditor(edit.Call).GetBoundState(edit)}";
+        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(state)));
+    }
+
+    /// <summary>Returns null if an earlier value is secret, or is one that the tables do not allow.</summary>
+    private SettingCall? CreateUndo(SettingEdit edit)
+    {
+        var undo = reader.GetEditor(edit.Call).CreateUndo(edit);
+        var values = undo?.Values.SelectMany(value => value.Value) ?? [];
+        return undo is not null && values.All(value => SecretRedactor.Default.RedactNotes(value) == value)
+            ? SettingCall.FromArguments(undo.ToArguments())
+            : null;
+    }
+}
+
+/// <summary>What was changed, in a sentence.</summary>
+public sealed record SettingReport(string Summary)
+{
+    public UndoCall? Undo { get; init; }
+}

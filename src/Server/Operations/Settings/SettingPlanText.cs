@@ -1,0 +1,83 @@
+using System.Globalization;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.ProxmoxApi;
+using Jarvis.Server.Clusters.Settings;
+using Jarvis.Server.Operations.Settings.Editors;
+
+namespace Jarvis.Server.Operations.Settings;
+
+/// <summary>Shows settings with the labels of Proxmox's dialogs.</summary>
+internal static class SettingPlanText
+{
+    /// <summary>Returns a row for each changed setting that the table lists, in the table's order.</summary>
+    public static List<Change> ListChanges(SettingEdit edit)
+    {
+        var row = edit.Call.Object;
+        var changed = edit.ChangedKeys.ToList();
+        // A position alone does not tell which rule is edited.
+        var shown = row.Kind is "rule" ? changed.Union(edit.Before?.Keys.AsEnumerable() ?? []) : changed;
+        return
+        [
+            .. from parameter in row.Parameters
+            from key in shown
+            where row.FindParameter(key) == parameter
+            let before = Format(parameter, edit.Before, key, edit.NameGuest)
+            let after = Format(parameter, edit.After, key, edit.NameGuest)
+            let isPair = edit.After is not null && changed.Contains(key)
+            select new Change(GetLabel(parameter, key), isPair ? before : null, isPair ? after : before)
+            {
+                IsUntrusted = parameter.Format is ParameterFormat.Text or ParameterFormat.Keys,
+            },
+        ];
+    }
+
+    /// <summary>Returns the rows of a call whose object cannot be read yet.</summary>
+    public static List<Change> ListValues(SettingCall call) =>
+        [
+            .. from key in call.Values.Keys
+            let parameter = call.Object.FindParameter(key)!
+            where key is not SettingCall.DeleteKey
+            select new Change(
+                GetLabel(parameter, key),
+                null,
+                Format(parameter, call.Values, key, PlanText.FormatNumber) ?? "default"
+            ),
+        ];
+
+    /// <summary>Returns the warnings that follow from the call alone.</summary>
+    public static IEnumerable<PlanWarning> ListWarnings(SettingCall call) =>
+        call is { Kind: "replication-job", Method: SettingObject.Delete }
+            ? [ReplicationJobEditor.DeletesReplica]
+            : call
+                .Values.Keys.Where(key => call.Values.Find(key) is not ("" or "0" or "keep-all=1"))
+                .Select(key => call.Object.FindParameter(key)!.Warning)
+                .OfType<PlanWarning>()
+                .Distinct();
+
+    private static string GetLabel(SettingParameter parameter, string key) =>
+        key == parameter.Name ? parameter.Label : $"{parameter.Label} ({key})";
+
+    private static string? Format(
+        SettingParameter parameter,
+        RequestParameters? values,
+        string key,
+        Func<int, string> nameGuest
+    )
+    {
+        var value = values?.Find(key) is { Length: > 0 } text ? text : null;
+        value ??= values is null ? null : parameter.Default;
+        return (parameter.Format, value) switch
+        {
+            (_, null) => null,
+            (ParameterFormat.Switch, _) => value is "0" ? "no" : "yes",
+            (ParameterFormat.Secret, _) => value is SettingParameter.AskUser ? "new" : "set",
+            (ParameterFormat.List, _) => value.Replace(",", ", ", StringComparison.Ordinal),
+            (ParameterFormat.Many, _) => string.Join("; ", values![key]),
+            (ParameterFormat.Vmids, _) => string.Join(
+                ", ",
+                value.Split(',').Select(vmid => nameGuest(int.Parse(vmid, CultureInfo.InvariantCulture)))
+            ),
+            _ => SecretRedactor.Default.RedactNotes(value),
+        };
+    }
+}

@@ -1,0 +1,134 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.ProxmoxApi;
+using Jarvis.Server.Clusters.Settings;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Operations.Settings;
+
+/// <summary>The tool that changes the Proxmox settings which have no tool of their own.</summary>
+internal sealed class SettingTools(TargetResolver resolver, SettingChanger changer)
+{
+    private const int FiveMinutes = 300;
+
+    [Tool(
+        Tier.Red,
+        Outside = true,
+        MinRole = Role.Admin,
+        Scope = ScopeAccess.WholeClusters,
+        TimeoutSeconds = FiveMinutes,
+        PlansManyGuests = true,
+        Plan = nameof(PlanAsync),
+        Raise = nameof(Raise),
+        Outline = nameof(Outline)
+    )]
+    [ClusterWide]
+    [Description(
+        "Changes a Proxmox setting through its API, with a plan, a read-back and an undo: guest options (protection, "
+            + "CPU limit, virtiofs, DNS, cloud-init), pools and their members, storages, PCI, USB and directory mappings, "
+            + "guest firewalls with aliases, IP sets and groups, and the removal of backup and replication jobs. "
+            + "A guest's node can be *. For a password, pass true: the user types it."
+    )]
+    [Examples(
+        "add an NFS share as a storage",
+        "put {guest} in the pool {name}",
+        "create a resource pool",
+        "add a firewall rule to {guest}",
+        "turn on the firewall of {guest}",
+        "remove the nightly backup job",
+        "delete the replication job of {guest}",
+        "disable the storage {storage}",
+        "turn on the protection flag of {guest}",
+        "share a host folder with {guest} through virtiofs",
+        "create a PCI resource mapping",
+        "set a CPU limit for {guest}"
+    )]
+    [ReadBack("the changed object")]
+    [Title("Change Proxmox setting")]
+    [Phrase("{setting_change}", "change a Proxmox setting")]
+    [OfferedTo(Audiences.Chat)]
+    [Traits(
+        ToolTraits.NotSchedulable
+            | ToolTraits.NotInRunbooks
+            | ToolTraits.RechecksRecommendations
+            | ToolTraits.PublicPlan
+            | ToolTraits.StaysInSimulator
+    )]
+    [Destructive(Argument = "method", Values = [SettingObject.Delete])]
+    public Task<SettingReport> ProxmoxChangeAsync(
+        [Description("POST, PUT or DELETE"), ExampleValues("POST", "PUT", "DELETE"), Length(3, 6)] string method,
+        [Description("e.g. /storage"), ExampleValues("/storage"), Length(1, PathTemplate.MaxPathLength)] string path,
+        ToolRun run,
+        ApiArguments? @params = null,
+        [Description(Provisioning.GuestLogin.PasswordDescription), Length(1, 256)] SecretText? password = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        changer.ApplyAsync(
+            Parse(method, path, @params, run.Origin),
+            GetCluster(cluster),
+            password,
+            run,
+            cancellationToken
+        );
+
+    private static SettingCall Parse(string method, string path, ApiArguments? parameters, CallOrigin origin) =>
+        SettingCall.Parse(method.ToUpperInvariant(), path, parameters?.Json, origin);
+
+    /// <summary>Null for a call that its plan refuses.</summary>
+    private static SettingCall? TryParse(string method, string path, ApiArguments? parameters)
+    {
+        try
+        {
+            return Parse(method, path, parameters, CallOrigin.Undo);
+        }
+        catch (WrongStateException)
+        {
+            return null;
+        }
+    }
+
+    private static Raised? Raise(string method, string path, ApiArguments? @params) =>
+        TryParse(method, path, @params) is { } call
+        && call.Values.Keys.Any(key => call.Object.FindParameter(key)!.IsOrange)
+            ? new(Tier.Orange, "it decides who can log in to the guest")
+            : null;
+
+    private static StepOutline Outline(string method, string path, ApiArguments? @params, ClusterKey? cluster) =>
+        TryParse(method, path, @params) is { } call
+            ? new()
+            {
+                Item = call.Item,
+                Targets = [.. SettingChanger.ListTargets(call, cluster?.Value)],
+                Effect = Effect.Changes,
+                Changes = SettingPlanText.ListValues(call),
+                Warnings = [.. SettingPlanText.ListWarnings(call)],
+                Undo = "restore the earlier settings",
+            }
+            : new();
+
+    private Task<Plan> PlanAsync(
+        string method,
+        string path,
+        ApiArguments? @params,
+        SecretText? password,
+        ClusterKey? cluster,
+        CallOrigin origin,
+        CancellationToken cancellationToken
+    ) =>
+        changer.PlanAsync(
+            Parse(method, path, @params, origin),
+            GetCluster(cluster),
+            password is not null,
+            origin,
+            cancellationToken
+        );
+
+    private LiveCluster GetCluster(ClusterKey? key) =>
+        resolver.GetClusters(key) is [var only]
+            ? only
+            : throw StateErrors.Permanent("Several clusters are configured. Specify the cluster.", "cluster");
+}
