@@ -5,6 +5,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.ProxmoxApi;
 using Jarvis.Server.Clusters.Settings;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Operations.Settings;
 
@@ -46,9 +47,7 @@ internal sealed class SettingEdit(SettingCall call, LiveCluster cluster, Proxmox
     public IEnumerable<string> ChangedKeys =>
         (After?.Keys.AsEnumerable() ?? [])
             .Union(Before?.Keys.AsEnumerable() ?? [])
-            .Where(key =>
-                Before?.Find(key) != After?.Find(key) || (key == SecretKey && call.Values.Find(key) is not "")
-            );
+            .Where(key => GetEffective(Before, key) != GetEffective(After, key) || key == SecretKey);
 
     /// <summary>The parameter whose value the user types, or null.</summary>
     public string? SecretKey =>
@@ -60,8 +59,7 @@ internal sealed class SettingEdit(SettingCall call, LiveCluster cluster, Proxmox
 
     public string NameGuest(int vmid) => ResourceRef.Guest(vmid).Describe(cluster.Unfiltered);
 
-    public string NameGuests(IEnumerable<int> vmids) =>
-        Platform.Formatting.DisplayFormat.List(vmids.Order().Select(NameGuest));
+    public string NameGuests(IEnumerable<int> vmids) => DisplayFormat.List(vmids.Order().Select(NameGuest));
 
     public void TouchGuests(IEnumerable<int> vmids) =>
         Touches.AddRange(
@@ -92,6 +90,10 @@ internal sealed class SettingEdit(SettingCall call, LiveCluster cluster, Proxmox
     /// <summary>Returns the path with the node that the guest is on now.</summary>
     public PathMatch Locate(PathTemplate template, PathMatch path) =>
         template.Fill(name => name is "node" ? guest!.Guest.Node : path[name]!);
+
+    /// <summary>An edit that only spells out a default changes nothing.</summary>
+    private string? GetEffective(RequestParameters? values, string key) =>
+        values?.Find(key) ?? (call.Method is SettingObject.Put ? call.Object.FindParameter(key)?.Default : null);
 
     private static RequestParameters ToValues(JsonElement row)
     {

@@ -97,6 +97,7 @@ internal static partial class EndpointTable
                 ReplicationApi.Add
             ),
             Get("/cluster/replication/{id}", "all", "", ReplicationApi.Read),
+            Put("/cluster/replication/{id}", "all", "delete:enum(remove_job)", ReplicationApi.Update),
             Delete("/cluster/replication/{id}", "all", "force?:boolean=0 keep?:boolean=0", ReplicationApi.Remove),
             Get("/cluster/ceph/status", CephAudit, "", CephApi.Status),
             Get("/cluster/ceph/flags/{flag}", Audit, "", CephMaintenanceApi.ReadFlag),

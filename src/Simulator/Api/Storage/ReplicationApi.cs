@@ -104,6 +104,14 @@ internal static partial class ReplicationApi
         }
     }
 
+    /// <summary>The only simulated edit takes back a removal.</summary>
+    public static void Update(ApiCall call, Utf8JsonWriter json)
+    {
+        RequireWriteAccess(call, call.Path["id"]);
+        call.Cluster.Quorum.Require(call.LocalNode);
+        call.Cluster.Replication.Get(call.Path["id"]).Removal = null;
+    }
+
     public static void ScheduleNow(ApiCall call, Utf8JsonWriter json)
     {
         RequireWriteAccess(call, call.Path["id"]);

@@ -77,8 +77,9 @@ internal class SettingEditor
     {
         var (row, method, _, _) = edit.Call;
         var changed = edit.ChangedKeys.ToList();
+        // A mapping's PUT needs "map", although not every schema says so.
         var request = Select(edit.After ?? [], key =>
-            changed.Contains(key) || operation.IsRequired(key) || (row.ReplacesAll && key != row.IdKey)
+            changed.Contains(key) || operation.IsRequired(key) || key is "map" || (row.ReplacesAll && key != row.IdKey)
         );
         var deleted = changed.FindAll(key => edit.After?.ContainsKey(key) is false);
         if (deleted.Count > 0 && !row.ReplacesAll)

@@ -1,0 +1,240 @@
+using System.Net;
+using System.Text.Json;
+using Jarvis.Server.Clusters.Settings;
+using Jarvis.Server.Tests.Automation.Jobs;
+using Jarvis.Server.Tests.Backups.Deletion;
+using static Jarvis.Server.Tests.Operations.Settings.SettingRig;
+
+namespace Jarvis.Server.Tests.Operations.Settings;
+
+public sealed class SettingPlanTests
+{
+    private const string Nas = """POST /storage {"storage":"nas","type":"nfs","server":"10.0.0.6","export":"/pve"}""";
+
+    [Fact]
+    public async Task A_plan_reads_like_a_dialog_of_Proxmox()
+    {
+        await using var rig = await StartAsync();
+
+        var storage = await rig.PlanChangeAsync(Nas);
+        var pool = await rig.PlanChangeAsync("""PUT /pools/prod {"vms":105}""");
+        var job = await rig.PlanChangeAsync($"DELETE {BackupJob}");
+        var rule = await rig.PlanChangeAsync($$"""POST {{Vm}}/firewall/rules {"type":"in","action":"DROP"}""");
+
+        Assert.Equal("Add the NFS storage nas on all nodes.", storage.GetProperty("summary").GetString());
+        Assert.Equal(["ID:  > nas", "Type:  > nfs", "Server:  > 10.0.0.6", "Export:  > /pve"], storage.ListRows());
+        Assert.Equal("remove the storage nas", storage.GetProperty("undo").GetString());
+        Assert.Equal("Add spare (105) to the pool prod.", pool.GetProperty("summary").GetString());
+        Assert.Equal(["Guests: web (100), db (102) > web (100), db (102), spare (105)"], pool.ListRows());
+        Assert.Contains("No job will back up web (100), dns (101) and db (102) anymore.", job.ListWarnings());
+        Assert.Contains("The firewall of spare (105) is off, so its rules have no effect.", rule.ListWarnings());
+        Assert.Contains(rule.ListWarnings(), text =>
+            text.StartsWith("The datacenter's firewall is off", StringComparison.Ordinal)
+        );
+    }
+
+    [Fact]
+    public async Task A_refusal_names_its_cause_and_nothing_is_written()
+    {
+        await using var rig = await StartAsync();
+        await rig.PostToProxmoxAsync("/cluster/firewall/aliases", ("name", "admins"), ("cidr", "10.9.0.0/24"));
+        await rig.PostToProxmoxAsync("/cluster/firewall/ipset", ("name", "trusted"));
+        await rig.PostToProxmoxAsync("/cluster/firewall/ipset/trusted", ("cidr", "dc/admins"));
+        await rig.PostToProxmoxAsync("/cluster/firewall/groups", ("group", "hosts"));
+        await rig.PostToProxmoxAsync(
+            "/cluster/firewall/groups/hosts",
+            ("type", "in"),
+            ("action", "ACCEPT"),
+            ("source", "+dc/trusted")
+        );
+        await rig.PostToProxmoxAsync("/nodes/pve2/firewall/rules", ("type", "group"), ("action", "hosts"));
+        await rig.PostToProxmoxAsync("/cluster/mapping/dir", ("id", "all"), ("map", "node=pve1,path=/mnt/pve/nfs"));
+        await rig.PutToProxmoxAsync($"{Vm}/config", ("usb0", "mapping=dongle"));
+        var before = await rig.GetGuestStatesAsync();
+        (string Line, string Reason)[] refused =
+        [
+            ("""POST /access/users {"userid":"a@pve"}""", "under Datacenter → Permissions"),
+            ($"POST {Vm}/status/stop", "start_vm"),
+            ("PUT /nosuch", "Jarvis does not allow PUT /nosuch."),
+            ("""POST /cluster/backup {"id":"x","schedule":"daily"}""", "Use create_backup_job"),
+            ($$"""PUT {{Vm}}/config {"memory":512}""", "Use update_guest."),
+            ($$"""PUT {{Vm}}/config {"delete":"unused0"}""", "the parameter “unused0”"),
+            ($$"""PUT {{Vm}}/config {"cpulimit":-1}""", "“cpulimit”"),
+            ($$"""PUT {{Vm}}/config {"serial0":"/dev/ttyS0"}""", "It must match socket"),
+            ($$"""PUT {{Vm}}/config {"cipassword":"hunter2hunter2"}""", "the user types it into the approval"),
+            ($$"""PUT {{Vm}}/config {"protection":false}""", "already has these settings"),
+            ($$"""PUT {{Vm}}/config {"virtiofs0":"all"}""", "would expose the disks or backups on the storage nfs"),
+            ("""PUT /nodes/pve1/qemu/105/config {"protection":true}""", "spare (105) is on pve3, not on pve1."),
+            ("""PUT /nodes/*/lxc/105/firewall/options {"enable":true}""", "is /nodes/*/qemu/105"),
+            ("""PUT /nodes/*/qemu/*/config {"protection":true}""", "its VMID cannot be *"),
+            ("DELETE /storage/nfs", "it is in use by web (100)"),
+            ("""PUT /storage/local-lvm {"nodes":"pve1"}""", "it is in use by db (102)"),
+            ("""PUT /storage/nfs {"content":"images,rootdir"}""", "it is in use by the backup job"),
+            ("""PUT /storage/nfs {"server":"10.6.6.6"}""", "cannot be changed after"),
+            ("""PUT /storage/nfs {"options":"credentials=/etc/pve/priv/x"}""", "“options” has a value"),
+            ("""POST /storage {"storage":"nas","type":"nfs","server":"a"}""", "needs the parameter “export”"),
+            (
+                """POST /storage {"storage":"nas","type":"nfs","server":"10.0.0.5","export":"/srv/proxmox/"}""",
+                "the storage nfs a second time"
+            ),
+            (
+                """POST /storage {"storage":"vz","type":"dir","path":"/mnt/pve/nfs/dump"}""",
+                "the storage nfs a second time"
+            ),
+            ("""POST /storage {"storage":"etc","type":"dir","path":"/etc/pve"}""", "belongs to the node's system"),
+            ("""POST /storage {"storage":"etc","type":"dir","path":"/srv/../etc"}""", "without . or .."),
+            ("""POST /storage {"storage":"thin","type":"lvm","vgname":"a","content":"iso"}""", "can be images,rootdir"),
+            ("""POST /cluster/mapping/dir {"id":"zfs","map":"node=pve1,path=/tank"}""", "on the storage tank"),
+            ("""POST /cluster/mapping/dir {"id":"root","map":"node=pve1,path=/"}""", "needs an absolute path"),
+            ("DELETE /cluster/mapping/usb/dongle", "it is in use by spare (105)"),
+            ("DELETE /pools/prod", "it still contains web (100) and db (102)"),
+            ("""POST /pools {"poolid":"prod"}""", "it already exists"),
+            ("""PUT /pools/nosuch {"vms":105}""", "it does not exist. Available: prod."),
+            ("""PUT /pools/prod {"vms":999}""", "has no guest 999"),
+            ("""PUT /cluster/firewall/aliases/ADMINS {"cidr":"0.0.0.0/0"}""", "affects the firewall of a node"),
+            ("""POST /cluster/firewall/ipset {"name":"management"}""", "affects the firewall of a node"),
+            ("DELETE /cluster/firewall/groups/hosts/0", "affects the firewall of a node"),
+            ($$"""POST {{Vm}}/firewall/rules {"type":"group","action":"nosuch"}""", "no security group nosuch"),
+        ];
+
+        foreach (var (line, reason) in refused)
+        {
+            await rig.AssertRefusedAsync(line, reason);
+        }
+
+        Assert.Equal(before, await rig.GetGuestStatesAsync());
+    }
+
+    [Fact]
+    public async Task No_object_reaches_a_protected_guest()
+    {
+        await using var rig = await StartAsync();
+        await rig.PostToProxmoxAsync("/cluster/firewall/aliases", ("name", "office"), ("cidr", "10.9.0.0/24"));
+        await rig.PostToProxmoxAsync("/nodes/pve2/qemu/102/firewall/ipset", ("name", "clients"));
+        await rig.PostToProxmoxAsync("/nodes/pve2/qemu/102/firewall/ipset/clients", ("cidr", "dc/office"));
+        await rig.PutToProxmoxAsync(
+            "/nodes/pve2/qemu/102/config",
+            ("tags", "jarvis-protected"),
+            ("usb0", "mapping=dongle")
+        );
+        await rig.AdvanceOneMinuteAsync();
+        string[] lines =
+        [
+            """PUT /nodes/*/qemu/102/config {"cpulimit":1}""",
+            """POST /nodes/pve2/qemu/102/firewall/rules {"type":"in","action":"DROP"}""",
+            """PUT /pools/prod {"vms":"102","delete":true}""",
+            """PUT /pools {"poolid":"prod","vms":"100;102","delete":true}""",
+            """PUT /cluster/mapping/usb/dongle {"map":"node=pve2,id=1a86:55d4"}""",
+            """PUT /cluster/firewall/aliases/office {"cidr":"0.0.0.0/0"}""",
+            "DELETE /cluster/replication/102-0",
+        ];
+
+        foreach (var line in lines)
+        {
+            await rig.AssertRefusedAsync(line, "db (102) is protected");
+        }
+
+        var job = JobTestSupport.Job(
+            Step("""POST /pools {"poolid":"new"}"""),
+            Step("""PUT /pools/new {"vms":102,"allow-move":true}""")
+        );
+        Assert.Contains(
+            "db (102) is protected",
+            (await rig.CallAsync("run_job", job)).Answer.ToString(),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public async Task An_object_that_someone_else_has_changed_is_neither_overwritten_nor_undone()
+    {
+        await using var rig = await StartAsync();
+        var undo = (
+            await rig.ChangeAsync($$"""POST {{Vm}}/firewall/rules {"type":"in","action":"DROP"}""")
+        ).GetProperty("undo");
+        var (_, waiting) = await rig.CallAsync(SettingCall.Tool, Arguments($"DELETE {Vm}/firewall/rules/0"));
+
+        await rig.PostToProxmoxAsync($"{Vm}/firewall/rules", ("type", "out"), ("action", "ACCEPT"));
+
+        var answer = await rig.ApproveAsync(waiting.GetProperty("approval"));
+        Assert.Contains("The plan has changed, so nothing has run.", answer.ToString(), StringComparison.Ordinal);
+        await rig.AssertRefusedAsync(
+            undo.GetProperty("args"),
+            "the list of firewall rules was changed in the meantime"
+        );
+        Assert.Equal(2, (await rig.GetFromProxmoxAsync($"{Vm}/firewall/rules")).GetArrayLength());
+    }
+
+    [Fact]
+    public async Task A_family_is_off_until_it_is_turned_on_and_an_undo_still_runs()
+    {
+        await using var rig = await ToolRig.StartAsync();
+
+        await rig.AssertRefusedAsync(Nas, "An administrator can turn on \"Storages\"");
+        var created = await rig.RunAsync(
+            "create_backup_job",
+            new
+            {
+                storage = "nfs",
+                schedule = "daily",
+                pool = "prod",
+            },
+            confirmed: true
+        );
+        await rig.ChangeAsync(created.GetProperty("result").GetProperty("undo").GetProperty("args"));
+
+        Assert.Equal(1, (await rig.GetFromProxmoxAsync("/cluster/backup")).GetArrayLength());
+    }
+
+    [Fact]
+    public async Task A_write_that_Proxmox_ignores_fails_and_a_missing_schema_refuses()
+    {
+        await using var rig = await StartAsync();
+        await rig.Cluster.Simulators[0].AddFaultAsync("schema-missing", "cluster", null, ToolRig.Cancellation);
+        await rig.AssertRefusedAsync(Nas, "schema");
+
+        await using var ignoring = await StartAsync();
+        await ignoring.Cluster.Simulators[0].AddFaultAsync("writes-ignored", "*", null, ToolRig.Cancellation);
+        foreach (
+            var line in (string[])
+                [
+                    Nas,
+                    $$"""PUT {{Vm}}/config {"tablet":false}""",
+                    $"DELETE {BackupJob}",
+                    """PUT /pools/prod {"vms":105}""",
+                ]
+        )
+        {
+            var (_, run) = await ignoring.CallAsync(SettingCall.Tool, Arguments(line), confirmed: true);
+            Assert.Equal("failed", (await ignoring.FinishJobAsync(run)).GetProperty("outcome").GetString());
+        }
+    }
+
+    [Fact]
+    public async Task A_stored_password_never_goes_to_another_port_and_has_no_undo()
+    {
+        await using var rig = await StartAsync();
+        var add = Arguments(
+            """POST /storage {"storage":"pbs","type":"pbs","server":"10.0.0.7","datastore":"a","username":"b@pbs"}"""
+        );
+        add["password"] = "hunter2hunter2";
+        await rig.ChangeAsync(add);
+
+        var (status, _) = await rig.CallAsync(
+            SettingCall.Tool,
+            Arguments("""PUT /storage/pbs {"port":443}"""),
+            confirmed: true
+        );
+
+        Assert.NotEqual(HttpStatusCode.OK, status);
+        Assert.Equal(
+            "hunter2hunter2",
+            rig.Cluster.Simulators[0].Cluster.Read(cluster => cluster.Storages["pbs"].Password)
+        );
+        Assert.False((await rig.GetFromProxmoxAsync("/storage/pbs")).TryGetProperty("port", out _));
+        Assert.Equal(
+            JsonValueKind.Null,
+            (await rig.PlanChangeAsync("DELETE /storage/pbs")).GetProperty("undo").ValueKind
+        );
+    }
+}
