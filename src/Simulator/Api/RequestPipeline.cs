@@ -88,7 +88,7 @@ internal sealed class RequestPipeline(
             ("GET", ApiSchema.Path) when !context.Cluster.Read(c => c.Faults.OfKind("schema-missing").Any()) => new(
                 200,
                 "OK",
-                ApiSchema.GetScript(context.Cluster.Release),
+                ApiSchema.CreateScript(context.Cluster.Release),
                 "application/javascript"
             ),
             ("GET", "/") => PveResponse.Html(

@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Jarvis.Simulator.Access;
@@ -11,7 +12,7 @@ internal static class MappingsApi
     private static readonly Privileges Audit = Privileges.From("Mapping.Audit", "Mapping.Modify", "Mapping.Use");
 
     // The properties of a map entry and their patterns. A name that ends with ? is optional.
-    private static readonly Dictionary<string, string[]> EntryProperties = new()
+    private static readonly FrozenDictionary<string, string[]> EntryProperties = new Dictionary<string, string[]>
     {
         ["dir"] = ["node=.+", "path=/[^;,=()]+"],
         ["usb"] = ["node=.+", $"id={DeviceId}", @"path?=\d+-\d+(\.\d+)*", "description?=.*"],
@@ -24,7 +25,7 @@ internal static class MappingsApi
             @"iommugroup?=\d+",
             "description?=.*",
         ],
-    };
+    }.ToFrozenDictionary();
 
     private const string DeviceId = "[0-9A-Fa-f]{4}:[0-9A-Fa-f]{4}";
     private const string PciAddress = @"[0-9a-f]{4,}:[0-9a-f]{2}:[0-9a-f]{2}(\.[0-9a-f])?";

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Globalization;
 using System.Text;
 using System.Text.Json.Nodes;
@@ -9,8 +8,6 @@ namespace Jarvis.Simulator.Api.Routing;
 internal static class ApiSchema
 {
     public const string Path = "/pve-docs/api-viewer/apidoc.js";
-
-    private static readonly ConcurrentDictionary<Version, byte[]> Scripts = new();
 
     // What an endpoint acts on, by a part of its path. The first match applies.
     private static readonly (string PathPart, string Subject)[] Subjects =
@@ -32,9 +29,7 @@ internal static class ApiSchema
         ("/lxc/{vmid}/config", "the options of a container"),
     ];
 
-    public static byte[] GetScript(Version release) => Scripts.GetOrAdd(release, CreateScript);
-
-    private static byte[] CreateScript(Version release)
+    public static byte[] CreateScript(Version release)
     {
         var root = new JsonObject();
         foreach (var endpoint in VersionDifferences.GetEndpoints(release))
