@@ -59,6 +59,7 @@ internal static class ConsistencySteps
         HardwareSteps.MoveDiskAsync,
         HardwareSteps.ApplyRecommendationAsync,
         JobSteps.EditWhileOffAsync,
+        SettingSteps.ToggleStorageAsync,
     ];
 
     private static async Task<string?> TogglePowerAsync(ConsistencyWorld world)

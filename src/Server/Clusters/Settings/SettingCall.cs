@@ -120,14 +120,20 @@ internal sealed record SettingCall(SettingObject Object, string Method, PathMatc
     /// <summary>Returns the arguments of the tool. The node is a wildcard, because the guest can migrate.</summary>
     public JsonObject ToArguments()
     {
-        var parameters = new JsonObject(
-            Values.Select(value =>
-                KeyValuePair.Create<string, JsonNode?>(
-                    value.Key,
-                    value.Value.Count > 1 ? new JsonArray([.. value.Value]) : string.Concat(value.Value)
-                )
-            )
-        );
+        JsonObject parameters = [];
+        foreach (var (name, values) in Values)
+        {
+            // The redactor would mask even the empty value of a password.
+            if (values.Count == 0 && Object.FindParameter(DeleteKey) is null)
+            {
+                parameters[DeleteKey] = $"{parameters[DeleteKey]},{name}".TrimStart(',');
+            }
+            else
+            {
+                parameters[name] = values.Count > 1 ? new JsonArray([.. values]) : string.Concat(values);
+            }
+        }
+
         return new()
         {
             ["method"] = Method,

@@ -91,7 +91,9 @@ public sealed class SettingPlanTests
             ("""POST /pools {"poolid":"prod"}""", "it already exists"),
             ("""PUT /pools/nosuch {"vms":105}""", "it does not exist. Available: prod."),
             ("""PUT /pools/prod {"vms":999}""", "has no guest 999"),
-            ("""PUT /cluster/firewall/aliases/ADMINS {"cidr":"0.0.0.0/0"}""", "affects the firewall of a node"),
+            ("""POST /cluster/firewall/aliases {"name":"ADMINS","cidr":"0.0.0.0/0"}""", "it already exists"),
+            ("""PUT /cluster/firewall/aliases/ADMINS {"cidr":"0.0.0.0/0"}""", "Available: admins."),
+            ("""PUT /cluster/firewall/aliases/admins {"cidr":"0.0.0.0/0"}""", "affects the firewall of a node"),
             ("""POST /cluster/firewall/ipset {"name":"management"}""", "affects the firewall of a node"),
             ("DELETE /cluster/firewall/groups/hosts/0", "affects the firewall of a node"),
             ($$"""POST {{Vm}}/firewall/rules {"type":"group","action":"nosuch"}""", "no security group nosuch"),
@@ -208,6 +210,20 @@ public sealed class SettingPlanTests
             var (_, run) = await ignoring.CallAsync(SettingCall.Tool, Arguments(line), confirmed: true);
             Assert.Equal("failed", (await ignoring.FinishJobAsync(run)).GetProperty("outcome").GetString());
         }
+    }
+
+    [Fact]
+    public async Task The_undo_of_a_first_password_removes_it()
+    {
+        await using var rig = await StartAsync();
+        var set = Arguments($$"""PUT {{Vm}}/config {"cipassword":true}""");
+        set["password"] = "hunter2hunter2";
+
+        var result = await rig.ChangeAsync(set);
+
+        Assert.DoesNotContain("hunter2", result.ToString(), StringComparison.Ordinal);
+        await rig.ChangeAsync(result.GetProperty("undo").GetProperty("args"));
+        Assert.False((await rig.GetFromProxmoxAsync($"{Vm}/config")).TryGetProperty("cipassword", out _));
     }
 
     [Fact]

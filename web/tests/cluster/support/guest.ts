@@ -27,7 +27,7 @@ const ROLES = [
 ] as const
 
 /** These roles borrow the restore drill's VMID, so their test files must remove the guest. */
-type TemporaryRole = 'ha-qemu' | 'job-lxc' | 'reused-qemu' | 'reused-lxc'
+type TemporaryRole = 'api-qemu' | 'ha-qemu' | 'job-lxc' | 'reused-qemu' | 'reused-lxc'
 
 type Role = (typeof ROLES)[number] | TemporaryRole
 

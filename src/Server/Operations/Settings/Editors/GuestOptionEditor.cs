@@ -102,6 +102,11 @@ internal sealed class GuestOptionEditor(ConfigEditRunner edits) : SettingEditor
             return compared;
         }
 
+        if (edit.SecretKey is { } key && edit.Before!.ContainsKey(key))
+        {
+            return Verification.Unverifiable("Proxmox does not return a password");
+        }
+
         var pending = await PendingChanges.ReadKeysAsync(edit.Guest!, cancellationToken);
         return ConfigReadBacks.Create(edit.Guest!.Guest.DisplayName, [], pending?.Intersect(edit.ChangedKeys).ToList());
     }

@@ -37,8 +37,9 @@ internal class SettingEditor
         var rows = await edit.ReadAsync(source.Template.Text, source.Segments, cancellationToken);
         var digest = rows.FirstOrDefault()?.Find(DigestKey);
         rows = rows.ConvertAll(values => Normalize(row, values));
-        // Proxmox ignores the case of an alias.
-        var comparison = row.Kind is "alias" ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal;
+        // Proxmox takes an alias in another case for the same one, and an edit would then respell its name.
+        var isNewAlias = edit.Call is { Kind: "alias", Method: SettingObject.Post };
+        var comparison = isNewAlias ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal;
         var item = rows.Find(values => row.IdKey is null || values.Find(row.IdKey)!.Equals(edit.Call.Id, comparison));
         return new(rows, item, digest);
     }
