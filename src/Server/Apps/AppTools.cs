@@ -139,7 +139,7 @@ internal sealed class AppTools(
         "do I have a database running",
         "do I have Docker anywhere"
     )]
-    [OfferedTo(Audiences.SmallChat | Audiences.Investigation)]
+    [OfferedTo(Audiences.SmallChat)]
     [Headline(
         "{?!items}No apps found[ in {@guest}].",
         "{?@app}{items#app}[ in {items.vmid}]: {items.state:tally}[, {items(health=unhealthy)#} unhealthy].",
@@ -213,7 +213,7 @@ internal sealed class AppTools(
         "any errors in the logs of {guest}",
         "anything odd in the log of {app}"
     )]
-    [OfferedTo(Audiences.SmallChat | Audiences.Investigation)]
+    [OfferedTo(Audiences.SmallChat)]
     [Headline("{?lines}The latest log lines of {app} in {vmid}:", "The log of {app} in {vmid} is empty.")]
     [ShowLog("lines")]
     public async Task<AppLog> GetAppLogsAsync(

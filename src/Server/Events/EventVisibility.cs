@@ -22,7 +22,8 @@ internal sealed class EventVisibility(IRecordVisibility? records)
     /// <summary>Returns the event as the caller may see it, or null.</summary>
     public EventRow? Filter(EventRow row)
     {
-        if (!CanSee(row.Event.Cluster, row.Event.Target, row.At))
+        var isHiddenReport = !CanSeeDiagnosis && row.Event.Type is "patrol.investigated";
+        if (isHiddenReport || !CanSee(row.Event.Cluster, row.Event.Target, row.At))
         {
             return null;
         }

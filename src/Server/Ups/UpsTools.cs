@@ -39,7 +39,6 @@ internal sealed class UpsTools(IUpsStatusSource source, UpsPoller poller, UpsHis
         "did we lose power",
         "was there a blackout"
     )]
-    [OfferedTo(Audiences.Investigation)]
     [Headline("{items.summary:sentence}", "No UPS is connected.")]
     [ShowWarning("items.status.error")]
     [ShowTable(

@@ -36,7 +36,6 @@ internal sealed class GuestPackageTools(TargetResolver resolver, GuestAptRunner 
     [ChangesNothing]
     [Phrase("list the updates of {guests}")]
     [Traits(ToolTraits.Foreground)]
-    [OfferedTo(Audiences.LargeInvestigation)]
     [Headline("{vmid} has {total#update}[, including {security#security update}].", "{vmid} has no known updates.")]
     [ShowFacts("Updates: total | Security updates: security | packages")]
     [ShowText("{note}")]

@@ -80,7 +80,7 @@ internal sealed class BackupListTools(
         "did the nightly backup run",
         "were last night's backups ok"
     )]
-    [OfferedTo(Audiences.LargeChat | Audiences.Investigation)]
+    [OfferedTo(Audiences.LargeChat)]
     [Headline(
         "{?@guest}{@guest} was last backed up {newest(name)(first).at}.",
         "{?@guest}{?!unread}{?!unknown}{@guest} has no backup" + Period + ".",
@@ -252,7 +252,7 @@ internal sealed class BackupListTools(
         "do we have a backup of {guest} to fall back on",
         "how big is the latest backup of {guest}"
     )]
-    [OfferedTo(Audiences.LargeChat | Audiences.LargeInvestigation)]
+    [OfferedTo(Audiences.LargeChat)]
     [Headline(
         "{@guest} has {items#backup}, the newest from {items(first).at??an unknown time}.",
         "{?unread}{@guest} has no backup that Jarvis can see.",

@@ -69,7 +69,7 @@ internal sealed class BackupJobTools(
         "which storage do the backups land on",
         "backup targets and retention"
     )]
-    [OfferedTo(Audiences.LargeChat | Audiences.SmallChat | Audiences.LargeInvestigation)]
+    [OfferedTo(Audiences.LargeChat | Audiences.SmallChat)]
     [Headline(
         "{items#backup job}[, {items(!enabled)#} disabled].",
         "{?unavailable}It is unknown whether there are backup jobs.",

@@ -44,7 +44,6 @@ internal sealed class PbsTools(PbsRegistry registry, TimeProvider time)
         "is my backup server reachable"
     )]
     [Title("Backup server status")]
-    [OfferedTo(Audiences.LargeInvestigation)]
     [Headline(
         "{items#backup server}[, {items(error)#} unreachable].[ Jobs: {items.jobs.status:tally}.]",
         "No backup server is connected."

@@ -31,7 +31,6 @@ internal sealed class ClusterServiceTools(FanOutQuery fanOut, TargetResolver res
         "are all OSDs up",
         "do I use Ceph"
     )]
-    [OfferedTo(Audiences.Investigation)]
     [Headline(
         "{?!installed}Ceph is not installed in {cluster}.",
         "{?health=HEALTH_OK}Ceph in {cluster} is healthy.",
@@ -88,7 +87,6 @@ internal sealed class ClusterServiceTools(FanOutQuery fanOut, TargetResolver res
         "would {guest} fail over automatically",
         "is fencing active"
     )]
-    [OfferedTo(Audiences.Investigation)]
     [Headline(
         "HA manages {services#guest} in {cluster}[: {services.state:tally}].",
         "HA manages no guests in {cluster}.",
@@ -170,7 +168,6 @@ internal sealed class ClusterServiceTools(FanOutQuery fanOut, TargetResolver res
         "which guests are replicated, and where to",
         "is {guest} replicated"
     )]
-    [OfferedTo(Audiences.LargeInvestigation)]
     [Headline(
         "{items#replication job}[, {items(error or failures)#} failing][, {items(!enabled)#} disabled].",
         "No replication jobs."

@@ -90,7 +90,7 @@ internal sealed class ClusterTools(TargetResolver resolver)
         "is {number} percent memory on {node} normal",
         "is the load on {node} too high"
     )]
-    [OfferedTo(Audiences.LargeChat | Audiences.Investigation)]
+    [OfferedTo(Audiences.LargeChat)]
     [Headline("{name} is {status}[{?status=online}, up for {startedAt:duration}].")]
     [ShowFacts(
         "status | CPU: {cpu}[ of {maxCpu#thread}] | memory/maxMemory",
@@ -319,7 +319,7 @@ internal sealed class ClusterTools(TargetResolver resolver)
         "what if {storage} gets full",
         "how much free space is there on {storage}"
     )]
-    [OfferedTo(Audiences.SmallChat | Audiences.Investigation)]
+    [OfferedTo(Audiences.SmallChat)]
     [Headline(
         "{items(only)(status=available).name} uses {items.usedBytes/totalBytes}, and has {items.freeBytes} free.",
         "{items#storage}[, {items(status!=available)#} not available][, {items(usedBytes/totalBytes>0.9)#}"

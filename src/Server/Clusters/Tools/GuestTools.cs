@@ -114,7 +114,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
         "are there notes on the guests",
         "how much space does {guest} take up while it is off"
     )]
-    [OfferedTo(Audiences.Chat | Audiences.Investigation)]
+    [OfferedTo(Audiences.Chat)]
     [Title("Guest configuration")]
     [Headline("Configuration of {vmid} on {node}:")]
     [ShowFacts(
@@ -276,7 +276,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
         "is anything stuck",
         "is {guest} a template"
     )]
-    [OfferedTo(Audiences.Chat | Audiences.Investigation)]
+    [OfferedTo(Audiences.Chat)]
     [Headline("{vmid} is {status??in an unknown state} on {node}[{?uptimeSeconds}, up for {uptimeSeconds}].")]
     [ShowFacts(
         "Status: {status??in an unknown state} | node | type | CPU: {?status=running}{cpuFraction}",
@@ -455,7 +455,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
         "any snapshots older than {number} weeks or months",
         "how many snapshots are there"
     )]
-    [OfferedTo(Audiences.LargeChat | Audiences.LargeInvestigation)]
+    [OfferedTo(Audiences.LargeChat)]
     [Headline(
         "{@guest} has {items#snapshot}.",
         "{@guest} has no snapshots.",

@@ -69,7 +69,6 @@ internal sealed class HardwareTools(FanOutQuery fanOut, TimeProvider time)
         "how many hard drives are in {node}",
         "how many drives are there and how big are they"
     )]
-    [OfferedTo(Audiences.LargeInvestigation)]
     [Headline(
         "{?!unread}{?!notShown}{?!items(smartHealth!=PASSED,OK or smartWarnings or poolWarnings)}{items#disk}[ on"
             + " {@node}], and none fails SMART.",
@@ -148,7 +147,6 @@ internal sealed class HardwareTools(FanOutQuery fanOut, TimeProvider time)
         "any checksum errors",
         "ZFS pool fragmentation and capacity"
     )]
-    [OfferedTo(Audiences.Investigation)]
     [Headline(
         "{items#ZFS pool}[: {items.health:tally}][, {items(failedDevices)#} with device errors].",
         "There are no ZFS pools."
@@ -268,7 +266,6 @@ internal sealed class HardwareTools(FanOutQuery fanOut, TimeProvider time)
         "what is the IP of each node",
         "what is the address of the Proxmox web page of {node}"
     )]
-    [OfferedTo(Audiences.Investigation)]
     [Headline("{items#network interface}[ on {@node}].", "No network interfaces found.")]
     [ShowTable(
         "items",

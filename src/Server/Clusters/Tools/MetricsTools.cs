@@ -81,7 +81,7 @@ internal sealed class MetricsTools(TargetResolver resolver, MetricsReader metric
         "max memory of {guest} this week",
         "show me a graph of {guest}"
     )]
-    [OfferedTo(Audiences.Chat | Audiences.Investigation)]
+    [OfferedTo(Audiences.Chat)]
     [Title("Usage history")]
     [Headline(
         "{?!points}There is no data on {target} ({metric}) for the last {range}.",

@@ -81,7 +81,6 @@ internal sealed class NodeSystemTools(FanOutQuery fanOut, NodeJournalReader jour
         "are the Proxmox daemons up",
         "are the clocks of the nodes in sync"
     )]
-    [OfferedTo(Audiences.Investigation)]
     [Headline(
         "{items#service}[ on {@node}]: {items(activeState=failed or state=failed)#} failed.",
         "{items#service}[ on {@node}][: {items.state:tally}].",
@@ -169,7 +168,7 @@ internal sealed class NodeSystemTools(FanOutQuery fanOut, NodeJournalReader jour
         "any segfaults or kernel panics on {node}",
         "NIC resets in the log of {node}"
     )]
-    [OfferedTo(Audiences.LargeChat | Audiences.Investigation)]
+    [OfferedTo(Audiences.LargeChat)]
     [Headline(
         "{?lines}Matches in the last {searched#journal line} of {node}[ ({unit})]:",
         "No matches in the last {searched#journal line} of {node}[ ({unit})].",

@@ -129,7 +129,6 @@ internal sealed class ResourceTools(TargetResolver resolver, IGuestContentSource
         "which node is the emptiest",
         "how much memory do the nodes have together"
     )]
-    [OfferedTo(Audiences.Investigation)]
     [Headline(
         Leader + "{?@sort=cpu}CPU usage: {items(first).cpuFraction}.",
         Leader + "{?@sort=memory}memory usage: {items(first).memoryBytes}.",

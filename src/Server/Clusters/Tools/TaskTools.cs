@@ -77,7 +77,7 @@ internal sealed class TaskTools(FanOutQuery fanOut, LiveClusters clusters, Error
         "did the restart that I did earlier finish",
         "did my last action work"
     )]
-    [OfferedTo(Audiences.LargeChat | Audiences.Investigation)]
+    [OfferedTo(Audiences.LargeChat)]
     [Headline(
         "{?@errors_only}{?more}At least {items#task} failed.",
         "{?@errors_only}{items#task} failed.",
@@ -151,7 +151,7 @@ internal sealed class TaskTools(FanOutQuery fanOut, LiveClusters clusters, Error
         "open the task log for this UPID",
         "error message of the last job"
     )]
-    [OfferedTo(Audiences.SmallChat | Audiences.Investigation)]
+    [OfferedTo(Audiences.SmallChat)]
     [Headline("{description}: [{exitStatus:sentence}][{?!exitStatus}{state}.]")]
     [ShowText("{explanation.cause}[ {explanation.nextStep}]")]
     [ShowLog("lines")]

@@ -48,7 +48,6 @@ internal sealed class TemperatureTools(
         "how warm is {node}",
         "are temperatures ok"
     )]
-    [OfferedTo(Audiences.Investigation)]
     [Headline(
         "The hottest sensor of {node} reads {sensors(!mayBeUnconnected)(max celsius).celsius}.",
         "{?sensors}{node} has only mainboard inputs, which are unreliable if they are not connected.",

@@ -46,7 +46,7 @@ internal sealed class GuestCommandTools(
     [Title("Run read-only command in guest")]
     [Phrase("run a read-only command in {guests}")]
     [Traits(ToolTraits.Foreground)]
-    [OfferedTo(Audiences.LargeChat | Audiences.SmallChat | Audiences.Investigation)]
+    [OfferedTo(Audiences.LargeChat | Audiences.SmallChat)]
     [Headline(
         "{?exitCode=0}The command succeeded on {where}.",
         "The command ended on {where} with [exit code {exitCode}][{?!exitCode}signal {signal??unknown}]."

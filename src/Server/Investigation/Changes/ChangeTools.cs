@@ -42,7 +42,6 @@ internal sealed class ChangeTools(ChangeTimeline timeline, TargetResolver resolv
         "what was upgraded last time on {node}",
         "has {guest} always been on {node}"
     )]
-    [OfferedTo(Audiences.Investigation)]
     [Headline("{clusters.entries#change}[ of {@guest}][ on {@node}].", "No changes are recorded for that period.")]
     [ShowWarning("clusters.warnings")]
     [ShowTable("clusters.entries", "Change: summary | Node: {?!vmid}{node} | at | user | Notes: failed: {error}")]

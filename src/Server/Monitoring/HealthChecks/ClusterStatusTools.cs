@@ -70,7 +70,7 @@ internal sealed class ClusterStatusTools(TargetResolver resolver, HealthSource h
         "what is on this system",
         "I am new here, what is this setup"
     )]
-    [OfferedTo(Audiences.Chat | Audiences.Investigation)]
+    [OfferedTo(Audiences.Chat)]
     [Headline(
         "{?!observedAt}There is no data from {cluster} yet.[ {error:sentence}]",
         "{?health.level=healthy}{?!problems}All is well in {cluster}.",

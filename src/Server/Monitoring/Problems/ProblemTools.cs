@@ -69,7 +69,7 @@ internal sealed class ProblemTools(
         "the internet is down",
         "is DNS down"
     )]
-    [OfferedTo(Audiences.Chat | Audiences.SmallChat | Audiences.Investigation)]
+    [OfferedTo(Audiences.Chat | Audiences.SmallChat)]
     [Headline(
         "{?@resolved}{items#past problem}.",
         "{?@resolved}No past problems.",

@@ -40,7 +40,6 @@ internal sealed class ServiceCheckTools(ServiceCheckReader reader, TargetResolve
         "is port {number} open on {guest}",
         "which services are monitored"
     )]
-    [OfferedTo(Audiences.LargeInvestigation)]
     [Headline("{items#service check}[ of {@guest}][: {items.status:tally}].", "No service checks[ for {@guest}].")]
     [ShowTable("items", "Check: name | vmid | status | Notes: message | checkedAt | certificateExpiresAt")]
     public async Task<Rows<ServiceCheckRow>> GetServiceChecksAsync(

@@ -47,7 +47,6 @@ internal sealed class UpgradeTools(
     [ChangesNothing]
     [Phrase("check the containers on {node} for updates")]
     [Traits(ToolTraits.Foreground)]
-    [OfferedTo(Audiences.LargeInvestigation)]
     [Headline(
         "{containers(total)#container has/containers have} updates on {node}.",
         "No container on {node} has known updates."

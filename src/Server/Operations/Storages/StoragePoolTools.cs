@@ -64,7 +64,6 @@ internal sealed class StoragePoolTools(TargetResolver resolver)
         "how many drives are in {storage}",
         "would {storage} survive a disk failure"
     )]
-    [OfferedTo(Audiences.LargeInvestigation)]
     [Headline("{summary}")]
     [ShowFacts(
         "Pool: {name} on {node} | health | Layout: groups(role=data).name | Data: dataPercent",

@@ -67,7 +67,7 @@ internal sealed class StorageUsageTools(
         "any disks left over from deleted VMs",
         "what fills {storage}"
     )]
-    [OfferedTo(Audiences.LargeChat | Audiences.SmallChat | Audiences.Investigation)]
+    [OfferedTo(Audiences.LargeChat | Audiences.SmallChat)]
     [Headline(
         "{?@unused_only}{storage} has {items#unused disk}.",
         "{?@unused_only}No unused disks were found on {storage}.",

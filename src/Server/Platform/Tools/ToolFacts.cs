@@ -39,6 +39,9 @@ internal sealed record ToolFacts
 
     public bool HasGuestParameter => Array.Exists(Signature, parameter => parameter.Name is "guest");
 
+    /// <summary>Whether the tool is told who calls it, so that its answer can depend on the caller.</summary>
+    public bool SeesCaller => Array.Exists(Signature, parameter => parameter.ParameterType == typeof(ToolRun));
+
     /// <summary>The declarations of the parameters, by their JSON names.</summary>
     public IReadOnlyDictionary<string, ParameterFacts> Parameters => field ??= ParameterFacts.Read(Signature);
 

@@ -97,15 +97,6 @@ internal enum Audiences
     /// <summary>Listed, with its arguments, for all chat models, also those with a small context.</summary>
     SmallChat = 1 << 2,
 
-    /// <summary>
-    /// A read of investigations. Every viewer can read an incident's report, so it must not reach the web, node files,
-    /// memories or the smart home.
-    /// </summary>
-    Investigation = 1 << 3,
-
-    /// <summary>Like <see cref="Investigation"/>, if the context has room. The largest contexts get every read of a cluster.</summary>
-    LargeInvestigation = 1 << 4,
-
     /// <summary>A fix that the report of an investigation can propose.</summary>
     InvestigationFix = 1 << 5,
 
