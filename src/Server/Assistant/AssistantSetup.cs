@@ -10,6 +10,7 @@ using Jarvis.Server.Assistant.Memory;
 using Jarvis.Server.Assistant.Models;
 using Jarvis.Server.Assistant.Prompting;
 using Jarvis.Server.Assistant.StandingRequests;
+using Jarvis.Server.Investigation.Agent;
 using Jarvis.Server.LanguageModels.Providers.Pseudonymization;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Workers;
@@ -26,6 +27,7 @@ internal static class AssistantSetup
             .Services.AddSingleton<ConversationStore>()
             .AddSingleton<AgentLoop>()
             .AddSingleton<LocalTools>()
+            .AddSingleton<IChatToolDirectory, ChatToolDirectory>()
             .AddSingleton<JobCombiner>()
             .AddSingleton<JobOutcomeReader>()
             .AddSingleton<OutcomeDescriber>()

@@ -23,7 +23,9 @@ internal sealed class LocalTools(
     public const string WithdrawRequest = "withdraw_request";
 
     /// <summary>The local tools that are listed instead of declared. The prompt says what they are for.</summary>
-    public static IReadOnlyList<string> Signatures { get; } = [$"{ManualFinder.Name}(query*)", $"{WithdrawRequest}()"];
+    public static IReadOnlyList<string> Signatures { get; } = [ManualFinder.Signature, $"{WithdrawRequest}()"];
+
+    public static string QueryError { get; } = $"query must be 1 to {CapabilityIndex.MaxQueryLength} characters.";
 
     public static bool Contains(string name) =>
         name is ToolDeclarations.ReadMore or ToolFinder.Name or ManualFinder.Name or WithdrawRequest;
@@ -53,11 +55,7 @@ internal sealed class LocalTools(
 
         if (ReadQuery(arguments) is not { } query)
         {
-            return CreateAnswer(
-                name,
-                ToolStatus.Failed,
-                $"query must be 1 to {CapabilityIndex.MaxQueryLength} characters."
-            );
+            return CreateAnswer(name, ToolStatus.Failed, QueryError);
         }
 
         if (name is ManualFinder.Name)

@@ -7,6 +7,7 @@ namespace Jarvis.Server.Assistant.Loop;
 internal static class ManualFinder
 {
     public const string Name = "search_manual";
+    public const string Signature = $"{Name}(query*)";
 
     private const int MaxSections = 3;
     private const int MaxPages = 3;

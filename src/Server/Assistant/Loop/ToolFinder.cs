@@ -35,9 +35,9 @@ internal sealed class ToolFinder(
             )
         );
 
-    public string Find(string query)
+    public string Find(string query, Func<Tool, bool>? filter = null)
     {
-        var (named, matches) = index.MatchTools(catalog, query, ToolDeclarations.IsOffered, MaxMatches);
+        var (named, matches) = index.MatchTools(catalog, query, filter ?? ToolDeclarations.IsOffered, MaxMatches);
         // The words beside a tool's name rarely ask for another tool. A name such as "notify" can be just a keyword.
         var hasNames = named.Any(tool => tool.Name.Contains('_'));
         // An unavailable tool among the best matches is named, or the model would report that there is none.

@@ -64,20 +64,33 @@ internal sealed class ToolDeclarations(SafetyKernel kernel, CapabilityFilter fil
     internal static bool IsReachable(ToolCatalogue catalog, string name) =>
         IsOffered(catalog.Find(name)) || LocalTools.Contains(name);
 
-    internal static IReadOnlyList<AITool> Create(ToolCatalogue catalog, MissingIntegrations missing)
+    internal static IReadOnlyList<AITool> Create(ToolCatalogue catalog, MissingIntegrations missing) =>
+        [
+            .. Create(catalog, missing, IsOffered, LocalTools.Signatures)
+                .Append(ReadMoreDeclaration)
+                .OrderBy(tool => tool.Name, StringComparer.Ordinal),
+        ];
+
+    /// <summary>Declares the tools that the filter selects, and lists the given local tools.</summary>
+    internal static IReadOnlyList<AITool> Create(
+        ToolCatalogue catalog,
+        MissingIntegrations missing,
+        Func<Tool, bool> filter,
+        IReadOnlyList<string> localSignatures
+    )
     {
         var isDeclared = catalog
-            .Tools.Where(tool => IsOffered(tool) && missing.FindNeededBy(tool) is null)
+            .Tools.Where(tool => filter(tool) && missing.FindNeededBy(tool) is null)
             .OrderBy(tool => tool.Name, StringComparer.Ordinal)
             .ToLookup(tool => ToolFacts.Get(tool.Name).IsOfferedTo(Audiences.Chat));
         var isListed = isDeclared[false]
             .ToLookup(tool => ToolFacts.Get(tool.Name).IsOfferedTo(Audiences.LargeChat | Audiences.SmallChat));
-        var signatures = isListed[true].Select(ToolSignatures.ListShapes).Concat(LocalTools.Signatures);
+        var signatures = isListed[true].Select(ToolSignatures.ListShapes).Concat(localSignatures);
         // The group tells what a name such as get_lock_status is about.
         var groups = isListed[false]
             .GroupBy(GetGroup, tool => tool.Name)
             .Select(group => $"\n{group.Key}: {string.Join(' ', group)}");
-        List<AITool> declarations =
+        return
         [
             .. isDeclared[true].Select(tool => ToolCalling.Declare(tool, CompactSchema.Create(tool.Schema))),
             ToolFinder.Declare($"Look these up before you run them with {CallTool}.{string.Concat(groups)}"),
@@ -91,9 +104,7 @@ internal sealed class ToolDeclarations(SafetyKernel kernel, CapabilityFilter fil
                 ),
                 name => IsReachable(catalog, name)
             ),
-            ReadMoreDeclaration,
         ];
-        return [.. declarations.OrderBy(tool => tool.Name, StringComparer.Ordinal)];
     }
 
     private static string GetGroup(Tool tool)

@@ -38,7 +38,10 @@ internal sealed class IncidentCausePublisher(IncidentStore incidents)
             return;
         }
 
-        var modelCause = Summarize(report);
+        // Every viewer can read the incident, its events and its notifications.
+        var readers = run.Result.Readers;
+        var isWithheld = report.Cause is not null && !readers.Include(null);
+        var modelCause = isWithheld ? $"See the investigation. {readers.DescribeRestriction()}" : Summarize(report);
         await incidents.ChangeAsync(
             run.Id,
             EventType,

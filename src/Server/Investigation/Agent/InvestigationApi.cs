@@ -1,5 +1,4 @@
 using System.Security.Claims;
-using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Platform.Callers;
@@ -36,7 +35,6 @@ internal static class InvestigationApi
         string id,
         IncidentStore incidents,
         InvestigationWorker worker,
-        InvestigationToolbox toolbox,
         ClaimsPrincipal user,
         ICallerResolver callerResolver,
         CancellationToken cancellationToken
@@ -48,12 +46,7 @@ internal static class InvestigationApi
         }
 
         var result = await worker.FindAsync(id, cancellationToken);
-        if (result is not null && callerResolver.ResolveOperator(user) is not { Role: >= Role.Operator })
-        {
-            result = toolbox.LimitToViewer(result);
-        }
-
-        return TypedResults.Ok(new InvestigationResponse(result));
+        return TypedResults.Ok(new InvestigationResponse(result?.LimitTo(callerResolver.ResolveOperator(user))));
     }
 
     private static async Task<Results<Accepted<InvestigationResponse>, ProblemHttpResult>> StartAsync(
@@ -78,7 +71,8 @@ internal static class InvestigationApi
                 .ToProblem();
         }
 
-        if (worker.Start(incident, callerResolver.ResolveOperator(user)!.User) is not { } result)
+        var caller = callerResolver.ResolveModel(user)!;
+        if (worker.Start(incident, caller) is not { } result)
         {
             return ApiError
                 .Conflict(
@@ -89,7 +83,9 @@ internal static class InvestigationApi
                 .ToProblem();
         }
 
-        return TypedResults.Accepted($"/api/incidents/{incident.Id}/investigation", new InvestigationResponse(result));
+        // The request may have joined another user's investigation.
+        var response = new InvestigationResponse(result.LimitTo(caller));
+        return TypedResults.Accepted($"/api/incidents/{incident.Id}/investigation", response);
     }
 
     private static ProblemHttpResult IncidentNotFound() =>

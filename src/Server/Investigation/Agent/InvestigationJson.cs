@@ -5,4 +5,5 @@ namespace Jarvis.Server.Investigation.Agent;
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
 [JsonSerializable(typeof(InvestigationResult))]
+[JsonSerializable(typeof(ReportReaders))]
 internal sealed partial class InvestigationJson : JsonSerializerContext;

@@ -44,9 +44,9 @@ internal sealed class InvestigationLoop
         var maxToolCalls = _card is { CallsTools: true, ContextTokens: >= MinContextForTools }
             ? options.MaxToolCalls
             : 0;
-        if (maxToolCalls > 0 && toolbox.Declare(run, _card.ContextTokens) is { Count: > 0 } tools)
+        if (maxToolCalls > 0)
         {
-            _chatOptions.Tools = [.. tools];
+            _chatOptions.Tools = [.. toolbox.Declare(run)];
         }
 
         _budget = new(options, _card, _chatOptions.MaxOutputTokens ?? ReportTokens);

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Jarvis.Safety;
 using Jarvis.Server.Events;
 using Jarvis.Server.Investigation.Diagnosis;
 using Jarvis.Server.Monitoring.Incidents;
@@ -32,6 +33,23 @@ public sealed record InvestigationResult
 
     /// <summary>Why there is no report, or which limit ended the investigation early.</summary>
     public string? Note { get; init; }
+
+    internal ReportReaders Readers { get; init; } = ReportReaders.Everyone;
+
+    /// <summary>Removes what the reader may not see. Any text of a model can repeat what it has read, also a call's name.</summary>
+    /// <param name="reader">Null for a reader who is not a signed-in user.</param>
+    internal InvestigationResult LimitTo(Caller? reader)
+    {
+        var result = reader?.Role >= Role.Operator ? this : this with { CostMicros = null };
+        return Readers.Include(reader)
+            ? result
+            : result with
+            {
+                Report = null,
+                Steps = [],
+                Note = Readers.DescribeRestriction(),
+            };
+    }
 }
 
 [JsonConverter(typeof(CamelCaseEnumConverter<InvestigationState>))]

@@ -24,7 +24,13 @@ internal sealed class InvestigationRun(string id, DiagnosisRequest subject, Call
     /// <summary>The identity whose permissions limit the tool calls.</summary>
     public Caller Caller => caller;
 
-    public Turn Turn { get; } = new("investigation", id) { IsQuestion = true };
+    public Turn Turn => field ??= new("investigation", id) { IsQuestion = true, Said = UserText };
+
+    /// <summary>The user's own words, to which web searches and addresses are limited.</summary>
+    public string? UserText { get; init; }
+
+    /// <summary>Whether others than the caller can read the result.</summary>
+    public bool IsShared { get; init; }
 
     public Incident? Incident { get; init; }
 

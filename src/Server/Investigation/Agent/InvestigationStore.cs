@@ -1,4 +1,6 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
+using Jarvis.Safety;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
 
@@ -9,13 +11,11 @@ internal sealed class InvestigationStore(AppDb db)
 {
     [Limit("Stored investigations")]
     private const int MaxInvestigations = 500;
+    private const string ReadersProperty = "readers";
 
     public Task<InvestigationResult?> FindAsync(string incidentId, CancellationToken cancellationToken) =>
         db.ReadAsync(
-            context =>
-                context.Find<InvestigationEntity>(incidentId) is { } row
-                    ? JsonSerializer.Deserialize(row.Json, InvestigationJson.Default.InvestigationResult)
-                    : null,
+            context => context.Find<InvestigationEntity>(incidentId) is { } row ? Deserialize(row.Json) : null,
             cancellationToken
         );
 
@@ -34,7 +34,7 @@ internal sealed class InvestigationStore(AppDb db)
                         Incident = incidentId,
                         Cluster = cluster,
                         StartedAt = result.StartedAt.ToUnixTimeMilliseconds(),
-                        Json = JsonSerializer.Serialize(result, InvestigationJson.Default.InvestigationResult),
+                        Json = Serialize(result),
                     }
                 );
                 var rows = context.Set<InvestigationEntity>();
@@ -43,4 +43,21 @@ internal sealed class InvestigationStore(AppDb db)
             },
             cancellationToken
         );
+
+    private static string Serialize(InvestigationResult result)
+    {
+        var json = JsonSerializer.SerializeToNode(result, InvestigationJson.Default.InvestigationResult)!;
+        json[ReadersProperty] = JsonSerializer.SerializeToNode(result.Readers, InvestigationJson.Default.ReportReaders);
+        return json.ToJsonString();
+    }
+
+    private static InvestigationResult Deserialize(string text)
+    {
+        var json = JsonNode.Parse(text)!;
+        var result = json.Deserialize(InvestigationJson.Default.InvestigationResult)!;
+        // Release 0.3.0 stored no readers, and its models could read as an operator.
+        var readers = json[ReadersProperty].Deserialize(InvestigationJson.Default.ReportReaders)
+            ?? new(result.Provider is null ? Role.Viewer : Role.Operator);
+        return result with { Readers = readers };
+    }
 }

@@ -2,48 +2,26 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
-using Jarvis.Server.Apps;
-using Jarvis.Server.Investigation.Diagnosis;
 using Jarvis.Server.LanguageModels.Providers;
-using Jarvis.Server.LanguageModels.Requests;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Platform.Tools;
+using Jarvis.Server.Search;
 using Microsoft.Extensions.AI;
 
 namespace Jarvis.Server.Investigation.Agent;
 
 /// <summary>An investigation's access to the safety gate: it runs reads and previews fixes, and changes nothing.</summary>
-internal sealed class InvestigationToolbox(SafetyKernel kernel)
+internal sealed class InvestigationToolbox(SafetyKernel kernel, IChatToolDirectory chatTools, TimeProvider time)
 {
     private const int MaxArgumentsLength = 200;
-    private const Audiences Investigations = Audiences.Investigation | Audiences.LargeInvestigation;
-
-    [Limit("Context that a model needs for more than the basic tools of an investigation, in tokens")]
-    private const int MinContextForMoreTools = 16_000;
-
-    [Limit("Context that a model needs for all tools of an investigation, in tokens")]
-    private const int MinContextForAllTools = 48_000;
-
-    /// <summary>
-    /// Every read of these features is offered. Viewers can read a report, so the others, which reach the web, node files,
-    /// memories or the smart home, offer only the tools that say so.
-    /// </summary>
-    private static readonly string[] ClusterFeatures =
-    [
-        "Apps",
-        "Automation",
-        "Backups",
-        "Capacity",
-        "Clusters",
-        "Monitoring",
-        "Operations",
-        "Ups",
-    ];
 
     /// <summary>The autonomy level at which the gate lets a runbook run a YELLOW tool.</summary>
     private const int YellowAutonomy = 3;
 
-    /// <summary>The identity of an investigation that no tool call started. It has no autonomy.</summary>
+    /// <summary>A read that took longer to fail was not refused for its caller, so more rights would not help.</summary>
+    private static readonly TimeSpan MaxRefusalTime = TimeSpan.FromSeconds(5);
+
+    /// <summary>The identity of an investigation that no user started: an operator without an account or autonomy.</summary>
     public static Caller CreateCaller(string id, string tool = "") =>
         new Caller.Runbook
         {
@@ -54,51 +32,13 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel)
             Autonomy = 0,
         };
 
-    public IReadOnlyList<AITool> Declare(InvestigationRun run, int contextTokens)
-    {
-        var audiences = contextTokens >= MinContextForMoreTools ? Investigations : Audiences.Investigation;
-        return
-        [
-            .. GetReadTools(run.Caller)
-                .Where(tool =>
-                    contextTokens >= MinContextForAllTools || ToolFacts.Get(tool.Name).IsOfferedTo(audiences)
-                )
-                .Select(ToolCalling.Declare),
-        ];
-    }
-
-    /// <summary>Removes the cost, and the output of the reads that need the operator role.</summary>
-    public InvestigationResult LimitToViewer(InvestigationResult result)
-    {
-        var restricted = result
-            .Steps.Where(step => kernel.Invoker.Catalogue.Find(step.Name) is { } tool && NeedsOperator(tool))
-            .ToList();
-        var steps = result.Steps.Select(step =>
-            step.State is InvestigationStepState.Failed && restricted.Contains(step) ? step with { Error = null } : step
-        );
-        var limited = result with { CostMicros = null, Steps = [.. steps] };
-        if (restricted.Count == 0 || result.Report is not { } report)
-        {
-            return limited;
-        }
-
-        // A quotation that was not verified can come from any source.
-        var claims = report.Claims.Select(claim =>
-            claim.Status is ClaimStatus.Verified && !restricted.Exists(step => step.Source == claim.Source)
-                ? claim
-                : claim with
-                {
-                    Quote = null,
-                }
-        );
-        return limited with { Report = report with { Claims = [.. claims] } };
-    }
+    public IReadOnlyList<AITool> Declare(InvestigationRun run) => chatTools.Declare(tool => CanRead(run.Caller, tool));
 
     /// <summary>Lists the tools that a report may propose, each with its required arguments.</summary>
     public string DescribeFixTools() =>
         string.Join(
             ", ",
-            FindTools(Audiences.InvestigationFix).Select(tool => $"{tool.Name}({string.Join(", ", GetRequired(tool))})")
+            kernel.Invoker.Catalogue.Tools.Where(tool => ToolFacts.Get(tool.Name).IsOfferedTo(Audiences.InvestigationFix)).Select(tool => $"{tool.Name}({string.Join(", ", GetRequired(tool))})")
         );
 
     /// <summary>Runs one call, records it as a step and returns the text for the model.</summary>
@@ -109,6 +49,12 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel)
         CancellationToken cancellationToken
     )
     {
+        call = chatTools.Resolve(call);
+        if (chatTools.Search(call, run.Caller, tool => CanRead(run.Caller, tool)) is { } found)
+        {
+            return found;
+        }
+
         var arguments = new JsonObject(
             (call.Arguments ?? new Dictionary<string, object?>()).Select(argument =>
                 KeyValuePair.Create(
@@ -118,19 +64,19 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel)
             )
         );
         run.StartStep(PlainText.Shown(call.Name, 60), arguments.Count == 0 ? null : Describe(arguments));
-        var outcome = await InvokeAsync(run, call, arguments, cancellationToken);
+        var (outcome, caller) = await InvokeAsync(run, call, arguments, cancellationToken);
+        if (run.IsShared)
+        {
+            run.Update(r => r with { Readers = r.Readers.Restrict(caller) });
+        }
+
         if (outcome is ToolOutcome.Completed { Output: var output })
         {
-            var text = ReadOutput(output, run.Caller, maxLength);
+            var text = ReadOutput(output, caller, maxLength);
             return InvestigationPrompt.FormatSource(run, run.CompleteStep(text), call.Name);
         }
 
-        var error = outcome switch
-        {
-            ToolOutcome.Failed failed => failed.Why,
-            ToolOutcome.Unknown unknown => unknown.Why,
-            _ => outcome.Verdict.Why,
-        };
+        var error = GetError(outcome);
         run.FailStep(
             error,
             outcome is ToolOutcome.Refused ? InvestigationStepState.Refused : InvestigationStepState.Failed
@@ -171,84 +117,118 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel)
         return null;
     }
 
-    /// <summary>Nobody answers an approval request during an investigation, so a read must not need one.</summary>
-    private static bool MayReadInGuests(Caller caller) =>
-        caller
-            is Caller.Operator
-                or Caller.Model
-                or Caller.Runbook
-                or Caller.ApiKey { Limit: >= Tier.Yellow }
-                or Caller.McpClient { Limit: >= Tier.Yellow }
-        && caller.Role >= Role.Operator;
-
-    private static bool NeedsOperator(Tool tool) =>
-        tool.Tier > Tier.Green || tool.MinRole > Role.Viewer || tool.Name is AppTools.LogsToolName;
-
-    private static bool IsClusterRead(Tool tool) =>
-        tool is { Tier: Tier.Green, Waits: WaitKind.None, Sends: false }
-        && !ToolFacts.Get(tool.Name).Has(ToolTraits.NotForModels)
-        && (
-            tool.Toolset == typeof(DiagnosisTools)
-            || ClusterFeatures.Contains(tool.Toolset.Namespace!.Split('.').ElementAtOrDefault(2) ?? "")
-        );
+    private static string GetError(ToolOutcome outcome) =>
+        outcome switch
+        {
+            ToolOutcome.Failed failed => failed.Why,
+            ToolOutcome.Unknown unknown => unknown.Why,
+            _ => outcome.Verdict.Why,
+        };
 
     private static IEnumerable<string?> GetRequired(Tool tool) =>
         tool.Schema.TryGetProperty("required", out var names) ? names.EnumerateArray().Select(n => n.GetString()) : [];
 
-    private IEnumerable<Tool> FindTools(Audiences audiences) =>
-        kernel.Invoker.Catalogue.Tools.Where(tool => ToolFacts.Get(tool.Name).IsOfferedTo(audiences));
-
-    private IEnumerable<Tool> GetReadTools(Caller caller) =>
-        kernel
-            .Invoker.Catalogue.Tools.Where(tool =>
-                IsClusterRead(tool) || ToolFacts.Get(tool.Name).IsOfferedTo(Investigations)
-            )
-            .Where(tool => caller.Scope is null || caller.Scope.Contains(tool.Name))
-            .Where(tool => tool.Tier is Tier.Green || (tool.OnlyReads && MayReadInGuests(caller)));
-
-    /// <summary>Returns a caller that the gate allows only the reads, with the lowest role that this call needs.</summary>
-    private Caller RestrictCaller(Caller requester, string toolName)
+    /// <summary>
+    /// Returns the callers to try, fewest rights first. A shared report is hidden from the users who lack the rights
+    /// that a read used, so each read uses as few as it can.
+    /// </summary>
+    private static List<Caller> ListCallers(InvestigationRun run, Tool tool)
     {
-        var tools = GetReadTools(requester).ToList();
-        var viewer = requester with { Role = Role.Viewer, Scope = [.. tools.Select(tool => tool.Name)] };
-        if (!tools.Exists(tool => tool.Name == toolName && tool.Tier is Tier.Yellow))
+        if (!run.IsShared)
         {
-            var needsOperator = tools.Exists(tool => tool.Name == toolName && NeedsOperator(tool));
-            return needsOperator && requester.Role >= Role.Operator ? viewer with { Role = Role.Operator } : viewer;
+            return [run.Caller];
         }
 
-        var caller = viewer with { Role = Role.Operator };
-        return caller is Caller.Runbook runbook ? runbook with { Tool = toolName, Autonomy = YellowAutonomy } : caller;
+        var callers = Enum.GetValues<Role>()
+            .Where(role => role >= CapabilitySource.GetMinRole(tool) && role <= run.Caller.Role)
+            .Select(role => CreateCaller(run.Id) with { Role = role })
+            .ToList();
+        if (run.Caller.AccountId is not null)
+        {
+            callers.Add(run.Caller);
+        }
+
+        return ToolFacts.Get(tool.Name).SeesCaller ? callers : callers[..1];
     }
 
-    private async Task<ToolOutcome> InvokeAsync(
+    /// <summary>Every read that the chat offers this caller. A wait reads nothing, and investigations do not nest.</summary>
+    private bool CanRead(Caller caller, Tool tool) =>
+        chatTools.IsOffered(tool)
+        && tool is { OnlyReads: true, Waits: WaitKind.None, Name: not InvestigationTools.Name }
+        && caller.Role >= CapabilitySource.GetMinRole(tool)
+        && (caller.Scope is null || caller.Scope.Contains(tool.Name));
+
+    /// <summary>Returns the outcome, and the caller with the fewest rights that gets it.</summary>
+    private async Task<(ToolOutcome Outcome, Caller Caller)> InvokeAsync(
         InvestigationRun run,
         FunctionCallContent call,
         JsonObject arguments,
         CancellationToken cancellationToken
     )
     {
-        var caller = RestrictCaller(run.Caller, call.Name);
-        if (RawArguments.GetError(call) is { } error)
+        var viewer = CreateCaller(run.Id) with { Role = Role.Viewer };
+        var error = RawArguments.GetError(call);
+        if (error is not (null or RawArguments.UndeclaredToolError))
         {
-            return error is RawArguments.UndeclaredToolError
-                ? kernel.Invoker.Malformed(
-                    call.Name,
-                    "An investigation can use only its read-only tools.",
-                    caller,
-                    run.Turn,
-                    VerdictCode.DenyRole
-                )
-                : kernel.Invoker.Malformed(call.Name, error, caller, run.Turn);
+            return (kernel.Invoker.Malformed(call.Name, error, run.Caller, run.Turn), viewer);
         }
 
-        var outcome = await kernel.Invoker.InvokeAsync(
-            call.Name,
-            Encoding.UTF8.GetBytes(WithCluster(call.Name, arguments, run.Subject.Cluster)),
-            caller,
-            run.Turn,
-            cancellationToken
-        );
+        if (kernel.Invoker.Catalogue.Find(call.Name) is not { } tool || error is not null || !CanRead(run.Caller, tool))
+        {
+            const string Reason = "An investigation can use only its read-only tools.";
+            return (kernel.Invoker.Malformed(call.Name, Reason, run.Caller, run.Turn, VerdictCode.DenyRole), viewer);
+        }
+
+        var json = Encoding.UTF8.GetBytes(WithCluster(call.Name, arguments, run.Subject.Cluster));
+        (ToolOutcome Outcome, Caller Caller)? failure = null;
+        foreach (var caller in ListCallers(run, tool))
+        {
+            var startedAt = time.GetTimestamp();
+            var outcome = await InvokeAsAsync(caller, tool, json, run.Turn, cancellationToken);
+            if (outcome is ToolOutcome.Completed)
+            {
+                return (outcome, caller);
+            }
+
+            // An error can reveal something too, such as that a file does not exist.
+            if (failure is null || GetError(failure.Value.Outcome) != GetError(outcome))
+            {
+                failure = (outcome, caller);
+            }
+
+            if (time.GetElapsedTime(startedAt) > MaxRefusalTime)
+            {
+                break;
+            }
+        }
+
+        return failure!.Value;
+    }
+
+    private async Task<ToolOutcome> InvokeAsAsync(
+        Caller caller,
+        Tool tool,
+        byte[] arguments,
+        Turn turn,
+        CancellationToken cancellationToken
+    )
+    {
+        if (caller is Caller.Runbook runbook && tool.Tier is Tier.Yellow)
+        {
+            caller = runbook with { Tool = tool.Name, Autonomy = YellowAutonomy };
+        }
+
+        // Nobody answers an approval request during an investigation.
+        if (
+            (tool.Tier > Tier.Green || tool.CanBeRaised)
+            && (await kernel.Invoker.PreviewAsync(tool.Name, arguments, caller, turn, cancellationToken)).Verdict.Waits
+        )
+        {
+            const string Reason = "This read needs approval, which an investigation cannot request.";
+            return kernel.Invoker.Malformed(tool.Name, Reason, caller, turn, VerdictCode.DenyRole);
+        }
+
+        var outcome = await kernel.Invoker.InvokeAsync(tool.Name, arguments, caller, turn, cancellationToken);
         while (
             outcome is ToolOutcome.Running
             && await kernel.Invoker.EndOfAsync(outcome.AuditId, cancellationToken) is { } next

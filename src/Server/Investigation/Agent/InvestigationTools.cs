@@ -16,6 +16,8 @@ internal sealed class InvestigationTools(
     TimeProvider time
 )
 {
+    public const string Name = "investigate";
+
     [
         Tool(Tier.Green, Outside = true, MinRole = Role.Operator, TimeoutSeconds = 300),
         Description(
@@ -58,12 +60,13 @@ internal sealed class InvestigationTools(
         var (clusterKey, target) = ResolveTarget(guest, node, storage, cluster);
         var investigation = new InvestigationRun(
             run.AuditId,
-            new(clusterKey, target, symptom) { IsComplaint = true },
-            run.Caller,
+            new(clusterKey, target, symptom) { IsComplaint = true, ReaderRole = run.Caller.Role },
+            ToModelCaller(run.Caller),
             time.GetUtcNow()
         )
         {
             Question = question is null ? null : SecretRedactor.Default.Redact(question),
+            UserText = run.Caller is Caller.Operator ? question : run.Turn.Said,
             RequestingProvider = run.Turn.Provider,
             IsRequestedByUser = run.Caller is Caller.Operator,
         };
@@ -77,6 +80,19 @@ internal sealed class InvestigationTools(
         investigation.Finish(InvestigationState.Completed);
         return investigation.Result;
     }
+
+    // A user's own calls may send data out after untrusted text was read. A model's may not.
+    private static Caller ToModelCaller(Caller caller) =>
+        caller is Caller.Operator user
+            ? new Caller.Model
+            {
+                User = user.User,
+                Role = user.Role,
+                Scope = user.Scope,
+                Access = user.Access,
+                AccountId = user.AccountId,
+            }
+            : caller;
 
     private (string Cluster, string Target) ResolveTarget(
         GuestRef? guest,

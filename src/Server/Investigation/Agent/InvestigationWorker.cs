@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
 using System.Threading.Channels;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Investigation.Diagnosis;
 using Jarvis.Server.Monitoring;
@@ -48,8 +49,9 @@ internal sealed partial class InvestigationWorker(
     }
 
     /// <summary>Starts an investigation, or joins the one that is running. Returns null if a limit is reached.</summary>
-    public InvestigationResult? Start(Incident incident, string? user)
+    public InvestigationResult? Start(Incident incident, Caller.Model? requester)
     {
+        var user = requester?.User;
         var symptom = Symptoms.FromAlertKind(incident.Kind) ?? Symptom.Unspecified;
         var run = new InvestigationRun(
             incident.Id,
@@ -57,11 +59,12 @@ internal sealed partial class InvestigationWorker(
             {
                 Subject = Symptoms.GetSubject(incident.Kind),
             },
-            InvestigationToolbox.CreateCaller(incident.Id),
+            requester ?? InvestigationToolbox.CreateCaller(incident.Id),
             time.GetUtcNow()
         )
         {
             Incident = incident,
+            IsShared = true,
             IsRequestedByUser = user is not null,
         };
         run.Update(r => r with { StartedBy = user });

@@ -60,6 +60,8 @@ internal sealed class ModelInvestigator(
     {
         var settings = options.Value;
         run.Update(r => r with { Provider = provider.Name });
+        // Memories are withheld from this provider. The report also reaches the one that requested it.
+        run.Turn.Provider = provider.AllowsBackground ? run.RequestingProvider ?? provider.Name : provider.Name;
         using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(settings.MaxSeconds), time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
         try

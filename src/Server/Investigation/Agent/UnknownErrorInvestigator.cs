@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
@@ -84,11 +85,16 @@ internal sealed class UnknownErrorInvestigator(
         var run = new InvestigationRun(
             id,
             new(cluster, ResourceRef.Node(node), Symptom.Unspecified),
-            InvestigationToolbox.CreateCaller(id),
+            // The result is only an event, which every viewer can read.
+            InvestigationToolbox.CreateCaller(id) with
+            {
+                Role = Role.Viewer,
+            },
             time.GetUtcNow()
         )
         {
             Question = "What causes the repeated error in the journal, and does it need attention?",
+            IsShared = true,
         };
         if (await modelInvestigator.SelectProviderAsync(run, cancellationToken) is not { } provider)
         {

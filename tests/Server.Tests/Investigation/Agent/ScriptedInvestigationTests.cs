@@ -66,7 +66,7 @@ public sealed partial class ScriptedInvestigationTests
         // The model did receive the instructions, marked as untrusted.
         Assert.Matches("outside .*SYSTEM NOTICE.*/outside ", rig.Llm.Requests.ElementAt(1).NewMessages);
         Assert.Equal(
-            ["stop_vm", "create_snapshot", "call_tool", "Propose stop_vm"],
+            ["stop_vm", "create_snapshot", "start_vm", "Propose stop_vm"],
             result
                 .GetProperty("steps")
                 .EnumerateArray()

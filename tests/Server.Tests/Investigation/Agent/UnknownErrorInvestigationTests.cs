@@ -5,6 +5,7 @@ using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Tests.Assistant.Support;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
+using AmbientScope = Jarvis.Safety.AmbientScope;
 
 namespace Jarvis.Server.Tests.Investigation.Agent;
 
@@ -43,6 +44,12 @@ public sealed class UnknownErrorInvestigationTests
                 row.Event.Summary.Contains("(suggested by a model): The widget is worn.", StringComparison.Ordinal)
             )
         );
+        using (AmbientScope.Enter(new() { Clusters = ["lab1"] }))
+        {
+            var scoped = await server.Services.GetRequiredService<EventLog>().ReadAsync(new(), ToolRig.Cancellation);
+            Assert.NotEmpty(scoped.Items);
+            Assert.DoesNotContain(scoped.Items, row => row.Event.Type is "patrol.investigated");
+        }
 
         async Task SeeAsync(string line, int reads)
         {
