@@ -11,13 +11,15 @@ namespace Jarvis.Server.Apps.Catalog;
 /// <param name="Scheme">http, https or tcp.</param>
 /// <param name="Path">The path of the web UI, or null if the app has none.</param>
 /// <param name="HealthPath">A path that answers without a sign-in, or null if none is known.</param>
+/// <param name="Purposes">What users call such an app, such as "ad blocker".</param>
 internal sealed record KnownApp(
     string Title,
     string? Icon,
     int? Port,
     string? Scheme,
     string? Path,
-    string? HealthPath
+    string? HealthPath,
+    IReadOnlyList<string> Purposes
 );
 
 /// <summary>Recognizes well-known apps by the name of their image, service or community script.</summary>
@@ -57,7 +59,7 @@ internal static class AppCatalog
         {
             var row = Array.ConvertAll(line.Split('\t'), cell => cell == "-" ? null : cell);
             var port = row[3] is { } text ? int.Parse(text, CultureInfo.InvariantCulture) : (int?)null;
-            var app = new KnownApp(row[0]!, row[1], port, row[4], row[5], row[6]);
+            var app = new KnownApp(row[0]!, row[1], port, row[4], row[5], row[6], row[7]?.Split(',') ?? []);
             foreach (var name in row[2]!.Split(' '))
             {
                 apps.Add(Normalize(name), app);
