@@ -135,6 +135,18 @@ internal static class BackupJobPlans
         };
     }
 
+    /// <summary>For guests without earlier backups, the retention loses no data.</summary>
+    public static Plan WithRetentionAsNote(Plan plan) =>
+        plan with
+        {
+            WarningDetails =
+            [
+                .. plan.WarningDetails.Select(warning =>
+                    warning.Key == Prunes.Key ? PlanWarning.Note(warning.Text) : warning
+                ),
+            ],
+        };
+
     /// <summary>This row is not passed to a model, so it can quote the job's comment.</summary>
     private static Change[] NameJob(BackupJobSettings job) =>
         job.HasComment ? [new("Backup job", null, job.Name) { IsUntrusted = true, NamesSubject = true }] : [];

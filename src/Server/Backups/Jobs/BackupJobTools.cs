@@ -220,7 +220,7 @@ internal sealed class BackupJobTools(
         Outside = false,
         Scope = ScopeAccess.WholeClusters,
         Plan = nameof(PlanAddToBackupJobAsync),
-        Outline = nameof(OutlineNewGuests)
+        Outline = nameof(OutlineAddedGuests)
     )]
     [Description("Adds guests to a backup job and keeps its other guests. Does not run the job.")]
     [Examples(
@@ -378,6 +378,8 @@ internal sealed class BackupJobTools(
     private static StepOutline OutlineNewGuests() =>
         new() { Effect = Effect.Changes, Warnings = [BackupJobPlans.Prunes] };
 
+    private static StepOutline OutlineAddedGuests() => new() { Effect = Effect.Changes };
+
     private async Task<Plan> PlanAddToBackupJobAsync(
         string job,
         IReadOnlyList<GuestRef> guests,
@@ -390,13 +392,17 @@ internal sealed class BackupJobTools(
         var subject = guests is [var only]
             ? resolver.GetGuest(only, cluster).Guest.DisplayName
             : $"{guests.Count} guests";
-        return await PlanChangeAsync(
+        var plan = await PlanChangeAsync(
             $"Add {subject} to {before.Description}.",
             before,
             BackupJobPlans.RequireEditable(job, before, AddGuests(before, guests, cluster)),
             liveCluster,
             cancellationToken
         );
+        var added = guests.Select(guest => resolver.GetGuest(guest, cluster).Guest);
+        return await BackupHistory.MayExistAsync(client, before["storage"], added, time.GetUtcNow(), cancellationToken)
+            ? plan
+            : BackupJobPlans.WithRetentionAsNote(plan);
     }
 
     /// <summary>Proxmox checks the job's old storage as well as its new one.</summary>

@@ -81,6 +81,22 @@ public sealed class NewAppJobTests
     }
 
     [Fact]
+    public async Task Only_a_guest_with_earlier_backups_is_warned_about_the_retention()
+    {
+        await using var rig = await StartRigAsync();
+        await rig.RunAsync("update_backup_job", new { job = BackupJob, guests = (int[])[101] }, confirmed: true);
+
+        var forNew = await rig.PlanJobAsync(Job(Create, Add("wiki")));
+        var forOld = await rig.PlanJobAsync(Job(Add("web")));
+
+        Assert.DoesNotContain("dataLoss", $"{forNew}", StringComparison.OrdinalIgnoreCase);
+        Assert.Contains("dataLoss", $"{forOld}", StringComparison.OrdinalIgnoreCase);
+
+        static (string, object) Add(string guest) =>
+            ("add_to_backup_job", new { job = BackupJob, guests = (string[])[guest] });
+    }
+
+    [Fact]
     public async Task A_new_guest_gets_a_backup_job_of_its_own()
     {
         await using var rig = await StartRigAsync();
