@@ -4,6 +4,7 @@ using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Answers;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Assistant.Memory;
+using Jarvis.Server.Automation.GuestChanges;
 using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Platform.Formatting;
 
@@ -117,6 +118,14 @@ internal sealed class OutcomeDescriber(SafetyKernel kernel, ActionHistoryRecorde
         var verificationNote = command?.Failure is null ? answer.VerificationNote : "";
         var completed = DescribeSuccess(call.Name, call.Args, answer);
         var headline = completed ?? $"{statusText}: {planSummary?.TrimEnd('.') ?? actionName}";
+        // An approved summary has the title already. The call's phrase has only names.
+        if (call.Name is GuestChangeTools.ChangeTool && (completed is not null || planSummary is null))
+        {
+            headline += call.Args.ReadString("title") is { } title
+                ? $": “{PlainText.Shown(title, MaxErrorLength)}”"
+                : "";
+        }
+
         var quotesOutput =
             answer.IsUnconfirmed
             || details.Length > 0
@@ -135,7 +144,7 @@ internal sealed class OutcomeDescriber(SafetyKernel kernel, ActionHistoryRecorde
         answer.Headline
         ?? (answer.Succeeded && !answer.IsUnconfirmed ? actionHistory.DescribeCompleted(tool, args) : null);
 
-    /// <summary>Returns the error of a failed call, or the output of a command, image analysis or upgrade.</summary>
+    /// <summary>Returns the error of a failed call, a new address, or the output of a command, image analysis or upgrade.</summary>
     private static string FormatDetails(ToolAnswer answer, ToolCommandResult? command, int outputLength)
     {
         if (answer.Status is not ToolStatus.Completed)
@@ -146,6 +155,11 @@ internal sealed class OutcomeDescriber(SafetyKernel kernel, ActionHistoryRecorde
         if (command is not null)
         {
             return FormatOutput(command.Output, outputLength) + FormatOutput(command.Errors, outputLength);
+        }
+
+        if (answer.Tool is "wait_for_network")
+        {
+            return FormatReason(answer.Text);
         }
 
         return answer is { Tool: "analyze_camera_snapshot", Result: { } analysis }

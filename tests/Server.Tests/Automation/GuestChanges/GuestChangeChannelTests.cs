@@ -27,6 +27,33 @@ public sealed class GuestChangeChannelTests
         };
 
     [Fact]
+    public async Task The_outcome_of_a_job_has_the_title_of_a_change_and_the_address_that_it_waited_for()
+    {
+        await using var rig = await LlmRig.StartAsync(("Auth:AccessMinutes", "60"));
+        await rig.Tools.SetKeywordAsync();
+        object[] steps =
+        [
+            new { tool = "wait_for_network", args = new { guest = "web" } },
+            new { tool = ChangeTool, args = Change },
+        ];
+        rig.Llm.Add(
+            new LlmReply(
+                new LlmBlock.ToolCall("c1", "run_job", JsonSerializer.Serialize(new { title = "Shop", steps }))
+            ),
+            new LlmReply(new LlmBlock.Output("Done."))
+        );
+
+        var answer = await rig.AskAsync("raise the upload limit of the shop in web to 9 MB", provider: "Claude");
+        var approval = await rig.Tools.Cluster.RequestAsync($"/api/approvals/{answer.GetProperty("approvals")[0]}");
+        await DecideAsync(rig.Tools, approval);
+        var lines = await rig.WaitForLinesAsync(answer, all => all.Exists(IsOutcome));
+
+        AssertContainsAll($"{lines.Find(IsOutcome).GetProperty("text")}", "“Raise the upload limit”", "10.0.0.100");
+
+        static bool IsOutcome(JsonElement line) => $"{line.GetProperty("role")}" is "outcome";
+    }
+
+    [Fact]
     public async Task A_model_reads_and_changes_a_file_with_one_approval_and_never_gets_the_password()
     {
         await using var rig = await LlmRig.StartAsync(("Auth:AccessMinutes", "60"));
@@ -80,6 +107,11 @@ public sealed class GuestChangeChannelTests
         Assert.Contains(approval.GetProperty("plan").ListBlockLines(), line =>
             line.EndsWith(" 9m;", StringComparison.Ordinal)
         );
+        await DecideAsync(rig, approval);
+    }
+
+    private static async Task DecideAsync(ToolRig rig, JsonElement approval)
+    {
         var decision = new
         {
             decision = "approve",
