@@ -38,7 +38,9 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel, IChatToolDirecto
     public string DescribeFixTools() =>
         string.Join(
             ", ",
-            kernel.Invoker.Catalogue.Tools.Where(tool => ToolFacts.Get(tool.Name).IsOfferedTo(Audiences.InvestigationFix)).Select(tool => $"{tool.Name}({string.Join(", ", GetRequired(tool))})")
+            kernel
+                .Invoker.Catalogue.Tools.Where(tool => ToolFacts.Get(tool.Name).IsOfferedTo(Audiences.InvestigationFix))
+                .Select(tool => $"{tool.Name}({string.Join(", ", GetRequired(tool))})")
         );
 
     /// <summary>Runs one call, records it as a step and returns the text for the model.</summary>

@@ -78,7 +78,9 @@ public sealed class InvestigationAccessTests
             level: 1,
             settings:
             [
-                .. (await LlmRig.CreateSettingsAsync(llm)).Where(setting => setting.Key is not "Monitoring:GuessByModel"),
+                .. (await LlmRig.CreateSettingsAsync(llm)).Where(setting =>
+                    setting.Key is not "Monitoring:GuessByModel"
+                ),
                 ("Investigation:Provider", "Claude"),
                 ("Investigation:MaxSeconds", "240"),
             ]
@@ -86,7 +88,12 @@ public sealed class InvestigationAccessTests
         var server = rig.Cluster.Server;
         foreach (var role in (string[])["viewer", "operator"])
         {
-            var user = new { name = role, role, password = TestServer.Password };
+            var user = new
+            {
+                name = role,
+                role,
+                password = TestServer.Password,
+            };
             await rig.SendAsync(HttpMethod.Post, "/api/users", user, HttpStatusCode.Created);
         }
 
@@ -155,7 +162,11 @@ public sealed class InvestigationAccessTests
 
         async Task<string> GetAsync(string user, string address)
         {
-            using var response = await server.SendAsync(HttpMethod.Get, address, (await server.SignInAsync(user)).Access);
+            using var response = await server.SendAsync(
+                HttpMethod.Get,
+                address,
+                (await server.SignInAsync(user)).Access
+            );
             return await response.EnsureSuccessStatusCode().Content.ReadAsStringAsync(ToolRig.Cancellation);
         }
     }

@@ -38,7 +38,10 @@ public sealed class InvestigationToolboxTests
         await AssertStepAsync(InvestigationStepState.Refused, run, "refresh_vm_updates", """{"guest":104}""");
         await AssertStepAsync(InvestigationStepState.Refused, run, "start_vm", """{"guest":105}""");
         await AssertStepAsync(InvestigationStepState.Completed, Start(key), "inspect_guest", Command);
-        foreach (var limited in (Caller[])[key with { Limit = Tier.Green }, key with { Role = Role.Viewer }, key with { Scope = ["investigate"] }])
+        foreach (
+            var limited in (Caller[])
+                [key with { Limit = Tier.Green }, key with { Role = Role.Viewer }, key with { Scope = ["investigate"] }]
+        )
         {
             await AssertStepAsync(InvestigationStepState.Refused, Start(limited), "inspect_guest", Command);
         }
