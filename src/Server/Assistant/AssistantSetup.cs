@@ -57,6 +57,8 @@ internal static class AssistantSetup
             .AddSingleton<ChatApprovalService>()
             .AddSingleton<IIntentSource, AppIntentSource>()
             .AddSingleton<AppMentionFinder>()
+            .AddSingleton<PurposeMatcher>()
+            .AddSingleton<BuiltInIntentResolver>()
             .AddSingleton(_ => new CommonWords(Vocabulary.GetKnownWords()))
             .AddSingleton<ImageAnalyzer>();
         builder

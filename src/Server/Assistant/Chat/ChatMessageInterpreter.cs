@@ -100,8 +100,6 @@ internal sealed class ChatMessageInterpreter(
             };
         }
 
-        var now = message.ToLocal(time.GetUtcNow());
-        var intent = Parse(message);
         if (context.Withdrawn.Count == 0 && ScheduleCommand.Parse(message, context.Target) is { } command)
         {
             var resolved = command.Resolve(await schedules.ListSummariesAsync(caller, cancellationToken));
@@ -113,18 +111,8 @@ internal sealed class ChatMessageInterpreter(
             );
         }
 
-        if (retraction is null)
-        {
-            var canCreateJobs = caller.Access?.HasWholeClusters() is not false;
-            // A schedule's time is expected at the start or the end, where a cluster's name can also be.
-            var timed = new ClusterScope(message).RemovePlace();
-            intent = ScheduleIntentParser.Parse(timed, intent, Parse, now, canCreateJobs) is { } scheduled
-                ? ClusterScope.RequireChosenCluster(timed, scheduled)
-                : ClusterScope.RequireChosenCluster(message, intent);
-        }
-
-        var parsed = new ParsedMessage(message, intent, context, homeNames);
-        parsed = await questions.ResolveAsync(parsed, caller, isRetraction: retraction is not null, cancellationToken);
+        var unparsed = new ParsedMessage(message, new Intent.Unrecognized(), context, homeNames);
+        var parsed = await ParseRequestAsync(unparsed, caller, cancellationToken);
         return request.IsGuessed ? parsed with { Intent = ReadBack(parsed.Intent, message, context) } : parsed;
 
         // The edited plan replaces the approval request. A request that is already decided cannot be edited.
@@ -145,13 +133,37 @@ internal sealed class ChatMessageInterpreter(
                 };
         }
 
-        Intent Parse(Utterance text) => IntentParser.Parse(text, context, now, homeNames);
-
         async Task<IReadOnlyList<ChatLine>> GetLinesAsync()
         {
             await questionSaved;
             return await conversationStore.GetLinesAsync(caller.User, id, all: false, cancellationToken) ?? [];
         }
+    }
+
+    /// <summary>Returns the message with a new intent. Unlike <see cref="InterpretAsync"/>, this has no side effects.</summary>
+    public async Task<ParsedMessage> ParseRequestAsync(
+        ParsedMessage parsed,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        var (message, _, context, homeNames) = parsed;
+        var now = message.ToLocal(time.GetUtcNow());
+        var intent = Parse(message);
+        var isRetraction = Retraction.Find(message) is not null;
+        if (!isRetraction)
+        {
+            var canCreateJobs = caller.Access?.HasWholeClusters() is not false;
+            // A schedule's time is expected at the start or the end, where a cluster's name can also be.
+            var timed = new ClusterScope(message).RemovePlace();
+            intent = ScheduleIntentParser.Parse(timed, intent, Parse, now, canCreateJobs) is { } scheduled
+                ? ClusterScope.RequireChosenCluster(timed, scheduled)
+                : ClusterScope.RequireChosenCluster(message, intent);
+        }
+
+        return await questions.ResolveAsync(parsed with { Intent = intent }, caller, isRetraction, cancellationToken);
+
+        Intent Parse(Utterance text) => IntentParser.Parse(text, context, now, homeNames);
     }
 
     /// <summary>Turns an action into a proposal, unless the message confirms one or the action needs approval anyway.</summary>

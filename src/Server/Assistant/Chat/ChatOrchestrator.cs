@@ -4,7 +4,6 @@ using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Assistant.Loop;
-using Jarvis.Server.Assistant.Matching;
 using Jarvis.Server.Assistant.Prompting;
 using Jarvis.Server.Clusters.State;
 using Microsoft.Extensions.AI;
@@ -39,8 +38,7 @@ internal sealed class ChatOrchestrator(
     ConversationStore conversationStore,
     ChatRunRegistry runs,
     ChatMessageInterpreter interpreter,
-    CapabilityMatcher matcher,
-    GuestUpdateOfferCheck updateOffers,
+    BuiltInIntentResolver builtInIntents,
     DialogueContextStore contexts,
     GateTurnFactory gateTurns,
     ProviderSelector providerSelector,
@@ -132,10 +130,9 @@ internal sealed class ChatOrchestrator(
         try
         {
             var message = await interpreter.InterpretAsync(request, id, stored, questionSaved, cancellationToken);
-            var builtInMessage = message with { Intent = GuestUpdateOffer.Resolve(message.Utterance, message.Intent) };
             using var chatClient = new RuleBasedChatClient(
                 clusters,
-                token => updateOffers.ApplyAsync(matcher.Resolve(builtInMessage, caller), token),
+                token => builtInIntents.ResolveAsync(message, caller, token),
                 message.Context,
                 time
             );

@@ -75,7 +75,10 @@ internal sealed class CapabilityMatcher(
             );
         }
 
-        if (CreateProposer(parsed, caller).Propose() is { } proposal)
+        if (
+            (SettingRequests.Resolve(message, caller, catalog) ?? CreateProposer(parsed, caller).Propose()) is
+            { } proposal
+        )
         {
             return proposal;
         }

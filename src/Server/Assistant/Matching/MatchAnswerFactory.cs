@@ -7,6 +7,7 @@ using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Calls;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.Assistant.Matching.Changes;
 using Jarvis.Server.Assistant.Matching.Reads;
 using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Platform.Formatting;
@@ -35,6 +36,7 @@ internal sealed class MatchAnswerFactory(ToolCatalogue catalog, Caller caller, C
     public bool IsChoice(Candidate candidate) =>
         _isUsable(candidate.Capability)
         && candidate.Score >= MinChoiceScore
+        && candidate.Capability.Id is not SettingRequests.Tool
         && candidate is { IsRuledOut: false, IsDeletion: false, IsUnrequested: false }
         && (!candidate.IsChange || candidate.FitsSentenceType);
 
@@ -51,6 +53,11 @@ internal sealed class MatchAnswerFactory(ToolCatalogue catalog, Caller caller, C
         {
             var denial = $"Your account has no access to “{title}”. Ask an administrator.";
             return new Intent.DirectReply(denial) { Subject = subject };
+        }
+
+        if (best.Capability.Id is SettingRequests.Tool)
+        {
+            return SettingRequests.NeedsModel with { Subject = subject };
         }
 
         if (best.Tool is not { } tool)

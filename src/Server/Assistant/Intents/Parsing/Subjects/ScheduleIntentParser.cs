@@ -49,9 +49,10 @@ internal static partial class ScheduleIntentParser
             }
 
             var request = message.WithText(sentence.Action + (isQuestion ? "?" : ""));
+            var task = new ClusterScope(request).RemovePlace();
             if (
                 !Description.IsMatch(sentence.Action)
-                && (ParseGuestTask(new ClusterScope(request).RemovePlace()) ?? parseAction(request))
+                && (ParseGuestTask(task) ?? ParseServiceRestart(task) ?? parseAction(request))
                     is Intent.ToolCalls
                     {
                         Action: not (null or ActionKind.Remember or ActionKind.Forget),
@@ -101,6 +102,25 @@ internal static partial class ScheduleIntentParser
             Target = target,
             Action = ActionKind.Change,
         };
+    }
+
+    /// <summary>Parses the restart of a node's service. Without a time, the index offers it.</summary>
+    private static Intent.ToolCalls? ParseServiceRestart(Utterance request)
+    {
+        var restart = ServiceRestart.Match(string.Join(' ', request.Masked.Words).Trim());
+        var service = restart.Groups["service"].Value;
+        if (
+            !restart.Success
+            || !(restart.Groups["noun"].Success || Vocabulary.IsService(service))
+            || (request.Tokenized.HasQuestionMark && !restart.Groups["polite"].Success)
+            || request.NamedResources is not [{ Node.Name: var node, Guest: null, Or: [] } target]
+        )
+        {
+            return null;
+        }
+
+        var arguments = TargetArguments.InCluster(target, request.Clusters, ("node", node), ("service", service));
+        return new([new("restart_service", arguments)], IsExact: true) { Target = target, Action = ActionKind.Restart };
     }
 
     /// <summary>Returns the tool that the words of an update or a restore drill ask for, whatever their target is.</summary>
@@ -239,6 +259,12 @@ internal static partial class ScheduleIntentParser
             + @"(?:restore drill|restore test|test restore)(?: of| for| on)?)(?: the)?(?: vm| container| guest)? +·\z"
     )]
     private static partial Regex GuestTask { get; }
+
+    [GeneratedRegex(
+        @"\A(?<polite>(?:can|could|would) you )?(?:restart|bounce)(?: the)?(?<noun> service)? "
+            + @"(?!the |service )(?<service>[a-z][a-z0-9@._-]*)(?<noun> service| daemon)? on(?: the)?(?: node| host)? +·\z"
+    )]
+    private static partial Regex ServiceRestart { get; }
 
     // In "restart the VM that crashed at 3", the time is not the time of the action.
     [GeneratedRegex(
