@@ -78,7 +78,10 @@ internal sealed partial class PurposeMatcher(AppNameSource source, GuestConfigCa
                 else if (inside is not null)
                 {
                     var isUnique = apps.Count(host => host.Apps.Any(app => AppCatalog.Find(app.App) == inside)) == 1;
-                    var name = isUnique ? inside.Title : $"{inside.Title} in {guest.Name}";
+                    // The index looks for the app's own spelling: pihole, not Pi-hole.
+                    var plain = FuzzyMatcher.Normalize(inside.Title);
+                    var title = AppSubject.ListSpellings(apps).Contains(plain) ? plain : inside.Title;
+                    var name = isUnique ? title : $"{title} in {guest.Name}";
                     yield return (name, $"{inside.Title} in {guest.DisplayName}");
                 }
             }

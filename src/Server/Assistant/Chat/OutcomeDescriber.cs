@@ -144,7 +144,7 @@ internal sealed class OutcomeDescriber(SafetyKernel kernel, ActionHistoryRecorde
         answer.Headline
         ?? (answer.Succeeded && !answer.IsUnconfirmed ? actionHistory.DescribeCompleted(tool, args) : null);
 
-    /// <summary>Returns the error of a failed call, a new address, or the output of a command, image analysis or upgrade.</summary>
+    /// <summary>Returns the error of a failed call, or the output of a command, image analysis or upgrade.</summary>
     private static string FormatDetails(ToolAnswer answer, ToolCommandResult? command, int outputLength)
     {
         if (answer.Status is not ToolStatus.Completed)
@@ -155,11 +155,6 @@ internal sealed class OutcomeDescriber(SafetyKernel kernel, ActionHistoryRecorde
         if (command is not null)
         {
             return FormatOutput(command.Output, outputLength) + FormatOutput(command.Errors, outputLength);
-        }
-
-        if (answer.Tool is "wait_for_network")
-        {
-            return FormatReason(answer.Text);
         }
 
         return answer is { Tool: "analyze_camera_snapshot", Result: { } analysis }

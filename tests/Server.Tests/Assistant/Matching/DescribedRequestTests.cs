@@ -17,7 +17,7 @@ public sealed class DescribedRequestTests
         rig.Cluster.Simulators[0]
             .Cluster.Read(cluster =>
                 cluster.Guests[102].Apps = [
-                    new() { Name = "dns", Image = "pihole/pihole:1" },
+                    new() { Name = "pihole", Image = "pihole/pihole:1" },
                     new() { Name = "edge", Image = "traefik:3" },
                 ]
             );
@@ -36,6 +36,8 @@ public sealed class DescribedRequestTests
         Assert.Matches(@"“ad blocker” means Pi-hole in db \(102\).*Say yes", GetText(proposal));
         Assert.Empty(ListTools(proposal));
         Assert.Equal(["restart_app"], ListTools(await AskAsync(rig, "yes", proposal)));
+
+        Assert.Equal(["get_apps"], ListTools(await AskAsync(rig, "is my adblocker running?")));
 
         var status = await AskAsync(rig, "how is the recipe collection doing?");
         Assert.Matches(@"“recipe collection” means \S+ \(103\)", GetText(status));
@@ -57,10 +59,11 @@ public sealed class DescribedRequestTests
     public async Task The_restart_of_a_service_is_scheduled()
     {
         await using var rig = await StartAsync();
+        await rig.SetKeywordAsync();
 
         foreach (
             var message in (string[])
-                ["restart pvestatd on pve1 every sunday at 3", "tomorrow at 4 restart the cron service on pve2"]
+                ["restart pveproxy on pve1 every sunday at 3", "tomorrow at 4 restart the cron service on pve2"]
         )
         {
             var answer = await AskAsync(rig, message);
@@ -78,12 +81,14 @@ public sealed class DescribedRequestTests
     }
 
     [Fact]
-    public async Task The_removal_of_a_backup_job_is_explained()
+    public async Task The_removal_of_a_backup_job_is_offered()
     {
         await using var rig = await StartAsync();
 
         var answer = await AskAsync(rig, "remove the nightly backup job");
 
+        var offer = Assert.Single(answer.GetProperty("proposals").EnumerateArray());
+        Assert.Matches("proxmox_change.*DELETE.*/cluster/backup/backup-3f6c1a70-41d2", $"{offer}");
         Assert.Contains("Datacenter → Backup", GetText(answer), StringComparison.Ordinal);
         Assert.Empty(answer.GetProperty("approvals").EnumerateArray());
     }
@@ -93,6 +98,7 @@ public sealed class DescribedRequestTests
     [InlineData("put 101 in pool x", true)]
     [InlineData("create a pool called lab", true)]
     [InlineData("open port 443 on gitea", true)]
+    [InlineData("set a CPU limit for gitea", true)]
     [InlineData("remove gitea from the backup job", false)]
     [InlineData("add more storage to gitea", false)]
     [InlineData("how do I add an NFS storage?", false)]

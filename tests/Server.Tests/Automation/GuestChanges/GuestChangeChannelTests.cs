@@ -27,7 +27,7 @@ public sealed class GuestChangeChannelTests
         };
 
     [Fact]
-    public async Task The_outcome_of_a_job_has_the_title_of_a_change_and_the_address_that_it_waited_for()
+    public async Task The_outcome_of_a_job_has_the_title_of_a_change()
     {
         await using var rig = await LlmRig.StartAsync(("Auth:AccessMinutes", "60"));
         await rig.Tools.SetKeywordAsync();
@@ -48,7 +48,7 @@ public sealed class GuestChangeChannelTests
         await DecideAsync(rig.Tools, approval);
         var lines = await rig.WaitForLinesAsync(answer, all => all.Exists(IsOutcome));
 
-        AssertContainsAll($"{lines.Find(IsOutcome).GetProperty("text")}", "“Raise the upload limit”", "10.0.0.100");
+        AssertContainsAll($"{lines.Find(IsOutcome).GetProperty("text")}", "“Raise the upload limit”");
 
         static bool IsOutcome(JsonElement line) => $"{line.GetProperty("role")}" is "outcome";
     }
