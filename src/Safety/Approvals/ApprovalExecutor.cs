@@ -61,7 +61,8 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
         Approval approval,
         bool answerAtOnce,
         Turn? repeatingTurn = null,
-        Result<PreparedToolCall, Verdict>? prepared = null
+        Result<PreparedToolCall, Verdict>? prepared = null,
+        string? secret = null
     )
     {
         var cancellationToken = CancellationToken.None;
@@ -74,6 +75,11 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
         try
         {
             var (call, verdict) = await validator.RevalidateAsync(approval, caller, prepared, cancellationToken);
+            if (call?.Plan?.AsksForSecret is { } request && secret is null)
+            {
+                verdict = SecretRules.RefuseWithoutSecret(request);
+            }
+
             if (call is not null && verdict is null)
             {
                 verdict = Consume(approval, call, caller, turn, id);
@@ -90,6 +96,7 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
                 turn.Mark(source);
             }
 
+            call = SecretRules.AddSecret(call, secret);
             started = true;
             var outcome = await context.Executor.RunAsync(
                 call.ApprovedBy(approval.DecidedBy!, approval.TwoPersons || approval.DecidedBy != approval.Person),

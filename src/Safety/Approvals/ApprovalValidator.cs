@@ -95,6 +95,12 @@ internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer au
             return stepRefusal;
         }
 
+        var tool = context.Catalogue.Find(approval.Tool);
+        if (SecretRules.CheckDecision(tool, approval.Plan.AsksForSecret, approve) is { } secretRefusal)
+        {
+            return secretRefusal;
+        }
+
         if (!approval.KeywordRequired)
         {
             return null;

@@ -107,7 +107,8 @@ public sealed class Approvals
                 Decision.Approve { Run: true } approve => await _approvalExecutor.ExecuteAsync(
                     approval,
                     approve.AnswerAtOnce,
-                    prepared: prepared
+                    prepared: prepared,
+                    secret: approve.Secret
                 ),
                 Decision.Approve => ToWaitingOutcome(approval),
                 _ => new ToolOutcome.Refused

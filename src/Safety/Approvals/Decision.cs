@@ -24,6 +24,9 @@ public abstract record Decision
         /// <summary>A verified passkey, in place of the keyword.</summary>
         public PasskeyProof? Passkey { get; init; }
 
+        /// <summary>The value that <see cref="ShownPlan.AsksForSecret"/> asks for.</summary>
+        public string? Secret { get; init; }
+
         public override string ToString() => nameof(Approve);
     }
 

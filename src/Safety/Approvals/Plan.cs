@@ -155,6 +155,10 @@ public sealed record ShownPlan
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? WhatChanged { get; init; }
 
+    /// <summary>The secret that the approver must enter, or null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public SecretRequest? AsksForSecret { get; init; }
+
     public IEnumerable<string> ListWarnings() =>
         WarningDetails.Where(warning => warning.Severity > WarningSeverity.Note).Select(warning => warning.Text);
 

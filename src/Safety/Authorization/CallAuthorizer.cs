@@ -223,6 +223,7 @@ internal sealed class CallAuthorizer(KernelContext context)
             StateErrorObstacle = call.StateErrorObstacle is { } obstacle ? Sanitize(obstacle) : null,
             StateErrorCommands = call.StateErrorCommands,
             SecretArgument = call.SecretArgument,
+            AsksForSecret = call.Plan?.AsksForSecret,
             Tainted = turn.Tainted,
             RequestedByUser = turn.WasRequested(call.Tool.Name, call.Targets),
             IsQuestion = turn.IsQuestion && !(turn.AllowsScheduling && call.Schedule is not null),

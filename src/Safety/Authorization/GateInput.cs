@@ -31,6 +31,9 @@ internal sealed record GateInput
 
     /// <summary>The name of a secret argument that has a value, or null.</summary>
     public string? SecretArgument { get; init; }
+
+    /// <summary>The secret that the call lacks, or null.</summary>
+    public SecretRequest? AsksForSecret { get; init; }
     public required bool Tainted { get; init; }
 
     /// <summary>Whether the user explicitly requested this tool on these targets.</summary>

@@ -40,6 +40,11 @@ internal static class MessengerRules
             return new(VerdictCode.DenyRole, "This action can be approved only in the dashboard.");
         }
 
+        if (approval.Plan.AsksForSecret is { } secret)
+        {
+            return SecretRules.RefuseWithoutSecret(secret);
+        }
+
         return approval.Tier is Tier.Red && !user.MayApproveRed
             ? new(VerdictCode.DenyRole, "An administrator has not allowed RED actions to be approved in this chat.")
             : null;

@@ -12,6 +12,7 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
         {
             return CheckSteps(call with { StateError = null })
                 ?? FindRefusal(call)
+                ?? EvaluateSecretRequest(call)
                 ?? EvaluateSchedule(call)
                 ?? EvaluateJob(call)
                 ?? EvaluateTier(call);
@@ -181,6 +182,23 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
                     : "This caller has reached its hourly write limit (Safety:WritesPerHour). Each change counts for an "
                         + "hour, unless a user approved it. The dashboard's buttons have no limit."
             );
+    }
+
+    /// <summary>Only an approver can enter a missing secret, so nothing approves its call in advance. Null for other calls.</summary>
+    private static Verdict? EvaluateSecretRequest(GateInput call)
+    {
+        if (call.AsksForSecret is not { } secret)
+        {
+            return null;
+        }
+
+        if (HasBreakGlass(call) || call.Caller is Caller.Schedule or Caller.PowerPlan)
+        {
+            return SecretRules.RefuseUnattended(secret);
+        }
+
+        var verdict = EvaluateTier(call);
+        return verdict.Allows ? RequireApproval(call, $"the approver must enter the {secret.Argument}") : verdict;
     }
 
     /// <summary>Evaluates the run of a schedule or power plan, or a request for one. Returns null for all other calls.</summary>

@@ -123,6 +123,8 @@ internal sealed class ScheduleRequestPreparer(
                 );
             }
 
+            SecretRules.RequireNone(call, "schedule");
+
             // The state of a target can change before the first run. An invalid argument stays invalid.
             return call is { StateError: { } error, StateErrorArgument: not null }
                 ? throw new InvalidArgumentsException(PlainText.Joined(error, 500), VerdictCode.DenyState)

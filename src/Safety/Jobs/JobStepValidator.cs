@@ -37,6 +37,8 @@ internal sealed class JobStepValidator(KernelContext context, CallAuthorizer aut
             var arguments = Encoding.UTF8.GetBytes(step.Arguments);
             var call = await context.Preparer.PrepareStepAsync(tool, arguments, cancellationToken);
             call = await ScheduleRules.VerifyAsync(call, caller, context.Host, cancellationToken);
+            // A step that had to wait for an earlier one gets its first plan now.
+            SecretRules.RequireNone(call, "job");
             var refusal = CheckCall(call, step)
                 ?? await CheckRequesterAsync(call, caller, cancellationToken)
                 ?? await CheckApproverAsync(job, tool, cancellationToken)

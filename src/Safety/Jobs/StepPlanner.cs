@@ -32,6 +32,7 @@ internal sealed class StepPlanner(
     public async Task<PreparedStep> AddAsync(Tool tool, ToolArguments args, CancellationToken cancellationToken)
     {
         var call = await PrepareAsync(tool, args, cancellationToken);
+        SecretRules.RequireNone(call, "job");
         var newGuest = GetNewGuest(call);
         List<Touched> targets = [];
         foreach (var touched in call.Targets)

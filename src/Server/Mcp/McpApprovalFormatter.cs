@@ -42,6 +42,7 @@ internal static class McpApprovalFormatter
             .. Limit("Change", [.. plan.Changes.Select(change => change.Describe())]),
             .. plan.ListWarnings().Select(warning => $"Warning: {warning}"),
             .. plan.ListNotes().Select(note => $"Note: {note}"),
+            .. FormatOptional("The approver enters in Jarvis", plan.AsksForSecret?.Label),
             .. FormatOptional("Duration", plan.Duration),
             .. FormatOptional("Undo", plan.Undo),
         ];

@@ -131,6 +131,7 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
 
     private static string DescribeApproval(Approval approval) =>
         $"That needs your approval: {approval.Plan.Summary.TrimEnd('.')}."
+        + (approval.Plan.AsksForSecret is { } secret ? $" Enter the {secret.Argument} in the dashboard." : "")
         + (approval.KeywordRequired ? " The approval passphrase is required." : "");
 
     private static string DescribeDetails(ToolAnswer answer, ToolCallRequest? call) =>

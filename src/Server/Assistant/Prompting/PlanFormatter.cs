@@ -64,6 +64,7 @@ internal static class PlanFormatter
             Instruction,
             $"Plan: {plan.Summary}",
             .. Describe($"{tier} because", plan.RaisedBecause),
+            .. Describe("The user enters this in the approval, never in the chat", plan.AsksForSecret?.Label),
         ];
         return text.Prepend(string.Join('\n', header));
     }

@@ -137,14 +137,17 @@ internal static class ApprovalsApi
     {
         Decision? decision = request switch
         {
-            { Decision: "approve", Args: { } args, Keyword: null } => new Decision.Edit(
+            { Decision: "approve", Args: { } args, Keyword: null, Secret: null } => new Decision.Edit(
                 Encoding.UTF8.GetBytes(args.GetRawText())
             ),
             { Decision: "approve", Args: null } => new Decision.Approve(
                 request.Seen,
                 request.Keyword,
                 AnswerAtOnce: ToolsApi.PrefersAsyncResponse(http)
-            ),
+            )
+            {
+                Secret = request.Secret,
+            },
             { Decision: "deny", Args: null, Keyword: null } => new Decision.Deny(request.Reason),
             _ => null,
         };
@@ -153,7 +156,7 @@ internal static class ApprovalsApi
             return VerdictResults.Problem(
                 new(
                     VerdictCode.DenyArgs,
-                    "decision must be approve (with keyword and seen, or with new args, which then need approval) "
+                    "decision must be approve (with keyword, secret and seen, or with new args, which then need approval) "
                         + "or deny (with reason)."
                 ),
                 null

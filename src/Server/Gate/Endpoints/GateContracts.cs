@@ -274,6 +274,9 @@ public sealed record DecisionRequest
 
     /// <summary>The response to this request's passkey challenge, instead of the keyword. Requires <c>seen</c>.</summary>
     public PasskeyResponse? Passkey { get; init; }
+
+    /// <summary>The value that the plan's <c>asksForSecret</c> asks for, such as a storage's password. It is not stored.</summary>
+    public string? Secret { get; init; }
     public string? Reason { get; init; }
 
     /// <summary>The digest of the plan that the user reviewed.</summary>

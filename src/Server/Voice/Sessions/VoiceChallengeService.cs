@@ -121,6 +121,7 @@ internal sealed class VoiceChallengeService(SafetyKernel kernel, TimeProvider ti
                     State: ApprovalState.Requested,
                     Tier: Tier.Red,
                     KeywordRequired: false,
+                    Plan.AsksForSecret: null,
                     TwoPersons: false
                 } approval
         )
