@@ -49,6 +49,7 @@ using Jarvis.Server.Monitoring.HealthChecks.Reports;
 using Jarvis.Server.Notifications;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Pickers;
+using Jarvis.Server.Operations.Settings;
 using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Persistence;
@@ -137,6 +138,7 @@ internal static class Product
         app.MapSchedules();
         app.MapJobs();
         app.MapPickersApi();
+        app.MapSettingFamiliesApi();
         app.MapRestoreDrills();
         app.MapDeletedGuests();
         app.MapFileRestore();

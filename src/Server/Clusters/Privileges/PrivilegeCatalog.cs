@@ -1,4 +1,5 @@
 using System.Globalization;
+using Jarvis.Server.Clusters.ProxmoxApi;
 
 namespace Jarvis.Server.Clusters.Privileges;
 
@@ -99,6 +100,55 @@ internal static class PrivilegeCatalog
             + "through HA."
     );
 
+    private static readonly OptionalRole CloudInit = new(
+        "JarvisCloudInit",
+        "Change cloud-init settings",
+        ["VM.Config.Cloudinit"],
+        "VM.Config.Cloudinit also allows setting the password and SSH keys of every VM that uses cloud-init."
+    );
+
+    private static readonly OptionalRole Pools = new(
+        "JarvisPools",
+        "Change pools",
+        ["Pool.Allocate"],
+        "Pool.Allocate also allows changing which users have access to a pool's guests."
+    );
+
+    private static readonly OptionalRole Mappings = new(
+        "JarvisMappings",
+        "Change resource mappings",
+        ["Mapping.Modify"],
+        "Mapping.Modify, with Mapping.Use, allows passing any device or folder of a node to a VM, "
+            + "which amounts to root access to the node."
+    );
+
+    /// <summary>
+    /// What Proxmox checks for each family of settings. A guest joins a pool with VM.Allocate in place of
+    /// Permissions.Modify, which would let the token grant itself anything.
+    /// </summary>
+    private static readonly (SettingFamily Family, string Path, string Privilege, int Since)[] FamilyPrivileges =
+    [
+        (SettingFamily.GuestOptions, "/vms", "VM.Config.CDROM", 7),
+        (SettingFamily.GuestOptions, "/vms", "VM.Config.CPU", 7),
+        // Earlier versions accept VM.Config.Network for all cloud-init settings.
+        (SettingFamily.GuestOptions, "/vms", "VM.Config.Cloudinit", 9),
+        (SettingFamily.GuestOptions, "/vms", "VM.Config.Disk", 7),
+        (SettingFamily.GuestOptions, "/vms", "VM.Config.HWType", 7),
+        (SettingFamily.GuestOptions, "/vms", "VM.Config.Memory", 7),
+        (SettingFamily.GuestOptions, "/vms", "VM.Config.Network", 7),
+        (SettingFamily.GuestOptions, "/vms", "VM.Config.Options", 7),
+        (SettingFamily.Pools, "/pool", "Pool.Allocate", 7),
+        (SettingFamily.Pools, "/vms", "VM.Allocate", 7),
+        (SettingFamily.Mappings, "/mapping", "Mapping.Modify", 8),
+        (SettingFamily.Mappings, "/mapping", "Mapping.Use", 8),
+        (SettingFamily.Storages, "/storage", "Datastore.Allocate", 7),
+        (SettingFamily.Firewalls, "/", "Sys.Modify", 7),
+        (SettingFamily.Firewalls, "/vms", "VM.Config.Network", 7),
+        (SettingFamily.Jobs, "/", "Sys.Modify", 7),
+        (SettingFamily.Jobs, "/storage", "Datastore.Allocate", 7),
+        (SettingFamily.Jobs, "/vms", "VM.Replicate", 9),
+    ];
+
     /// <summary>
     /// What "Monitor only" adds to PVEAuditor. The journal is needed to distinguish a guest's own shutdown from a
     /// crash.
@@ -170,7 +220,25 @@ internal static class PrivilegeCatalog
             InstallMedia,
             Downloads,
             HighAvailability,
+            CloudInit,
+            Pools,
+            Mappings,
         }.FirstOrDefault(role => role.Privileges.Contains(privilege, StringComparer.Ordinal));
+
+    /// <summary>Returns what else the privileges of optional roles among these allow.</summary>
+    public static IEnumerable<string> ListRisks(IEnumerable<string> privileges) =>
+        privileges.Select(FindOptionalRole).OfType<OptionalRole>().Select(role => role.Risk).Distinct();
+
+    /// <summary>Returns nothing if the version has no such settings. An unknown version counts as the newest.</summary>
+    public static IReadOnlyList<(string Path, string Privilege)> GetFamilyPrivileges(
+        SettingFamily family,
+        int? majorVersion
+    ) =>
+        [
+            .. FamilyPrivileges
+                .Where(row => row.Family == family && row.Since <= (majorVersion ?? NewestVersion))
+                .Select(row => (row.Path, row.Privilege)),
+        ];
 
     /// <summary>Returns the commands that give an existing token the role of "Monitor and manage".</summary>
     public static IReadOnlyList<string> GrantManage(int majorVersion, string tokenId) =>

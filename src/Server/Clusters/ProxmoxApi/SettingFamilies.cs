@@ -52,7 +52,7 @@ internal sealed class SettingFamilies(AppDb db) : IClusterData
         {
             var obstacle = $"Jarvis is not allowed to change {title.ToLowerInvariant()} in {cluster.Entry.Name}.";
             throw new WrongStateException(
-                $"{obstacle} An administrator can turn on \"{title}\" in the dashboard, under Settings → Clusters → Allowed changes."
+                $"{obstacle} An administrator can turn on \"{title}\" in the dashboard, under Settings → Allowed changes."
             )
             {
                 Cause = CauseCode.SettingFamilyOff,

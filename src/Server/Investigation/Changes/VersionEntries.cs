@@ -68,7 +68,11 @@ internal static class VersionEntries
             Storage = change.Storage,
             User = version.User,
             Settings = change.Settings,
+            Diff = change.Settings.Count == 0 ? null : TextDiff.Create(Join(s => s.Before), Join(s => s.After)),
         };
+
+        string Join(Func<ChangedSetting, string?> getValue) =>
+            string.Join('\n', change.Settings.Where(s => getValue(s) is not null).Select(s => $"{s.Key}: {getValue(s)}"));
     }
 
     private static ChangeEntry CreateForStorage(

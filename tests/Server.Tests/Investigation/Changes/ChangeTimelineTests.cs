@@ -1,5 +1,7 @@
 using System.Net;
 using System.Text.Json;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Investigation.Changes;
 using Jarvis.Server.Tests.Monitoring;
@@ -39,6 +41,40 @@ public sealed class ChangeTimelineTests
         Assert.Equal(JsonValueKind.Null, change.GetProperty("notBefore").ValueKind);
         Assert.Contains("cores: 3", change.GetProperty("diff").GetRawText(), StringComparison.Ordinal);
         Assert.Empty(GetEntries(await rig.Cluster.RequestAsync($"{Api}?vmid=100"), "guestConfig"));
+    }
+
+    [Fact]
+    public async Task A_reported_change_has_its_user_and_appears_once_even_if_it_is_also_polled()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var log = rig.Cluster.Server.Services.GetRequiredService<ISettingChangeLog>();
+        var cluster = rig.Cluster.Clusters.Only!;
+        var anna = new Caller.Operator { User = "anna", Role = Role.Admin, Session = "s1" };
+        await rig.Cluster.RequestAsync(Api);
+        await rig.PutToProxmoxAsync("/storage/nfs", ("prune-backups", "keep-last=9"));
+
+        await using (await log.BeginAsync(cluster, node: null, anna, ToolRig.Cancellation))
+        {
+            await rig.PutToProxmoxAsync("/storage/nfs", ("prune-backups", "keep-last=3"));
+            await RecordAsync(new("Changed the storage nfs.", []) { Storage = "nfs" });
+        }
+
+        await RecordAsync(new("Changed the pool lab.", [new("Comment", "old", "new")]));
+        await RecordAsync(new("Added a firewall rule to spare (105).", []) { Vmid = 105 });
+        await rig.AdvanceOneMinuteAsync();
+
+        var all = await rig.Cluster.RequestAsync(Api);
+        var storageUsers = GetEntries(all, "storageConfig").Select(entry => entry.GetProperty("user").GetString());
+        Assert.Equal([null, "anna"], storageUsers.Order(StringComparer.Ordinal));
+        Assert.Equal(2, GetEntries(all, "setting").Count);
+        var pool = Assert.Single(GetEntries(all, "setting"), entry => entry.GetProperty("vmid").ValueKind is JsonValueKind.Null);
+        Assert.Equal("anna", pool.GetProperty("user").GetString());
+        Assert.Contains("Comment: old", pool.GetProperty("diff").GetRawText(), StringComparison.Ordinal);
+        var ofGuest = Assert.Single(GetEntries(await rig.Cluster.RequestAsync($"{Api}?vmid=105"), "setting"));
+        Assert.Equal("Added a firewall rule to spare (105)", ofGuest.GetProperty("summary").GetString());
+        Assert.Empty(GetEntries(await rig.Cluster.RequestAsync($"{Api}?vmid=100"), "setting"));
+
+        Task RecordAsync(SettingChangeRecord change) => log.RecordAsync(cluster, change, anna, ToolRig.Cancellation);
     }
 
     [Fact]
