@@ -57,7 +57,10 @@ internal static class SecretRules
     }
 
     public static Verdict RefuseWithoutSecret(SecretRequest secret) =>
-        new(VerdictCode.DenyArgs, $"This action needs the {secret.Argument}. Enter it in the dashboard when you approve.")
+        new(
+            VerdictCode.DenyArgs,
+            $"This action needs the {secret.Argument}. Enter it in the dashboard when you approve."
+        )
         {
             Argument = secret.Argument,
         };

@@ -45,7 +45,7 @@ public sealed class SecretRequestTests : IDisposable
     [InlineData("abc", true)]
     [InlineData("two\nlines", true)]
     [InlineData(Password, false)]
-    public async Task C39_an_approval_that_cannot_pass_on_a_valid_secret_leaves_the_request_pending(
+    public async Task An_approval_that_cannot_pass_on_a_valid_secret_leaves_the_request_pending(
         string? secret,
         bool run
     )
@@ -68,7 +68,7 @@ public sealed class SecretRequestTests : IDisposable
     }
 
     [Fact]
-    public async Task C39_a_caller_that_repeats_the_approved_call_cannot_run_it_without_the_secret()
+    public async Task A_caller_that_repeats_the_approved_call_cannot_run_it_without_the_secret()
     {
         var approval = await _rig.RequestApproval(Tool, Web, Rig.Model);
         _rig.Tamper($"UPDATE approvals SET state = {(int)ApprovalState.Approved}, decided_by = 'otto'");
@@ -78,7 +78,7 @@ public sealed class SecretRequestTests : IDisposable
     }
 
     [Fact]
-    public async Task C39_a_chat_service_cannot_approve_even_with_the_secret()
+    public async Task A_chat_service_cannot_approve_even_with_the_secret()
     {
         var approval = await _rig.RequestApproval(Tool, Web, Rig.Model);
 
@@ -89,7 +89,7 @@ public sealed class SecretRequestTests : IDisposable
     }
 
     [Fact]
-    public async Task C39_a_confirmation_or_a_grant_still_needs_an_approver()
+    public async Task A_confirmation_or_a_grant_still_needs_an_approver()
     {
         var key = Rig.Key with { Grants = [new Grant(Tool, [new Target("lab", Kind.Guest, "101")])] };
 
@@ -108,7 +108,7 @@ public sealed class SecretRequestTests : IDisposable
     }
 
     [Fact]
-    public async Task C39_break_glass_is_refused()
+    public async Task Break_glass_is_refused()
     {
         var (_, breakGlass) = await _rig.Kernel.BreakGlassAsync(Rig.Anna, "the router is on fire", Rig.Cancellation);
 
@@ -116,7 +116,7 @@ public sealed class SecretRequestTests : IDisposable
     }
 
     [Fact]
-    public async Task C39_a_job_or_a_schedule_cannot_contain_the_call()
+    public async Task A_job_or_a_schedule_cannot_contain_the_call()
     {
         var job = await _rig.Invoke(JobRig.Tool, JobRig.Arguments($"{Tool} 101"), Rig.Model);
         var schedule = await _rig.Invoke("create_schedule", SchedulingTools.Request(Tool, Web), Rig.Otto);
@@ -126,7 +126,7 @@ public sealed class SecretRequestTests : IDisposable
     }
 
     [Fact]
-    public async Task C39_a_job_stops_at_a_step_that_asks_for_the_secret_only_at_its_turn()
+    public async Task A_job_stops_at_a_step_that_asks_for_the_secret_only_at_its_turn()
     {
         _tools.NeedsPassword = false;
         var approval = await _rig.RequestApproval(
@@ -147,7 +147,7 @@ public sealed class SecretRequestTests : IDisposable
     }
 
     [Fact]
-    public async Task C39_a_scheduled_run_that_now_asks_for_the_secret_is_refused()
+    public async Task A_scheduled_run_that_now_asks_for_the_secret_is_refused()
     {
         _tools.NeedsPassword = false;
         await _rig.Approve(await _rig.RequestApproval("create_schedule", SchedulingTools.Request(Tool, Web), Rig.Otto));

@@ -59,7 +59,9 @@ internal sealed class ConfigVersionStore(AppDb db) : IGuestData
                 var rows = context
                     .Set<ConfigVersionEntity>()
                     .Where(e => e.Cluster == cluster && e.At >= since && (e.NotBefore ?? e.At) <= until)
-                    .Where(e => e.PreviousSettings != null || e.Kind == ConfigKind.Boot || e.Kind == ConfigKind.Setting);
+                    .Where(e =>
+                        e.PreviousSettings != null || e.Kind == ConfigKind.Boot || e.Kind == ConfigKind.Setting
+                    );
                 if (query.Vmid is { } vmid)
                 {
                     var name = ConfigSubject.ForGuest(vmid).Name;

@@ -72,7 +72,10 @@ internal static class VersionEntries
         };
 
         string Join(Func<ChangedSetting, string?> getValue) =>
-            string.Join('\n', change.Settings.Where(s => getValue(s) is not null).Select(s => $"{s.Key}: {getValue(s)}"));
+            string.Join(
+                '\n',
+                change.Settings.Where(s => getValue(s) is not null).Select(s => $"{s.Key}: {getValue(s)}")
+            );
     }
 
     private static ChangeEntry CreateForStorage(

@@ -49,7 +49,12 @@ public sealed class ChangeTimelineTests
         await using var rig = await ToolRig.StartAsync();
         var log = rig.Cluster.Server.Services.GetRequiredService<ISettingChangeLog>();
         var cluster = rig.Cluster.Clusters.Only!;
-        var anna = new Caller.Operator { User = "anna", Role = Role.Admin, Session = "s1" };
+        var anna = new Caller.Operator
+        {
+            User = "anna",
+            Role = Role.Admin,
+            Session = "s1",
+        };
         await rig.Cluster.RequestAsync(Api);
         await rig.PutToProxmoxAsync("/storage/nfs", ("prune-backups", "keep-last=9"));
 
@@ -67,7 +72,9 @@ public sealed class ChangeTimelineTests
         var storageUsers = GetEntries(all, "storageConfig").Select(entry => entry.GetProperty("user").GetString());
         Assert.Equal([null, "anna"], storageUsers.Order(StringComparer.Ordinal));
         Assert.Equal(2, GetEntries(all, "setting").Count);
-        var pool = Assert.Single(GetEntries(all, "setting"), entry => entry.GetProperty("vmid").ValueKind is JsonValueKind.Null);
+        var pool = Assert.Single(GetEntries(all, "setting"), entry =>
+            entry.GetProperty("vmid").ValueKind is JsonValueKind.Null
+        );
         Assert.Equal("anna", pool.GetProperty("user").GetString());
         Assert.Contains("Comment: old", pool.GetProperty("diff").GetRawText(), StringComparison.Ordinal);
         var ofGuest = Assert.Single(GetEntries(await rig.Cluster.RequestAsync($"{Api}?vmid=105"), "setting"));

@@ -29,8 +29,16 @@ public sealed class SettingFamilyTests
         Assert.Equal((StateErrorKind.Permanent, CauseCode.SettingFamilyOff), (refusal.Kind, refusal.Cause));
         Assert.Contains("Settings → Allowed changes", refusal.Message, StringComparison.Ordinal);
 
-        var (_, key) = await rig.SendAsync("""{"name":"script","role":"operator","ceiling":"yellow"}""", path: "/api/keys");
-        var (byKey, _) = await rig.SendAsync(PoolsOn, key.GetProperty("key").GetString(), Path, method: HttpMethod.Put);
+        var (_, key) = await rig.SendAsync(
+            """{"name":"script","role":"operator","ceiling":"yellow"}""",
+            path: "/api/keys"
+        );
+        var (byKey, _) = await rig.SendAsync(
+            PoolsOn,
+            key.GetProperty("secret").GetString(),
+            Path,
+            method: HttpMethod.Put
+        );
         Assert.Equal(HttpStatusCode.Forbidden, byKey);
 
         var (status, _) = await rig.SendAsync(PoolsOn, path: Path, method: HttpMethod.Put);
@@ -39,7 +47,11 @@ public sealed class SettingFamilyTests
         await Assert.ThrowsAsync<WrongStateException>(() => RequireAsync(rig, SettingFamily.Storages));
         var events = rig.Cluster.Server.Services.GetRequiredService<EventLog>();
         var changes = await events.ReadAsync(new() { Type = "cluster.changed" }, ToolRig.Cancellation);
-        Assert.Contains("allowed Jarvis to change pools", Assert.Single(changes.Items).Summary, StringComparison.Ordinal);
+        Assert.Contains(
+            "allowed Jarvis to change pools",
+            Assert.Single(changes.Items).Event.Summary,
+            StringComparison.Ordinal
+        );
 
         await rig.SendAsync("", path: "/api/clusters/lab", method: HttpMethod.Delete);
         await rig.Cluster.AddAsync("lab", host);
@@ -94,6 +106,7 @@ public sealed class SettingFamilyTests
 
     private static async Task<List<JsonElement>> ListMissingAsync(ToolRig rig)
     {
+        await rig.TickAsync();
         var list = await rig.WithClockAsync(rig.Cluster.RequestAsync(Path));
         Assert.Equal(JsonValueKind.Null, list.GetProperty("error").ValueKind);
         return
