@@ -108,6 +108,8 @@ export interface Begun {
   readonly sessionId: string;
 }
 
+export type CauseCode = 'targetUnreadable' | 'storeUnavailable' | 'targetsChanged' | 'runInProgress' | 'guestLocked' | 'nodeOffline' | 'noQuorum' | 'storageUnavailable' | 'sideEffect' | 'unknownTool' | 'forbiddenTool' | 'sshNotSetUp' | 'sshUnreachable' | 'sshRejected' | 'snapshotsBlock' | 'cancelled' | 'interrupted' | 'dependents' | 'freeSpace' | 'missingPrivilege' | 'nothingToDo' | 'nodeInMaintenance' | 'powerState' | 'settingFamilyOff';
+
 export interface ChatChange {
   readonly kind: ChatChangeKind;
   readonly sessionId: string;
@@ -422,6 +424,7 @@ export interface ToolFinished {
   readonly milliseconds: number;
   readonly verification: VerificationState | null;
   readonly result: RunResult | null;
+  readonly cause: CauseCode | null;
 }
 
 export interface ToolProgress {

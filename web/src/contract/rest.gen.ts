@@ -5693,6 +5693,68 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/api/clusters/{key}/setting-families": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Lists the families of settings that Jarvis can change, and the privileges that they need. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path: {
+                    readonly key: string;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["SettingFamilyList"];
+                    };
+                };
+            };
+        };
+        /** Turns a family of settings on or off. It grants no privilege. */
+        readonly put: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path: {
+                    readonly key: string;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody: {
+                readonly content: {
+                    readonly "application/json": components["schemas"]["SettingFamilyRequest"];
+                };
+            };
+            readonly responses: {
+                /** @description No Content */
+                readonly 204: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/api/clusters/{key}/backup-files": {
         readonly parameters: {
             readonly query?: never;
@@ -12889,8 +12951,7 @@ export interface components {
             readonly dailyFixed: boolean;
             readonly monthlyFixed: boolean;
         };
-        /** @enum {string} */
-        readonly CauseCode: "targetUnreadable" | "storeUnavailable" | "targetsChanged" | "runInProgress" | "guestLocked" | "nodeOffline" | "noQuorum" | "storageUnavailable" | "sideEffect" | "unknownTool" | "forbiddenTool" | "sshNotSetUp" | "sshUnreachable" | "sshRejected" | "snapshotsBlock" | "cancelled" | "interrupted" | "dependents" | "freeSpace" | "missingPrivilege" | "nothingToDo" | "nodeInMaintenance" | "powerState";
+        readonly CauseCode: Hubs.CauseCode;
         /** @description Two words shown in the web UI. Saying them next approves one tool call. */
         readonly Challenge: {
             readonly approvalId: string;
@@ -12947,7 +13008,7 @@ export interface components {
             readonly diff: null | components["schemas"]["TextDiff"];
         };
         /** @enum {string} */
-        readonly ChangeEntryKind: "guestConfig" | "networkConfig" | "storageConfig" | "packageUpgrade" | "migration" | "reboot" | "insideGuest" | "task";
+        readonly ChangeEntryKind: "guestConfig" | "networkConfig" | "storageConfig" | "packageUpgrade" | "migration" | "reboot" | "insideGuest" | "setting" | "task";
         readonly ChangeTimelineResponse: {
             /** @description The timeline, newest first. */
             readonly entries: readonly components["schemas"]["ChangeEntry"][];
@@ -13106,6 +13167,7 @@ export interface components {
             readonly milliseconds: null | number;
             readonly verification: null | components["schemas"]["VerificationState"];
             readonly result?: null | components["schemas"]["RunResult"];
+            readonly cause?: null | components["schemas"]["CauseCode"];
         };
         /** @enum {string} */
         readonly ChatTruncationReason: "serverStopped" | "length" | "withheld";
@@ -13337,6 +13399,8 @@ export interface components {
             readonly decision: string;
             readonly keyword?: null | string;
             readonly passkey?: null | components["schemas"]["PasskeyResponse"];
+            /** @description The value that the plan's `asksForSecret` asks for, such as a storage's password. It is not stored. */
+            readonly secret?: null | string;
             readonly reason?: null | string;
             /** @description The digest of the plan that the user reviewed. */
             readonly seen?: null | string;
@@ -16844,6 +16908,12 @@ export interface components {
             /** @description Whether the user can approve ORANGE calls with a passkey. */
             readonly passkeyApproval: boolean;
         };
+        readonly SecretRequest: {
+            /** @description The name of the tool's SecretText argument, in snake_case. */
+            readonly argument: string;
+            /** @description The label of its field, such as "Password". */
+            readonly label: string;
+        };
         /** @description A sensor's averages over time. Null means unknown. */
         readonly SensorHistory: {
             readonly times: readonly string[];
@@ -17137,6 +17207,37 @@ export interface components {
             /** @description Whether this is a wall display. */
             readonly wall: boolean;
         };
+        /**
+         * @description Whether the API token has the privileges of a family of settings.
+         * @enum {string}
+         */
+        readonly SettingAccess: "granted" | "missing" | "unknown" | "unsupported";
+        /**
+         * @description A group of Proxmox settings that an administrator can let Jarvis change. The names are stored.
+         * @enum {string}
+         */
+        readonly SettingFamily: "guestOptions" | "pools" | "mappings" | "storages" | "firewalls" | "jobs";
+        /** @description `Error` says why the API token's privileges are unknown. */
+        readonly SettingFamilyList: {
+            readonly families: readonly components["schemas"]["SettingFamilyView"][];
+            readonly error: null | string;
+        };
+        readonly SettingFamilyRequest: {
+            readonly family: components["schemas"]["SettingFamily"];
+            readonly enabled: boolean;
+        };
+        readonly SettingFamilyView: {
+            readonly family: components["schemas"]["SettingFamily"];
+            readonly title: string;
+            readonly enabled: boolean;
+            readonly access: components["schemas"]["SettingAccess"];
+            /** @description The privileges that the API token lacks, or else all that the family needs. */
+            readonly privileges: readonly string[];
+            /** @description What else these privileges allow. */
+            readonly risks: readonly string[];
+            /** @description The commands that grant them, to run as root on a node. Empty if the token has them. */
+            readonly commands: readonly string[];
+        };
         /** @description The threshold settings and the measures that support thresholds. */
         readonly SettingsPage: {
             readonly measures: readonly components["schemas"]["MeasureSettings"][];
@@ -17196,6 +17297,7 @@ export interface components {
             readonly blocks?: null | readonly components["schemas"]["PlanBlock"][];
             /** @description Why this plan has replaced the one that a user tried to approve. Null for a request's first plan. */
             readonly whatChanged?: null | readonly string[];
+            readonly asksForSecret?: null | components["schemas"]["SecretRequest"];
         };
         /** @description A step of a job as it is shown to the approver. */
         readonly ShownStep: {
@@ -18058,6 +18160,7 @@ export interface components {
             readonly milliseconds: number;
             readonly verification: null | components["schemas"]["VerificationState"];
             readonly result?: null | components["schemas"]["RunResult"];
+            readonly cause?: null | components["schemas"]["CauseCode"];
         };
         /** @description The progress of a call. The share is from 0 to 1, or null if unknown. */
         readonly TurnEventToolProgress: {
@@ -19330,6 +19433,7 @@ export type SearchResultView = components['schemas']['SearchResultView'];
 export type SecondFactorPolicyRequest = components['schemas']['SecondFactorPolicyRequest'];
 export type SecondFactorPolicyView = components['schemas']['SecondFactorPolicyView'];
 export type SecondFactorsView = components['schemas']['SecondFactorsView'];
+export type SecretRequest = components['schemas']['SecretRequest'];
 export type SensorHistory = components['schemas']['SensorHistory'];
 export type SensorKind = components['schemas']['SensorKind'];
 export type SensorReading = components['schemas']['SensorReading'];
@@ -19346,6 +19450,11 @@ export type ServiceCheckSettings = components['schemas']['ServiceCheckSettings']
 export type ServiceCheckSettingsInput = components['schemas']['ServiceCheckSettingsInput'];
 export type ServiceCheckStatus = components['schemas']['ServiceCheckStatus'];
 export type SessionView = components['schemas']['SessionView'];
+export type SettingAccess = components['schemas']['SettingAccess'];
+export type SettingFamily = components['schemas']['SettingFamily'];
+export type SettingFamilyList = components['schemas']['SettingFamilyList'];
+export type SettingFamilyRequest = components['schemas']['SettingFamilyRequest'];
+export type SettingFamilyView = components['schemas']['SettingFamilyView'];
 export type SettingsPage = components['schemas']['SettingsPage'];
 export type SetupState = components['schemas']['SetupState'];
 export type SetupStepView = components['schemas']['SetupStepView'];

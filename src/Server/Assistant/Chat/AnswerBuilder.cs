@@ -22,7 +22,8 @@ public sealed record ChatToolLine(
     string? ApprovalId,
     double? Milliseconds,
     VerificationState? Verification = null,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] RunResult? Result = null
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] RunResult? Result = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] CauseCode? Cause = null
 )
 {
     /// <summary>Whether the call is still pending, so that its outcome is posted after the answer.</summary>
@@ -181,6 +182,7 @@ internal sealed class AnswerBuilder(ChatRun? run, TimeProvider time)
                         Milliseconds = finished.Milliseconds,
                         Verification = finished.Verification,
                         Result = finished.Result,
+                        Cause = finished.Cause,
                     }
                 );
                 break;

@@ -303,7 +303,8 @@ internal sealed class AgentLoop(
             answer.AuditId,
             Math.Round(elapsed.TotalMilliseconds, 1),
             answer.Verification?.State,
-            answer.Summary?.Result
+            answer.Summary?.Result,
+            answer.Cause
         );
 
     /// <summary>Returns the arguments of a call for display, or an empty object if they cannot be parsed.</summary>

@@ -58,7 +58,8 @@ public abstract record TurnEvent
         string AuditId,
         double Milliseconds,
         VerificationState? Verification = null,
-        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] RunResult? Result = null
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] RunResult? Result = null,
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] CauseCode? Cause = null
     ) : TurnEvent;
 
     public sealed record ApprovalNeeded(

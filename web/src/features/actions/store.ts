@@ -61,6 +61,8 @@ export interface ToolRun {
   readonly isCancelled?: boolean
   /** The request, if it was refused for a privilege that the user can grant meanwhile. */
   readonly retry?: ToolRequest | undefined
+  /** It was refused because its family of settings is off. */
+  readonly isFamilyOff?: boolean
   /** The run started before the page was loaded. */
   readonly isRestored?: boolean
 }

@@ -193,3 +193,22 @@ it('shows what has changed with the new plan, and approves that plan', async () 
   const sent = requests.filter(({ method }) => method === 'POST').map(({ body }) => body)
   expect(sent).toMatchObject([{ seen: 'digest' }, { seen: 'new' }])
 })
+
+it('needs the password that the plan asks for, and sends it with the approval', async () => {
+  const plan = buildPlan({ asksForSecret: { argument: 'password', label: 'Password' } })
+  const requests = mockFetch({
+    ...gateRoutes,
+    'GET /api/approvals?all=false': { status: 200, body: [] },
+    'POST /api/approvals/one/decide': { status: 200, body: completed },
+  })
+  await open(buildApproval({ plan }))
+  expect(screen.getByRole('button', { name: 'Approve' })).toHaveProperty('disabled', true)
+  expect(screen.getByLabelText('Password')).toHaveProperty('type', 'password')
+  enter('Password', ' walrus ')
+  await press('Approve')
+
+  await waitFor(() => expect(useToolRunStore.getState().dialog).toBeNull())
+  const sent = requests.filter(({ method }) => method === 'POST').map(({ body }) => body)
+  expect(sent).toEqual([{ decision: 'approve', seen: 'digest', secret: ' walrus ' }])
+  expect(JSON.stringify([...useToolRunStore.getState().runs.values()])).not.toContain('walrus')
+})

@@ -7,6 +7,7 @@ import { TitledDialog } from '../../components/overlays/TitledDialog.tsx'
 import type { ApprovalView, DecisionRequest } from '../../contract/rest.gen.ts'
 import { ActionError } from '../actions/ActionError.tsx'
 import { PassphraseField } from '../actions/confirmation/PassphraseField.tsx'
+import { SecretField } from '../actions/confirmation/SecretField.tsx'
 import { parseArguments } from '../actions/jobs/jobCall.ts'
 import { RenewalNotice } from '../actions/PlanChangeNotice.tsx'
 import { isLongPlan, PlanDetails } from '../actions/PlanDetails.tsx'
@@ -135,26 +136,33 @@ function ApproveForm({
   onMode,
 }: DecisionFormProps) {
   const [passphrase, setPassphrase] = useState('')
+  const [secret, setSecret] = useState('')
   const isJob = Boolean(plan.steps)
-  const isDisabled = busy || isPlanning
+  const isDisabled = busy || isPlanning || (Boolean(plan.asksForSecret) && secret === '')
+  const approval = { decision: 'approve', seen: planDigest, ...(plan.asksForSecret && { secret }) }
   // Approve comes last, so that it never has the initial focus.
   return (
     <form
       className="stack"
       onSubmit={(event) => {
         event.preventDefault()
-        onDecide({ decision: 'approve', seen: planDigest, ...(needsPassphrase && { keyword: passphrase }) })
+        onDecide({ ...approval, ...(needsPassphrase && { keyword: passphrase }) })
         setPassphrase('')
       }}
     >
+      {plan.asksForSecret && <SecretField request={plan.asksForSecret} value={secret} onChange={setSecret} />}
       {needsPassphrase && (
-        <PassphraseField value={passphrase} takesFocus={!isLongPlan(plan)} onChange={setPassphrase} />
+        <PassphraseField
+          value={passphrase}
+          takesFocus={!isLongPlan(plan) && !plan.asksForSecret}
+          onChange={setPassphrase}
+        />
       )}
       {needsPassphrase && (
         <PasskeyApproval
           approval={{ id, seen: planDigest }}
           disabled={isDisabled}
-          onSigned={(passkey) => onDecide({ decision: 'approve', seen: planDigest, passkey })}
+          onSigned={(passkey) => onDecide({ ...approval, passkey })}
         />
       )}
       <div className="dialog-actions">

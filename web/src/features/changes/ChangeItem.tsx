@@ -12,6 +12,7 @@ const KIND_LABELS: Readonly<Record<ChangeEntryKind, string>> = {
   migration: 'Migration',
   reboot: 'Reboot',
   insideGuest: 'Inside guest',
+  setting: 'Setting',
   task: 'Task',
 }
 

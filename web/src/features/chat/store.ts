@@ -164,7 +164,7 @@ const reducers: EventReducers = {
   }),
   toolFinished: (
     reply,
-    { callId, status, verdict, isError, summary, auditId, milliseconds, verification, result },
+    { callId, status, verdict, isError, summary, auditId, milliseconds, verification, result, cause },
   ) =>
     updateTool(reply, callId, {
       status,
@@ -175,6 +175,7 @@ const reducers: EventReducers = {
       milliseconds,
       verification: verification ?? null,
       result: result ?? null,
+      ...(cause && { cause }),
     }),
   approvalNeeded: (reply, { callId, approvalId }) => updateTool(reply, callId, { approvalId }),
   proposed: (reply, { tool, args, dialogTitle }) => ({

@@ -6,6 +6,8 @@ import type {
   ConnectionTestResponse,
   HealthPage,
   ProbeResponse,
+  SettingFamilyList,
+  SettingFamilyRequest,
 } from '../../contract/rest.gen.ts'
 import { ApiError } from '../../lib/api/http.ts'
 import { api } from '../../lib/api/request.ts'
@@ -89,3 +91,9 @@ export const startDemo = (scenario: string): Promise<ClusterListing> =>
 
 export const getConfigurationWarnings = (): Promise<ConfigurationWarningsView> =>
   api.get('/api/configuration/warnings')
+
+export const getSettingFamilies = (key: string): Promise<SettingFamilyList> =>
+  api.get('/api/clusters/{key}/setting-families', { path: { key } })
+
+export const saveSettingFamily = (key: string, body: SettingFamilyRequest): Promise<unknown> =>
+  api.put('/api/clusters/{key}/setting-families', { path: { key }, body })

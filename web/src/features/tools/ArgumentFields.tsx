@@ -19,6 +19,7 @@ const COMMON_ARGUMENTS = [
   'rollback',
   'delete_snapshot',
   'prune',
+  'params',
 ]
 
 interface Props {

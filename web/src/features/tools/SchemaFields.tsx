@@ -12,6 +12,8 @@ import {
   type JsonSchema,
 } from './schema.ts'
 
+const PARAMETERS_HINT = 'One per line, such as server=192.168.1.5, or a JSON object.'
+
 interface Props {
   readonly schema: JsonSchema
   readonly values: FormValues
@@ -124,7 +126,7 @@ function TextField({
         rows={8}
         value={String(value ?? '')}
         onChange={(event) => onChange(event.target.value)}
-        hint={getHint(schema)}
+        hint={name === 'params' ? PARAMETERS_HINT : getHint(schema)}
         required={required}
         autoCapitalize="none"
         spellCheck={false}

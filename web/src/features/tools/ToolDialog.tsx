@@ -7,6 +7,7 @@ import type { ToolView } from '../../contract/rest.gen.ts'
 import { ActionError } from '../actions/ActionError.tsx'
 import { planToolCall } from '../actions/api.ts'
 import { formatToolName } from '../actions/formatTool.ts'
+import { AllowChangesButton } from '../actions/permissions/AllowChangesButton.tsx'
 import { describeRefusedPlan } from '../actions/permissions/denialMessages.ts'
 import { isPermitted } from '../actions/permissions/isPermitted.ts'
 import { runTool } from '../actions/runs/runTool.ts'
@@ -69,6 +70,11 @@ function ToolDialogForm({
       onCancel={tool.name.startsWith('cancel_') ? undefined : onClose}
     >
       <ErrorMessage error={refusal} />
+      {check.data?.cause === 'settingFamilyOff' && (
+        <div>
+          <AllowChangesButton cluster={values.cluster || undefined} />
+        </div>
+      )}
       <ActionError error={check.error} />
       <p className="dim">{formatDescription(tool.description)}</p>
       <ArgumentFields

@@ -75,3 +75,14 @@ it('edits a list of objects, and the arguments of another tool, as JSON', () => 
   expect(toToolArguments(jobSchema, toFormValues(jobSchema, args))).toEqual(args)
   expect(toToolArguments(jobSchema, { steps: '[{', args: ' ' })).toEqual({ steps: '[{' })
 })
+
+it.each([
+  ['server = nas\n\nprune-backups=keep-last=3\n', { server: 'nas', 'prune-backups': 'keep-last=3' }],
+  ['{"disable": true}', { disable: true }],
+  ['server=a\nserver=b', 'server=a\nserver=b'],
+  ['server=a\nexport', 'server=a\nexport'],
+])('reads the parameters %j as lines or JSON, and leaves other text to the server', (text, params) => {
+  expect(toToolArguments({ properties: { params: { type: 'object' } } }, { params: text })).toEqual({
+    params,
+  })
+})

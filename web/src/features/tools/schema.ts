@@ -31,12 +31,23 @@ const acceptsInteger = (schema: JsonSchema) => schema.anyOf?.some(({ type }) => 
 export const isJsonField = ({ type, properties, items }: JsonSchema): boolean =>
   (type === 'object' && !properties) || (type === 'array' && items?.type === 'object')
 
+/** Reads lines such as `server=192.168.1.5`. Returns null if a line has another form, or a name repeats. */
+function parseAssignments(text: string): Record<string, string> | null {
+  const lines = text.split('\n').filter((line) => line.trim() !== '')
+  const pairs = lines.flatMap((line) => {
+    const [, name, value = ''] = /^\s*([\w-]+)\s*=(.*)$/.exec(line) ?? []
+    return name ? [[name, value.trim()] as const] : []
+  })
+  const values = Object.fromEntries(pairs)
+  return lines.length > 0 && Object.keys(values).length === lines.length ? values : null
+}
+
 /** Other text is sent unchanged, so that the server reports the error. */
 function parseJson(text: string): unknown {
   try {
     return JSON.parse(text)
   } catch {
-    return text.trim() || undefined
+    return parseAssignments(text) ?? (text.trim() || undefined)
   }
 }
 
@@ -122,6 +133,7 @@ const LABELS: Readonly<Record<string, string>> = {
   balloon_mib: 'Minimum memory (MiB)',
   kvm: 'KVM hardware virtualization',
   onboot: 'Start at boot',
+  params: 'Parameters',
   rate_mbps: 'Rate limit (MB/s)',
   sha256: 'SHA-256 checksum',
   unset: 'Settings to reset',

@@ -14,7 +14,7 @@ export interface SettingsLink {
 const PAGES: readonly (readonly string[])[] = [
   ['account', 'apps'],
   ['appearance', 'wall'],
-  ['clusters', 'ssh', 'app-discovery'],
+  ['clusters', 'ssh', 'allowed-changes', 'app-discovery'],
   ['monitoring', 'ups', 'watchers'],
   ['notifications', 'telegram'],
   ['models', 'web-search', 'memory'],

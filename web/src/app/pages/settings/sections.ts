@@ -123,6 +123,14 @@ export const sections: readonly SettingsSection[] = [
     view: lazy(() => import('../../../features/ssh/SshSettings.tsx')),
   },
   {
+    id: 'allowed-changes',
+    title: 'Allowed changes',
+    role: 'admin',
+    settings: ['Guest options', 'Pools', 'Resource mappings', 'Storages', 'Guest firewalls'],
+    examples: ['allow Jarvis to change Proxmox settings', 'choose which settings Jarvis may change'],
+    view: lazy(() => import('../../../features/clusters/settings/AllowedChanges.tsx')),
+  },
+  {
     id: 'app-discovery',
     title: 'Apps',
     role: 'admin',

@@ -4,6 +4,7 @@ import { ActionError } from '../ActionError.tsx'
 import { PlanChangeNotice } from '../PlanChangeNotice.tsx'
 import { MissingPassphrase } from './MissingPassphrase.tsx'
 import { PassphraseField } from './PassphraseField.tsx'
+import { SecretField } from './SecretField.tsx'
 import type { ConfirmationModel } from './useConfirmation.ts'
 import '../plan.css'
 
@@ -14,9 +15,10 @@ interface Props {
   readonly takesFocus?: boolean
 }
 
-/** What the gate requires for a call besides the click: the passphrase, a second user, or a second look. */
+/** What the gate requires for a call besides the click: a secret, the passphrase, a second user, or a second look. */
 export function ConfirmationFields({ confirmation, disabled, takesFocus = false }: Props) {
-  const { passphrase, setPassphrase, submit } = confirmation
+  const { passphrase, setPassphrase, secretRequest, secret, setSecret, submit } = confirmation
+  const lacksSecret = secretRequest !== null && secret === ''
   return (
     <>
       {confirmation.isChanged && (
@@ -28,12 +30,20 @@ export function ConfirmationFields({ confirmation, disabled, takesFocus = false 
           <p>A second user must approve this action.</p>
         </div>
       )}
+      {secretRequest && <SecretField request={secretRequest} value={secret} onChange={setSecret} />}
       {confirmation.isPassphraseMissing && <MissingPassphrase onSet={setPassphrase} />}
       {confirmation.asksForPassphrase && (
         <>
-          <PassphraseField value={passphrase} takesFocus={takesFocus} onChange={setPassphrase} />
+          <PassphraseField
+            value={passphrase}
+            takesFocus={takesFocus && !secretRequest}
+            onChange={setPassphrase}
+          />
           <ActionError error={confirmation.passphraseError} />
-          <PasskeyButton disabled={disabled || confirmation.isPending} onClick={() => submit('passkey')} />
+          <PasskeyButton
+            disabled={disabled || lacksSecret || confirmation.isPending}
+            onClick={() => submit('passkey')}
+          />
         </>
       )}
     </>

@@ -67,6 +67,25 @@ describe.each([
   ['a form', openForm],
   ['a confirmation', openConfirmation],
 ])('%s', (_, start) => {
+  it('takes the password that a RED plan asks for, and sends it only with the approval', async () => {
+    const asking = buildPlan({ tier: 'red', asksForSecret: { argument: 'password', label: 'Password' } })
+    const sent = await open(start, {
+      [EXECUTE]: [
+        planned({ verdict: 'NEEDS_HUMAN', plan: asking }),
+        waiting({ plan: asking, keywordRequired: false }),
+      ],
+      [DECIDE]: completed,
+    })
+    await screen.findByLabelText('Password')
+    expect(button(SUBMIT).disabled).toBe(true)
+    await enter('Password', 'walrus')
+    await press(SUBMIT)
+
+    await expectClosed()
+    expect(JSON.stringify(sent(EXECUTE))).not.toContain('walrus')
+    expect(sent(DECIDE)).toEqual([{ decision: 'approve', seen: 'digest', secret: 'walrus' }])
+  })
+
   it('takes the passphrase, and approves the same request again after a wrong one', async () => {
     const sent = await open(start, { [EXECUTE]: [planned(), waiting()], [DECIDE]: [wrong, completed] })
     await screen.findByLabelText('Approval passphrase')

@@ -36,6 +36,7 @@ const isFactorError = (error: unknown) => describeError(error).code === 'NEEDS_F
 export function useConfirmation({ request, planned, onAccepted, onRefused }: Options) {
   const call = JSON.stringify([request.tool, request.args])
   const [passphrase, setPassphrase] = useState('')
+  const [secret, setSecret] = useState('')
   const [held, setHeld] = useState<HeldRequest | null>(null)
   const heldId = useRef<string | null>(null)
   const callOnScreen = useRef<string | null>(null)
@@ -65,6 +66,8 @@ export function useConfirmation({ request, planned, onAccepted, onRefused }: Opt
   })
   const isPassphraseMissing = needsPassphrase && status.data?.set === false
   const asksForPassphrase = needsPassphrase && !isPassphraseMissing && !shown?.needsSecondUser
+  const secretRequest = (!shown?.needsSecondUser && shown?.plan.asksForSecret) || null
+  const lacksInput = (asksForPassphrase && passphrase === '') || (secretRequest !== null && secret === '')
 
   const hold = (approval: ApprovalView, isChanged: boolean) => {
     if (callOnScreen.current === call) {
@@ -84,7 +87,7 @@ export function useConfirmation({ request, planned, onAccepted, onRefused }: Opt
         withdrawOwnRequest(approval.id)
         return false
       }
-      await approveOwnRequest(request, approval, proof)
+      await approveOwnRequest(request, approval, { ...proof, ...(approval.plan.asksForSecret && { secret }) })
       return true
     } catch (error) {
       if (isFactorError(error)) {
@@ -115,6 +118,7 @@ export function useConfirmation({ request, planned, onAccepted, onRefused }: Opt
     onSuccess: (isAccepted) => {
       if (isAccepted) {
         setPassphrase('')
+        setSecret('')
         setHeld(null)
         onAccepted()
       }
@@ -140,7 +144,10 @@ export function useConfirmation({ request, planned, onAccepted, onRefused }: Opt
     asksForPassphrase,
     passphrase,
     setPassphrase,
-    canSubmit: shown !== null && !isPassphraseMissing && !(asksForPassphrase && passphrase === ''),
+    secretRequest,
+    secret,
+    setSecret,
+    canSubmit: shown !== null && !isPassphraseMissing && !lacksInput,
     isPending: submit.isPending,
     error: isFactorError(error) ? null : error,
     passphraseError: isFactorError(error) ? error : null,

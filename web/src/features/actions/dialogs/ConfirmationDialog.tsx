@@ -62,8 +62,8 @@ export function ConfirmationDialog({
   const title = `${request.title.replace(/[.?]$/, '')}?`
   const label = request.confirmLabel ?? formatToolName(request.tool)
   const confirm = () => {
-    // Only an ORANGE call has an approval that can fail in the dialog.
-    if (plan.tier === 'orange') {
+    // Only these calls have an approval that can fail in the dialog.
+    if (plan.tier === 'orange' || plan.asksForSecret) {
       confirmation.submit()
     } else {
       onClose()

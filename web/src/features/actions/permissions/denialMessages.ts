@@ -28,6 +28,7 @@ const CAUSES_WITHOUT_ADVICE = new Set<CauseCode | null | undefined>([
   'forbiddenTool',
   'unknownTool',
   'nothingToDo',
+  'settingFamilyOff',
 ])
 
 interface Denial {

@@ -87,8 +87,13 @@ function reportRefusedPlan(request: ToolRequest, denial: DenialText, cause?: Cau
     openSshSetup(typeof request.args.cluster === 'string' ? request.args.cluster : undefined)
   }
   if (!needsSsh || denial.commands.length > 0) {
-    const retry = cause === 'missingPrivilege' ? request : undefined
-    setToolRun({ ...refuseRun(createRun(request), denial, cause), retry })
+    const isFamilyOff = cause === 'settingFamilyOff'
+    const retry = cause === 'missingPrivilege' || isFamilyOff ? request : undefined
+    setToolRun({
+      ...refuseRun(createRun(request), denial, cause),
+      retry,
+      ...(isFamilyOff && { isFamilyOff }),
+    })
   }
 }
 
@@ -301,7 +306,7 @@ export async function submitToolCall(
 export async function approveOwnRequest(
   request: ToolRequest,
   { id, seen }: ApprovalView,
-  factor: Pick<DecisionRequest, 'keyword' | 'passkey'>,
+  factor: Pick<DecisionRequest, 'keyword' | 'passkey' | 'secret'>,
 ): Promise<void> {
   const status = await startRun(() => decideApproval(id, { decision: 'approve', seen, ...factor }))
   if (status?.auditId === null) {

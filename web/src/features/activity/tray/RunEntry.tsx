@@ -14,6 +14,7 @@ import { guestChangesPath, jobPath } from '../../../lib/routing/paths.ts'
 import { buildPath } from '../../../lib/routing/urlPath.ts'
 import { isGuestChange } from '../../actions/guestChangeTools.ts'
 import { JOB_TOOL } from '../../actions/jobs/jobCall.ts'
+import { AllowChangesButton } from '../../actions/permissions/AllowChangesButton.tsx'
 import { cancelToolRun, runTool } from '../../actions/runs/runTool.ts'
 import {
   isRunFailure,
@@ -184,6 +185,7 @@ export function RunEntry({ run: storedRun, hidden, isOpen, onShowLog }: Props) {
         <>
           <RunButtons run={run} />
           {approval && <EntryButton label="Review" onClick={() => openApprovalDialog(approval)} />}
+          {run.isFamilyOff && <AllowChangesButton cluster={run.args.cluster} />}
           {retry && (
             <EntryButton
               label="Try again"

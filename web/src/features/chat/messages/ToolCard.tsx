@@ -9,6 +9,7 @@ import { isGuestChange } from '../../actions/guestChangeTools.ts'
 import { JOB_TOOL } from '../../actions/jobs/jobCall.ts'
 import { RenewalNotice } from '../../actions/PlanChangeNotice.tsx'
 import { isLongPlan, PlanDetails } from '../../actions/PlanDetails.tsx'
+import { AllowChangesButton } from '../../actions/permissions/AllowChangesButton.tsx'
 import { openApprovalDialog } from '../../actions/store.ts'
 import { TierBadge } from '../../actions/TierBadge.tsx'
 import { RUN_RESULTS } from '../../safety/runResults.ts'
@@ -130,10 +131,18 @@ export function ToolCard({ tool, progress }: Props) {
           <RunChange auditId={run} isActive={status === 'running'} />
         </Suspense>
       )}
+      <RefusalOffer tool={tool} />
       <ApprovalRows tool={tool} status={approvalStatus} />
     </li>
   )
 }
+
+const RefusalOffer = ({ tool: { cause, args } }: { readonly tool: ChatToolLine }) =>
+  cause === 'settingFamilyOff' && (
+    <p className="chat-tool-row">
+      <AllowChangesButton cluster={(args as { cluster?: unknown } | null)?.cluster} />
+    </p>
+  )
 
 /** Shows the full URL, so that the user can check it before following it. */
 function ExternalLink({ args }: { readonly args: unknown }) {
