@@ -144,6 +144,7 @@ internal static class DependencyRules
         "LanguageModels.Spending.SpendLedger",
         "Auth.Accounts.PasswordReset",
         "Clusters.History.ClusterStateHistory",
+        "Clusters.ProxmoxApi.SettingFamilies",
         "Monitoring.Storage",
         "Notifications.Outbox.NotificationAggregator",
         "Notifications.Outbox.NotificationOutbox",
