@@ -3,6 +3,7 @@ import type {
   CauseCode,
   DecisionRequest,
   RunSummary,
+  ShownPlan,
   ToolCallResponse,
 } from '../../../contract/rest.gen.ts'
 import { describeError } from '../../../lib/api/errors.ts'
@@ -24,6 +25,7 @@ import {
   planToolCall,
 } from '../api.ts'
 import { readPlannedCall } from '../confirmation/plannedCall.ts'
+import { SETTING_TOOL } from '../formatTool.ts'
 import { formatJobTitle, JOB_TOOL, parseArguments, readJob } from '../jobs/jobCall.ts'
 import { type DenialText, describeDenial, describeRefusedPlan } from '../permissions/denialMessages.ts'
 import { openSshSetup } from '../ssh/availability.ts'
@@ -253,6 +255,11 @@ async function sendAndFollow(request: ToolRequest, confirmation: Confirmation): 
   }
 }
 
+const withPlanTitle = (request: ToolRequest, { summary }: ShownPlan): ToolRequest =>
+  request.tool === SETTING_TOOL
+    ? { confirmLabel: 'Apply change', ...request, title: summary.replace(/\.$/, '') }
+    : request
+
 /** Runs a tool, after showing its plan if the gate requires confirmation. The result appears in the task tray. */
 export async function runTool(request: ToolRequest): Promise<void> {
   const epoch = getSessionEpoch()
@@ -270,7 +277,7 @@ export async function runTool(request: ToolRequest): Promise<void> {
   }
   const planned = readPlannedCall(preview)
   if (planned && !planned.isAllowed) {
-    setActionDialog({ kind: 'confirm', request, ...planned })
+    setActionDialog({ kind: 'confirm', request: withPlanTitle(request, planned.plan), ...planned })
   } else if (preview.verdict.startsWith('ALLOW')) {
     await sendAndFollow(request, null)
   } else {
