@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Tools;
 using Jarvis.Server.Search;
 
 namespace Jarvis.Server.Assistant.Matching;
@@ -17,7 +18,7 @@ internal sealed class CandidateRanker(CapabilityIndex index, ToolCatalogue catal
     {
         var candidates =
             from request in readings
-            from match in index.Search(request.SearchText, _ => true, SearchLimit, byMeaning)
+            from match in index.Search(request.SearchText, IsUsable, SearchLimit, byMeaning)
             let candidate = Create(match, request, previous: null)
             where candidate.FitsReading && FitsGuestType(candidate)
             orderby candidate.Score descending
@@ -33,6 +34,9 @@ internal sealed class CandidateRanker(CapabilityIndex index, ToolCatalogue catal
         index.Capabilities.FirstOrDefault(c => c.Kind is CapabilityKind.Tool && c.Id == tool) is { } capability
             ? Create(new(capability, 1), request, previous)
             : null;
+
+    private static bool IsUsable(Capability entry) =>
+        entry.Kind is not CapabilityKind.Tool || !ToolFacts.Get(entry.Id).Has(ToolTraits.NeedsApiKnowledge);
 
     // A tool whose name ends in _vm or _container takes only that type of guest.
     private static bool FitsGuestType(Candidate candidate) =>

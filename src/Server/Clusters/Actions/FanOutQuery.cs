@@ -5,10 +5,12 @@ using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Clusters.Actions;
 
-/// <summary>A node to query, for itself or on behalf of its cluster.</summary>
+/// <summary>A node to query, for itself or on behalf of its cluster or a guest.</summary>
 internal sealed record FanOutTarget(LiveCluster Cluster, string Node)
 {
     public string Key => Cluster.Key;
+
+    public GuestView? Guest { get; init; }
 }
 
 /// <summary>
@@ -71,6 +73,24 @@ internal sealed class FanOutQuery(TargetResolver resolver)
             sortKey,
             target => target.Key,
             MaxRows,
+            cancellationToken
+        );
+
+    /// <summary>Queries guests, nodes, or clusters whose node is empty, and returns all rows in the order of the targets.</summary>
+    public Task<Rows<T>> QueryTargetsAsync<T>(
+        IReadOnlyList<FanOutTarget> targets,
+        string cacheKey,
+        Func<ProxmoxClient, FanOutTarget, Task<IReadOnlyList<T>>> query,
+        CancellationToken cancellationToken
+    ) =>
+        QueryAsync(
+            targets,
+            cacheKey,
+            1,
+            query,
+            _ => 0,
+            target => $"{target.Key}/{target.Guest?.DisplayName ?? target.Node}".TrimEnd('/'),
+            int.MaxValue,
             cancellationToken
         );
 
@@ -138,7 +158,7 @@ internal sealed class FanOutQuery(TargetResolver resolver)
                         : (
                             await resolver.QueryAsync(
                                 target.Cluster,
-                                $"{cacheKey} {target.Node}",
+                                $"{cacheKey} {target.Node} {target.Guest?.Vmid}",
                                 client => query(client, target),
                                 calls,
                                 token

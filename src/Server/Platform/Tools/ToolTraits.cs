@@ -77,6 +77,9 @@ internal enum ToolTraits
 
     /// <summary>Concerns only its caller, so other operators see neither its requests nor its results.</summary>
     Personal = 1 << 24,
+
+    /// <summary>Takes paths of the Proxmox API, so the built-in assistant neither runs nor offers it.</summary>
+    NeedsApiKnowledge = 1 << 28,
 }
 
 /// <summary>The places that offer only some tools.</summary>
