@@ -114,7 +114,7 @@ internal static class ClusterSetup
             .AddSingleton<NodeJournalReader>()
             .AddSingleton<JournalRateLimiter>()
             .AddSingleton<FanOutQuery>();
-        builder.Services.AddSingleton<ApiSchemaSource>();
+        builder.Services.AddSingleton<ApiSchemaSource>().AddSingleton<ApiReader>().AddSingleton<ApiSearch>();
         builder.Services.AddHealthChecks().AddCheck<ClusterHealthCheck>("clusters");
         return builder;
     }
