@@ -53,8 +53,7 @@ internal sealed partial class ApiParameter
             Keys = keys.DistinctBy(key => key.Name).ToDictionary(key => key.Name, key => parse(key.Value));
         }
 
-        DefaultKey =
-            keys.Where(key => key.Value.GetFlag("default_key")).Select(key => key.Name).FirstOrDefault()
+        DefaultKey = keys.Where(key => key.Value.GetFlag("default_key")).Select(key => key.Name).FirstOrDefault()
             ?? Item?.DefaultKey;
     }
 

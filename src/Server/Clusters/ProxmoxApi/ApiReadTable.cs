@@ -21,7 +21,9 @@ internal static class ApiReadTable
             where match is not null
             orderby rule.Path.FixedParts descending
             select (rule, match);
-        return matches.ToList() is [var best, ..] ? best : throw new WrongStateException(DescribeUnlisted(path), "path");
+        return matches.ToList() is [var best, ..]
+            ? best
+            : throw new WrongStateException(DescribeUnlisted(path), "path");
     }
 
     private static string DescribeUnlisted(string path)

@@ -23,7 +23,9 @@ internal static class ApiReadTargets
             clusters = [.. clusters.Where(cluster => GetNodes(cluster).Contains(name))];
             if (clusters.Count == 0)
             {
-                throw new WrongStateException($"There is no node “{PlainText.Shown(name, 60)}”. Available: {available}.");
+                throw new WrongStateException(
+                    $"There is no node “{PlainText.Shown(name, 60)}”. Available: {available}."
+                );
             }
         }
 

@@ -65,7 +65,12 @@ internal sealed class ApiSchemaSource(ClusterClients clients, TimeProvider clock
         {
             var hasAnswered =
                 failure.Kind
-                is not (ProxmoxFailure.Unreachable or ProxmoxFailure.Timeout or ProxmoxFailure.Tls or ProxmoxFailure.TooLarge);
+                is not (
+                    ProxmoxFailure.Unreachable
+                    or ProxmoxFailure.Timeout
+                    or ProxmoxFailure.Tls
+                    or ProxmoxFailure.TooLarge
+                );
             throw new ReadFailedException(hasAnswered ? missing : $"{failed}: {failure.Message}");
         }
         catch (Exception exception) when (exception is ObjectDisposedException or OperationCanceledException)

@@ -36,7 +36,10 @@ internal sealed class ApiSearch(IEnumerable<IApiWriteCatalog> writeCatalogs)
         );
         if (atPath.Count > 0)
         {
-            return [.. atPath.OrderBy(entry => entry.Method, StringComparer.Ordinal).Select(entry => ToRow(entry, null))];
+            return
+            [
+                .. atPath.OrderBy(entry => entry.Method, StringComparer.Ordinal).Select(entry => ToRow(entry, null)),
+            ];
         }
 
         var terms = Terms.Parse(query);
@@ -52,9 +55,13 @@ internal sealed class ApiSearch(IEnumerable<IApiWriteCatalog> writeCatalogs)
 
         Entry CreateWrite(ApiOperation operation)
         {
-            var rule =
-                writeCatalogs.Select(catalog => catalog.Find(operation.Method, operation.Template)).FirstOrDefault(r => r is not null)
-                ?? new([], "proxmox_change does not allow this. Another tool may; otherwise the user can do it in Proxmox.");
+            var rule = writeCatalogs
+                .Select(catalog => catalog.Find(operation.Method, operation.Template))
+                .FirstOrDefault(r => r is not null)
+                ?? new(
+                    [],
+                    "proxmox_change does not allow this. Another tool may; otherwise the user can do it in Proxmox."
+                );
             var refusal = rule.Refusal ?? (role < Role.Admin ? "It needs the admin role." : null);
             return new(operation.Method, operation.Template, operation, null, rule.Parameters, refusal);
         }
@@ -107,7 +114,9 @@ internal sealed class ApiSearch(IEnumerable<IApiWriteCatalog> writeCatalogs)
             ? [.. entry.Parameters.Where(name => entry.Operation is null || all.ContainsKey(name))]
             : [];
         var described = allowed
-            .Where(name => all.ContainsKey(name) && (terms is null || entry.Operation!.IsRequired(name) || CountMatches(name) > 0))
+            .Where(name =>
+                all.ContainsKey(name) && (terms is null || entry.Operation!.IsRequired(name) || CountMatches(name) > 0)
+            )
             .OrderByDescending(name => entry.Operation!.IsRequired(name))
             .ThenByDescending(CountMatches)
             .Take(terms is null ? int.MaxValue : MaxDescribedParameters)
@@ -145,7 +154,9 @@ internal sealed class ApiSearch(IEnumerable<IApiWriteCatalog> writeCatalogs)
         }
 
         var more = parameter.Choices.Count > MaxChoices ? "|…" : "";
-        return parameter.Choices.Count > 0 ? string.Join('|', parameter.Choices.Take(MaxChoices)) + more : parameter.Type;
+        return parameter.Choices.Count > 0
+            ? string.Join('|', parameter.Choices.Take(MaxChoices)) + more
+            : parameter.Type;
     }
 
     private static string Shorten(string? text) => PlainText.Joined(text ?? "", MaxTextLength);

@@ -42,6 +42,7 @@ internal static partial class PerlPattern
             @"\_" => "_",
             "{" => "{0",
             ['\\', _] => token.Value,
-            _ => $"(?:(?-imsx){string.Concat(token.Groups["flags"].Value.Intersect("imsx").Select(flag => $"(?{flag})"))}",
+            _ =>
+                $"(?:(?-imsx){string.Concat(token.Groups["flags"].Value.Intersect("imsx").Select(flag => $"(?{flag})"))}",
         };
 }

@@ -76,7 +76,10 @@ internal sealed class ProxmoxReadTools(
         CancellationToken cancellationToken = default
     )
     {
-        var source = resolver.GetClusters(cluster).OrderBy(c => TargetResolver.GetReadProblem(c) is not null).FirstOrDefault()
+        var source = resolver
+            .GetClusters(cluster)
+            .OrderBy(c => TargetResolver.GetReadProblem(c) is not null)
+            .FirstOrDefault()
             ?? throw new ReadFailedException("No cluster is connected.");
         ApiSchema? schema = null;
         List<string> warnings = [];

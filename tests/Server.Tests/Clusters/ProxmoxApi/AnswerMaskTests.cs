@@ -31,9 +31,18 @@ public sealed class AnswerMaskTests
     [InlineData("/storage", """[{"storage":"kept","options":"pass=hush","plugin-login":"hush","more":{"a":"hush"}}]""")]
     [InlineData(Config, """{"env":"A=hush\u0000TZ=kept","entrypoint":"/run hush","cipassword":12345,"new":"hush"}""")]
     [InlineData(Config, """{"lxc":[["lxc.environment","A=hush"],["lxc.cap.drop","kept"]]}""")]
-    [InlineData("/nodes/a/qemu/100/snapshot/s/config", """{"args":"-fw_cfg hush","smbios1":"serial=hush","name":"kept"}""")]
-    [InlineData("/nodes/a/qemu/100/pending", """[{"key":"args","value":"-a hush","pending":"hush"},{"key":"name","value":"kept"}]""")]
-    [InlineData("/nodes/a/qemu/100/cloudinit", """[{"key":"cipassword","pending":"hush"},{"key":"ciuser","value":"kept"}]""")]
+    [InlineData(
+        "/nodes/a/qemu/100/snapshot/s/config",
+        """{"args":"-fw_cfg hush","smbios1":"serial=hush","name":"kept"}"""
+    )]
+    [InlineData(
+        "/nodes/a/qemu/100/pending",
+        """[{"key":"args","value":"-a hush","pending":"hush"},{"key":"name","value":"kept"}]"""
+    )]
+    [InlineData(
+        "/nodes/a/qemu/100/cloudinit",
+        """[{"key":"cipassword","pending":"hush"},{"key":"ciuser","value":"kept"}]"""
+    )]
     public void A_secret_is_masked_and_the_rest_is_kept(string path, string answer)
     {
         var masked = Mask(path, answer);
@@ -73,16 +82,20 @@ public sealed class AnswerMaskTests
     [Fact]
     public void A_large_answer_fits_and_its_missing_rows_are_counted() =>
         Gen.Select(Gen.String[Gen.Char.AlphaNumeric, 0, 30].Array[0, 40], Gen.Int[100, 1000])
-            .Sample((names, maxBytes) =>
-            {
-                var answer = JsonSerializer.SerializeToNode(new { id = 1, rows = names.Select(name => new { name }) })!;
+            .Sample(
+                (names, maxBytes) =>
+                {
+                    var answer = JsonSerializer.SerializeToNode(
+                        new { id = 1, rows = names.Select(name => new { name }) }
+                    )!;
 
-                var notShown = AnswerTrimmer.Fit(answer, maxBytes);
+                    var notShown = AnswerTrimmer.Fit(answer, maxBytes);
 
-                var kept = answer["rows"]!.AsArray().Select(row => (string)row!["name"]!).ToList();
-                Assert.InRange(AnswerTrimmer.GetSize(answer), 0, maxBytes);
-                Assert.Equal(names[..^notShown], kept);
-            });
+                    var kept = answer["rows"]!.AsArray().Select(row => (string)row!["name"]!).ToList();
+                    Assert.InRange(AnswerTrimmer.GetSize(answer), 0, maxBytes);
+                    Assert.Equal(names[..^notShown], kept);
+                }
+            );
 
     private static string Mask(string path, string answer) =>
         ApiReadTable.Match(path).Rule.Mask.Apply(JsonElement.Parse(answer))!.ToJsonString();

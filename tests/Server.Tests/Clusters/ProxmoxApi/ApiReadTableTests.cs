@@ -11,8 +11,34 @@ public sealed partial class ApiReadTableTests
     /// <summary>Spellings that a server could decode, normalize or cut off.</summary>
     internal static readonly string[] HostileParts =
     [
-        "", ".", "..", "%2e%2e", "%2F", "/", "//", "\\", "?", "?file=a", "#", ";", "\0", "\n", " ", "+", "0", "*", "{node}",
-        "／", "．．", "../report", "/../104", "%31%30%34", "/agent/file-read", "/log", "1e2", "٤",
+        "",
+        ".",
+        "..",
+        "%2e%2e",
+        "%2F",
+        "/",
+        "//",
+        "\\",
+        "?",
+        "?file=a",
+        "#",
+        ";",
+        "\0",
+        "\n",
+        " ",
+        "+",
+        "0",
+        "*",
+        "{node}",
+        "／",
+        "．．",
+        "../report",
+        "/../104",
+        "%31%30%34",
+        "/agent/file-read",
+        "/log",
+        "1e2",
+        "٤",
     ];
 
     [GeneratedRegex(@"\{[^}]+\}")]
@@ -23,14 +49,12 @@ public sealed partial class ApiReadTableTests
 
     /// <summary>Inserts hostile parts into a path, or replaces some of its characters with them.</summary>
     internal static Gen<string> Mutate(Gen<string> paths) =>
-        paths.Select(
-            Gen.Select(Gen.Int[0, 1000], Gen.Int[0, 4], Gen.OneOf(HostileParts)).Array[0, 2],
-            (path, edits) =>
-                edits.Aggregate(path, (text, edit) =>
-                {
-                    var start = edit.Item1 % (text.Length + 1);
-                    return text[..start] + edit.Item3 + text[Math.Min(text.Length, start + edit.Item2)..];
-                })
+        paths.Select(Gen.Select(Gen.Int[0, 1000], Gen.Int[0, 4], Gen.OneOf(HostileParts)).Array[0, 2], (path, edits) =>
+            edits.Aggregate(path, (text, edit) =>
+            {
+                var start = edit.Item1 % (text.Length + 1);
+                return text[..start] + edit.Item3 + text[Math.Min(text.Length, start + edit.Item2)..];
+            })
         );
 
     [Fact]
@@ -64,7 +88,17 @@ public sealed partial class ApiReadTableTests
     {
         string[] dangerous =
         [
-            "url", "server", "portal", "directory", "reference", "password", "ticket", "vncticket", "file", "filepath", "download",
+            "url",
+            "server",
+            "portal",
+            "directory",
+            "reference",
+            "password",
+            "ticket",
+            "vncticket",
+            "file",
+            "filepath",
+            "download",
         ];
 
         Assert.Empty(ApiReadTable.Rules.SelectMany(rule => rule.Parameters).Intersect(dangerous));
@@ -90,7 +124,9 @@ public sealed partial class ApiReadTableTests
     [Fact]
     public void An_accepted_path_is_sent_as_it_was_matched_and_to_no_refused_read()
     {
-        var paths = Gen.OneOf<string>([.. ApiReadTable.Rules.Select(rule => Placeholder.Replace(rule.Path.Text, "100"))]);
+        var paths = Gen.OneOf<string>([
+            .. ApiReadTable.Rules.Select(rule => Placeholder.Replace(rule.Path.Text, "100")),
+        ]);
 
         Mutate(paths)
             .Select(Gen.Enum<Role>(), Gen.Bool)
@@ -107,7 +143,10 @@ public sealed partial class ApiReadTableTests
                     var routed = Uri.UnescapeDataString(new Uri($"https://node{sent}").PathAndQuery);
                     Assert.Equal(path, routed);
                     Assert.DoesNotContain(routed.Split('/').Skip(1), part => part is "" or "." or "..");
-                    Assert.Same(request.Rule, Assert.Single(ApiReadTable.Rules, r => r.Path.Match(routed, true) is not null));
+                    Assert.Same(
+                        request.Rule,
+                        Assert.Single(ApiReadTable.Rules, r => r.Path.Match(routed, true) is not null)
+                    );
                     Assert.True(request.Rule.MinRole <= role);
                     Assert.True(seesAll || request.Match["vmid"] is not null);
                 },

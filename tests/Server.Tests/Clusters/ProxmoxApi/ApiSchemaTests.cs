@@ -91,7 +91,10 @@ public sealed class ApiSchemaTests
         var operation = Schema.Find("PUT", Template)!;
 
         Assert.Equal("model", operation.FindParameter("slot3")?.DefaultKey);
-        Assert.Equal(("integer", "2"), (operation.FindParameter("count")!.Type, operation.FindParameter("count")!.Default));
+        Assert.Equal(
+            ("integer", "2"),
+            (operation.FindParameter("count")!.Type, operation.FindParameter("count")!.Default)
+        );
         Assert.Null(Schema.Find("GET", Template));
     }
 
@@ -99,7 +102,8 @@ public sealed class ApiSchemaTests
     [InlineData("null")]
     [InlineData("""{"path":"/a"}""")]
     [InlineData("""[1,{"info":[],"children":"x"}]""")]
-    public void A_tree_without_operations_is_no_schema(string json) => Assert.Null(ApiSchema.Parse(JsonElement.Parse(json)));
+    public void A_tree_without_operations_is_no_schema(string json) =>
+        Assert.Null(ApiSchema.Parse(JsonElement.Parse(json)));
 
     [Fact]
     public void The_search_lists_only_allowed_parameters_and_gives_the_reason_of_a_refusal()

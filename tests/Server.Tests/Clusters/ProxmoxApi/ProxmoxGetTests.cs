@@ -130,16 +130,25 @@ public sealed class ProxmoxGetTests(ScopeFixture fixture) : IClassFixture<ScopeF
             new("roles", "PVEAuditor"),
             new("tokens", "root@pam!bare"),
         ]);
-        using var granted = await http.PutAsync(new Uri("/api2/json/access/acl", UriKind.Relative), form, ToolRig.Cancellation);
+        using var granted = await http.PutAsync(
+            new Uri("/api2/json/access/acl", UriKind.Relative),
+            form,
+            ToolRig.Cancellation
+        );
         await rig.Cluster.AddAsync("bare", host, token);
         var storages = await rig.ReadAsync(Tool, new { path = "/storage", cluster = "bare" });
 
         Assert.NotEmpty(Items(guests));
         Assert.Contains(guests.GetProperty("unread").EnumerateArray(), source =>
-            $"{source}".Contains("(104)", StringComparison.Ordinal) && $"{source}".Contains("offline", StringComparison.Ordinal)
+            $"{source}".Contains("(104)", StringComparison.Ordinal)
+            && $"{source}".Contains("offline", StringComparison.Ordinal)
         );
         Assert.Empty(Assert.Single(Items(storages)).GetProperty("data").EnumerateArray());
-        Assert.Contains("lacks Datastore.Audit on /storage", $"{storages.GetProperty("warnings")[0]}", StringComparison.Ordinal);
+        Assert.Contains(
+            "lacks Datastore.Audit on /storage",
+            $"{storages.GetProperty("warnings")[0]}",
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
