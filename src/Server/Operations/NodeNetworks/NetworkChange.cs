@@ -8,6 +8,7 @@ namespace Jarvis.Server.Operations.NodeNetworks;
 internal sealed class NetworkChange(string node, NetworkConfig before, NetworkConfig after)
 {
     private const int MaxNames = 4;
+    private const int MaxDepth = 4;
 
     public string Node => node;
 
@@ -48,7 +49,7 @@ internal sealed class NetworkChange(string node, NetworkConfig before, NetworkCo
         }
 
         return !item.With("comments", null).Matches(after[name]?.With("comments", null))
-            || (depth < MaxNames && item.Lower.Any(lower => Affects(lower, depth + 1)));
+            || (depth < MaxDepth && item.Lower.Any(lower => Affects(lower, depth + 1)));
     }
 
     /// <summary>Returns a part of the change that the kernel does not show, or null. ifupdown2 only warns about some failures.</summary>
@@ -78,12 +79,14 @@ internal sealed class NetworkChange(string node, NetworkConfig before, NetworkCo
 
         var detached = links.FirstOrDefault(port => item.Ports.Contains(port.Name) && port.Master != name);
         var cidr = item.Cidrs.Except(link.Addresses).FirstOrDefault();
+        var gateway = new[] { item["gateway"], item["gateway6"] }.OfType<string>().Except(link.Gateways).FirstOrDefault();
         return item switch
         {
             _ when detached is not null => $"{detached.Name} is not attached to {name}",
             _ when cidr is not null => $"{name} lacks the address {cidr}",
+            _ when gateway is not null => $"{name} lacks the gateway {gateway}",
             { Mtu: { } mtu } when mtu != before[name]?.Mtu && mtu != link.Mtu => $"{name} has another MTU",
-            _ when link.IsVlanAware != item["bridge_vlan_aware"] is not null =>
+            _ when link.IsVlanAware != item.Settings.ContainsKey("bridge_vlan_aware") =>
                 $"{name} is {(link.IsVlanAware ? "still" : "not")} VLAN aware",
             _ => null,
         };

@@ -115,7 +115,7 @@ internal sealed class NetworkConfig(ImmutableSortedDictionary<string, NodeInterf
             return $"The {item.Noun} {item.Name} cannot use the {lower.Noun} {name}.";
         }
 
-        if (item.Type is not "vlan" && lower.Cidrs.Any())
+        if (item.Type is not "vlan" && (lower.Cidrs.Any() || lower["method"] is not null))
         {
             return $"{name} cannot have an address while it belongs to {item.Name}.";
         }

@@ -6,6 +6,8 @@ namespace Jarvis.Server.Operations.NodeNetworks;
 /// <summary>One request that stages an interface. <c>From</c> is null for a new one, and <c>To</c> for a removed one.</summary>
 internal sealed record NetworkWrite(string Name, NodeInterface? From, NodeInterface? To)
 {
+    private const int MaxWritesPerInterface = 3;
+
     /// <summary>The settings that can conflict with those of other interfaces.</summary>
     private static readonly string[] SharedKeys =
     [
@@ -35,8 +37,12 @@ internal sealed record NetworkWrite(string Name, NodeInterface? From, NodeInterf
                 .Select(name => config[name])
                 .OfType<NodeInterface>()
                 .Select(item => new NetworkWrite(item.Name, item, Release(item)));
-            var next = direct.Concat(releases).FirstOrDefault(IsPossible)
-                ?? throw NetworkConfig.Invalid("Proxmox cannot stage these changes together. Split them into two calls.");
+            var next = direct.Concat(releases).FirstOrDefault(IsPossible);
+            if (next is null || writes.Count > MaxWritesPerInterface * change.Names.Count)
+            {
+                throw NetworkConfig.Invalid("Proxmox cannot stage these changes together. Split them into two calls.");
+            }
+
             writes.Add(next);
             config = config.With(next.Name, next.To);
         }

@@ -139,12 +139,17 @@ def has_watchdog():
     return Path("/run/watchdog-mux.active").exists() and Path("/etc/corosync/corosync.conf").exists()
 
 
+def run_ip(*arguments):
+    result = subprocess.run(["ip", "-json", *arguments], env=ENVIRONMENT, capture_output=True, timeout=10)
+    return json.loads(result.stdout or "[]")
+
+
 def list_links():
     """What the kernel has now. Users are the devices that are attached to a bridge, or built on an interface."""
     folder = Path("/sys/class/net")
-    output = subprocess.run(["ip", "-json", "address"], env=ENVIRONMENT, capture_output=True, timeout=10, check=True)
+    routes = [route for family in ("-4", "-6") for route in run_ip(family, "route", "show", "default")]
     links = []
-    for link in json.loads(output.stdout):
+    for link in run_ip("address"):
         name = link.get("ifname")
         if name is None or GUEST_DEVICE.fullmatch(name):
             continue
@@ -158,6 +163,7 @@ def list_links():
                 "master": link.get("master"),
                 "isVlanAware": read(folder / name / "bridge/vlan_filtering") == "1",
                 "addresses": [f"{item['local']}/{item['prefixlen']}" for item in link["addr_info"] if "local" in item],
+                "gateways": [route["gateway"] for route in routes if route.get("dev") == name and "gateway" in route],
                 "users": sorted(users)[:64],
             }
         )

@@ -1,0 +1,204 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using System.Text.Json.Nodes;
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.LongRuns;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Operations.NodeNetworks;
+
+/// <summary>The interfaces that were created, edited or removed.</summary>
+public sealed record NodeNetworkReport(string Cluster, string Node, IReadOnlyList<string> Interfaces)
+{
+    public UndoCall? Undo { get; init; }
+}
+
+/// <summary>The tool that changes a node's bridges, VLANs and bonds.</summary>
+internal sealed class NodeNetworkTools(
+    TargetResolver resolver,
+    INetworkProgram program,
+    LockoutGuard guard,
+    LongRunTracker runs,
+    NetworkChangeReconciler reconciler,
+    ISettingChangeLog changeLog,
+    TimeProvider time
+)
+{
+    public const string ChangeTool = "change_node_network";
+
+    [Limit("Interfaces in one network change")]
+    private const int MaxChanges = 32;
+
+    private static readonly LongRunKind RunKind = new("network change");
+
+    [Tool(
+        Tier.Orange,
+        Outside = true,
+        MinRole = Role.Admin,
+        Scope = ScopeAccess.WholeClusters,
+        TimeoutSeconds = 480,
+        PlansManyGuests = true,
+        Plan = nameof(PlanChangeNodeNetworkAsync),
+        Outline = nameof(OutlineChangeNodeNetwork)
+    )]
+    [Description(
+        "Creates, edits or removes a node's Linux bridges, bonds and VLANs, or sets a NIC's address or MTU. "
+            + "Put all changes of a node into one call. Omitted settings stay, and \"\" clears one. "
+            + "The node reverts the change unless Jarvis can connect again."
+    )]
+    [Examples(
+        "make the bridge vmbr0 on {node} VLAN aware",
+        "create a bridge on {node}",
+        "bond two network ports of {node} with LACP",
+        "add a VLAN interface to {node}",
+        "enable jumbo frames on the storage network of {node}",
+        "remove the bridge vmbr1 from {node}"
+    )]
+    [ReadBack("the node's interfaces, quorum and storages, over new connections")]
+    [Phrase("change the network of {node}")]
+    [Traits(ToolTraits.NotSchedulable | ToolTraits.NotInRunbooks | ToolTraits.Slow)]
+    [NeedsPrivileges(AclPaths.Node, "Sys.Modify")]
+    // Without these, Proxmox silently leaves out bridges and the guests on them.
+    [NeedsPrivileges("/sdn/zones/localnetwork", "SDN.Audit", Or = "SDN.Use", MinVersion = 8)]
+    [NeedsPrivileges("/vms", "VM.Audit")]
+    public async Task<NodeNetworkReport> ChangeNodeNetworkAsync(
+        [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
+        [Description("One entry per interface"), Length(1, MaxChanges)] IReadOnlyList<InterfaceChange> changes,
+        ToolRun run,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var (live, view) = resolver.GetNode(node, cluster);
+        using var exclusive = runs.TryBeginExclusive(RunKind, live.Key, run) ?? throw RefuseBusy("another node");
+        var (change, inspection) = await PrepareAsync(live, view.Name, changes, cancellationToken);
+        if (run.Plan?.Binds.Contains(inspection.Digest) is not true)
+        {
+            throw new WrongStateException($"The network of {view.Name} was changed after the plan was made.");
+        }
+
+        await using var edit = await changeLog.BeginAsync(live, view.Name, run.Caller, cancellationToken);
+        var runner = new NetworkChangeRunner(program, live, resolver.GetClient(live), change, run, time);
+        await runner.RunAsync(inspection.Digest, cancellationToken);
+        run.Report(
+            Verification.Verified($"{view.Name} has the new configuration, accepts new connections, and has lost no storage or quorum")
+        );
+        var record = new SettingChangeRecord($"{change.Verb.Done} {change.Subject}.", change.ListRows()) { Node = view.Name };
+        await changeLog.RecordAsync(live, record, run.Caller, CancellationToken.None);
+        return new(live.Key, view.Name, change.Names)
+        {
+            Undo = UndoCall.Create(ChangeTool, live, new() { ["node"] = view.Name, ["changes"] = change.BuildUndo() }),
+        };
+    }
+
+    /// <summary>Reads the interfaces that an undo would overwrite.</summary>
+    internal static async Task<List<UndoFact>> ReadUndoFactsAsync(
+        ProxmoxClient client,
+        JsonObject arguments,
+        CancellationToken cancellationToken
+    )
+    {
+        var node = $"{arguments["node"]}";
+        var config = await NetworkConfig.ReadAsync(client, node, cancellationToken);
+        return
+        [
+            .. from change in arguments["changes"]!.AsArray()
+            let name = $"{change["name"]}"
+            select new UndoFact(
+                $"{arguments["cluster"]}/{node}/interface/{name}",
+                config[name] is { } item ? $"{item.Type} {string.Join('\n', item.Settings)}" : "",
+                $"{name} on {node} was changed"
+            ),
+        ];
+    }
+
+    private static StepOutline OutlineChangeNodeNetwork() =>
+        new()
+        {
+            Undo = "restore the earlier settings",
+            Warnings =
+            [
+                PlanWarning.Note(
+                    "If Jarvis cannot connect afterwards, the node reverts the change by itself after "
+                        + $"{Durations.FormatMinutes(NetworkChangeRunner.Timer)}."
+                ),
+            ],
+        };
+
+    private static WrongStateException RefuseBusy(string node) =>
+        new($"The network change of {node} has not ended. Only one node of a cluster changes at a time.")
+        {
+            Cause = CauseCode.RunInProgress,
+        };
+
+    private async Task<Plan> PlanChangeNodeNetworkAsync(
+        NodeName node,
+        IReadOnlyList<InterfaceChange> changes,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var (live, view) = resolver.GetNode(node, cluster);
+        if (runs.IsRunning(RunKind, live.Key))
+        {
+            throw RefuseBusy("a node");
+        }
+
+        var (change, inspection) = await PrepareAsync(live, view.Name, changes, cancellationToken);
+        var guestWarnings = await NetworkImpact.CheckGuestsAsync(resolver, live, change, cancellationToken);
+        NetworkImpact.RequireUnused(change, inspection.Links);
+        await guard.RequireAddressesAsync(live, change, inspection.Rewrite.Addresses, cancellationToken);
+        await guard.RequireNoFencingAsync(live, view.Name, cancellationToken);
+        // Refuses a change that Proxmox cannot stage.
+        NetworkWrite.Order(change);
+        var outline = OutlineChangeNodeNetwork();
+        return new()
+        {
+            Summary = $"{change.Verb.Proposed} {change.Subject}.",
+            Changes = change.ListRows(),
+            WarningDetails = [.. guestWarnings, .. NetworkImpact.ListFileWarnings(change, inspection.Rewrite), .. outline.Warnings],
+            Duration = "about 30 seconds",
+            Undo = outline.Undo,
+            Binds = [inspection.Digest],
+            BindsOnlyState = true,
+        };
+    }
+
+    /// <summary>The digest is read before the configuration, so that starting the timer fails after any change since.</summary>
+    private async Task<(NetworkChange Change, NetworkInspection Inspection)> PrepareAsync(
+        LiveCluster cluster,
+        string node,
+        IReadOnlyList<InterfaceChange> changes,
+        CancellationToken cancellationToken
+    )
+    {
+        if (reconciler.FindOpenNode(cluster.Key) is { } busy)
+        {
+            throw RefuseBusy(busy);
+        }
+
+        var (inspection, refusal) = await program.InspectAsync(cluster, node, cancellationToken);
+        if (inspection is null)
+        {
+            var revert = $"{NetworkProgram.Program.Path} revert";
+            throw refusal!.Code switch
+            {
+                "watchdog" => await guard.RefuseWatchdogAsync(cluster, node, cancellationToken),
+                "open" => new WrongStateException(
+                    $"An earlier network change of {node} has not ended. Wait for its timer, or run this there as root: {revert}"
+                )
+                {
+                    Cause = CauseCode.RunInProgress,
+                }.WithFixCommands([revert]),
+                _ => new WrongStateException($"Cannot change the network of {node}. {refusal.Message}"),
+            };
+        }
+
+        var before = await NetworkConfig.ReadAsync(resolver.GetClient(cluster), node, cancellationToken);
+        return (NetworkEditor.Edit(node, before, changes), inspection);
+    }
+}

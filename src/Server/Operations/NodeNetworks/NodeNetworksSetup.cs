@@ -1,0 +1,13 @@
+using Jarvis.Server.Clusters.LongRuns;
+
+namespace Jarvis.Server.Operations.NodeNetworks;
+
+internal static class NodeNetworksSetup
+{
+    public static IServiceCollection AddNodeNetworks(this IServiceCollection services) =>
+        services
+            .AddSingleton<INetworkProgram, NetworkProgram>()
+            .AddSingleton<LockoutGuard>()
+            .AddSingleton<NetworkChangeReconciler>()
+            .AddSingleton<IRunReconciler>(provider => provider.GetRequiredService<NetworkChangeReconciler>());
+}
