@@ -78,6 +78,7 @@ internal static class DependencyRules
         ["Hosts.Terminals.GuestConsoleConnector"] = "Requests console tickets. Terminals bypass the gate by design.",
         ["Monitoring.Detection.GuestStopAnalyzer"] = "Runs fixed commands that read the journal.",
         ["Monitoring.ServiceChecks.Probes.ServiceProber"] = "Runs the fixed, read-only commands of service checks.",
+        ["Operations.NodeNetworks.NetworkChangeReconciler"] = "Only reads the result of an approved network change.",
         ["Operations.Nodes.HaMaintenanceCleanupWorker"] =
             "Only ends an HA maintenance mode that an approved run started.",
         ["Showcase.DemoUpdateChecker"] = "Lists the pending packages of guests in the embedded simulator only.",

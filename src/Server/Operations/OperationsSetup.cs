@@ -2,6 +2,7 @@ using Jarvis.Server.Clusters.ProxmoxApi;
 using Jarvis.Server.Clusters.Settings;
 using Jarvis.Server.Operations.Hardware;
 using Jarvis.Server.Operations.Migration;
+using Jarvis.Server.Operations.NodeNetworks;
 using Jarvis.Server.Operations.Nodes;
 using Jarvis.Server.Operations.Packages;
 using Jarvis.Server.Operations.Pickers;
@@ -53,6 +54,7 @@ internal static class OperationsSetup
         builder.Services.AddSingleton<IReadOnlyList<WakeOptions>>(s =>
             s.GetRequiredService<IConfiguration>().GetSection(WakeOptions.Section[..^2]).Get<List<WakeOptions>>() ?? []
         );
+        builder.Services.AddNodeNetworks();
         return builder;
     }
 }

@@ -93,6 +93,7 @@ public sealed class PlanSurroundingsTests
             "convert_to_template delete_guest resume_vm start_cluster start_container start_vm unlock_guest wake_node",
         ["Has a test of its own below"] = "create_replication_job move_disk resume_rolling_update run_replication",
         ["Changes only notes or old snapshots, which no dependent uses"] = "delete_old_snapshots set_guest_purposes",
+        ["Its own plan names the guests on a changed bridge"] = "change_node_network",
         ["Needs an earlier change, and has the same target as that"] = "undo_guest_change",
         ["Stops the dependents first"] = "run_power_plan shutdown_cluster",
     };

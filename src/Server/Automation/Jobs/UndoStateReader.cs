@@ -10,6 +10,7 @@ using Jarvis.Server.Gate;
 using Jarvis.Server.Gate.Targets;
 using Jarvis.Server.Monitoring.ServiceChecks;
 using Jarvis.Server.Operations;
+using Jarvis.Server.Operations.NodeNetworks;
 using Jarvis.Server.Operations.Settings;
 
 namespace Jarvis.Server.Automation.Jobs;
@@ -79,6 +80,13 @@ internal sealed class UndoStateReader(
             if (call.Tool is SettingCall.Tool)
             {
                 facts.Add(await ReadSettingAsync(cluster, SettingCall.FromArguments(arguments)!, cancellationToken));
+                continue;
+            }
+
+            if (call.Tool is NodeNetworkTools.ChangeTool)
+            {
+                var client = resolver.GetClient(cluster);
+                facts.Add(await NodeNetworkTools.ReadUndoFactsAsync(client, arguments, cancellationToken));
                 continue;
             }
 

@@ -16,6 +16,9 @@ internal enum SshPurpose
     Files,
     Transfers,
     Terminal,
+
+    /// <summary>A change of the host's network, which opens a new connection for each request.</summary>
+    Network,
 }
 
 /// <summary>One lazily opened connection to one host for one purpose, shared by a few concurrent users.</summary>
