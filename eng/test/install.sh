@@ -132,6 +132,16 @@ unpack_nut() {
   mv "$folder.partial" "$folder"
 }
 
+# Installing ifupdown2 would take over this machine's network, so NetworkNode lays it over /usr in its own namespaces.
+unpack_ifupdown2() {
+  local folder="$test_tools/ifupdown2"
+  if ((EUID != 0)) || [[ -d $folder ]]; then return 0; fi
+  rm -rf "$folder.partial"
+  mkdir -p "$folder.partial"
+  (cd "$folder.partial" && timeout 600 apt-get download ifupdown2 && dpkg-deb -x ifupdown2_*.deb . && rm ifupdown2_*.deb) &&
+    mv "$folder.partial" "$folder"
+}
+
 # A minimal Debian system. The package update tests run apt, dpkg and sudo in copies of it, which needs root.
 install_debian_root() {
   local root="$test_tools/debian-root"
@@ -154,6 +164,7 @@ install_debian_programs() {
   unpack_update_programs || echo "Cannot install dnf and podman-compose; their tests will be skipped."
   unpack_nut nut nut-server upsd dummy-ups || echo "Cannot install NUT; the tests against a real UPS server will be skipped."
   unpack_nut nut-client nut-client upsmon || echo "Cannot install upsmon; the comparison with it will be skipped."
+  unpack_ifupdown2 || echo "Cannot unpack ifupdown2; the tests of reverting a node's network will be skipped."
   install_debian_root || echo "Cannot create a Debian root; the package update tests will be skipped."
 }
 

@@ -6,7 +6,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.RootPrograms;
 using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Platform;
+using Jarvis.Server.Platform.Hosting;
 
 namespace Jarvis.Server.Operations.NodeNetworks;
 
