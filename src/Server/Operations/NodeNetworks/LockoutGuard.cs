@@ -74,7 +74,7 @@ internal sealed class LockoutGuard(TargetResolver resolver, SshHostResolver host
         CancellationToken cancellationToken
     )
     {
-        var removed = change.Before.Addresses.Concat(dropped.Select(IPAddress.Parse)).Except(change.After.Addresses).ToList();
+        var removed = change.Before.Addresses.Concat(dropped.Select(IPAddress.Parse)).Except(change.KeptAddresses).ToList();
         if (removed.Count == 0)
         {
             return;

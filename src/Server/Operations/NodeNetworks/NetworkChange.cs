@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Platform.Formatting;
@@ -20,6 +21,12 @@ internal sealed class NetworkChange(string node, NetworkConfig before, NetworkCo
     public IReadOnlyList<string> Names { get; } = before.ListDifferences(after);
 
     public IEnumerable<NodeInterface> Removed => before.Interfaces.Where(item => after[item.Name] is null);
+
+    /// <summary>The addresses that the node still has afterwards, also after its next boot.</summary>
+    public IEnumerable<IPAddress> KeptAddresses =>
+        after
+            .Interfaces.Where(item => item.Autostarts || before[item.Name] is { Autostarts: false })
+            .SelectMany(item => item.Addresses);
 
     /// <summary>Names what changes: "the bridge vmbr0 on pve1".</summary>
     public string Subject =>
@@ -62,12 +69,13 @@ internal sealed class NetworkChange(string node, NetworkConfig before, NetworkCo
         if (after[name] is not { } item)
         {
             // A port such as eno1.20 stays as long as a bridge uses it.
-            var isPort = after.Interfaces.Any(other => other.Ports.Contains(name));
-            return link is null || isPort || before[name]!["autostart"] is null ? null : $"{name} still exists";
+            var staysUp = after.FindUser(name) is not null || !before[name]!.Autostarts;
+            return link is null || staysUp ? null : $"{name} still exists";
         }
 
-        // The configuration can call a network device by an alternative name.
-        if (item["autostart"] is null || (link is null && item.Type is "eth") || (before[name] is not null && !Affects(name)))
+        // A bond controls its slaves, and the configuration can call a network device by an alternative name.
+        var isHidden = after.FindUser(name)?.Type is "bond" || (link is null && item.Type is "eth");
+        if (isHidden || !item.Autostarts || (before[name] is not null && !Affects(name)))
         {
             return null;
         }

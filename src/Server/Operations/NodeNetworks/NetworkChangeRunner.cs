@@ -162,6 +162,7 @@ internal sealed class NetworkChangeRunner(
         throw new TaskFailedException($"After the change, {problem}.");
     }
 
+    /// <summary>Returns a problem that can still end, such as that of a switch port that is not forwarding yet.</summary>
     private async Task<string?> FindProblemAsync(NodeContact baseline, CancellationToken cancellationToken)
     {
         try
@@ -173,9 +174,11 @@ internal sealed class NetworkChangeRunner(
             }
 
             var status = await SendAsync(new("status", _id), cancellationToken);
-            return change.FindMissing(status.Links) is { } missing ? $"the kernel reported that {missing}" : null;
+            return change.FindMissing(status.Links) is { } missing
+                ? throw new TaskFailedException($"The change did not take effect: {missing}.")
+                : null;
         }
-        catch (Exception e) when (IsExpected(e))
+        catch (Exception e) when (IsExpected(e) && e is not TaskFailedException)
         {
             var protocol = e is ProxmoxException ? "API" : "SSH";
             return $"a new {protocol} connection to {Node} failed ({e.Message.TrimEnd('.')})";

@@ -13,11 +13,7 @@ internal sealed class NetworkConfig(ImmutableSortedDictionary<string, NodeInterf
 
     public IEnumerable<NodeInterface> Interfaces => interfaces.Values;
 
-    public IEnumerable<IPAddress> Addresses =>
-        Interfaces
-            .SelectMany(item => item.Cidrs)
-            .Select(cidr => IPAddress.TryParse(cidr.Split('/')[0], out var address) ? address : null)
-            .OfType<IPAddress>();
+    public IEnumerable<IPAddress> Addresses => Interfaces.SelectMany(item => item.Addresses);
 
     public NodeInterface? this[string name] => interfaces.GetValueOrDefault(name);
 
@@ -37,6 +33,9 @@ internal sealed class NetworkConfig(ImmutableSortedDictionary<string, NodeInterf
 
     public static WrongStateException Invalid(string message) =>
         new(message, "changes") { Kind = StateErrorKind.Permanent };
+
+    /// <summary>Returns an interface that is built on this one, and so activates it.</summary>
+    public NodeInterface? FindUser(string name) => Interfaces.FirstOrDefault(item => item.Lower.Contains(name));
 
     /// <summary>Returns the configuration after one write. Null removes the interface.</summary>
     public NetworkConfig With(string name, NodeInterface? item)

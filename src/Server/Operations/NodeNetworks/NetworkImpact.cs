@@ -86,7 +86,7 @@ internal static class NetworkImpact
         }
     }
 
-    public static IEnumerable<PlanWarning> ListFileWarnings(NetworkChange change, RewriteLoss rewrite)
+    public static IEnumerable<PlanWarning> ListWarnings(NetworkChange change, RewriteLoss rewrite)
     {
         const string Rewrites = "Proxmox writes /etc/network/interfaces again";
         if (rewrite.Lines.Count > 0)
@@ -98,6 +98,14 @@ internal static class NetworkImpact
         if (rewrite.Comments.Count > 0)
         {
             yield return PlanWarning.Note($"{Rewrites}, without the comments in {FormatLines(rewrite.Comments)}.");
+        }
+
+        foreach (var name in change.Names.Where(name => change.After.FindUser(name) is null))
+        {
+            if (change.After[name] is { Autostarts: false } item && (item.Type is not "eth" || item.Cidrs.Any()))
+            {
+                yield return $"{name} has no autostart, so {change.Node} does not activate it.";
+            }
         }
 
         foreach (var item in change.Removed.Where(item => item.OtherKeys.Any()))

@@ -1,6 +1,7 @@
 using System.Collections.Frozen;
 using System.Collections.Immutable;
 using System.Globalization;
+using System.Net;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 
@@ -50,6 +51,11 @@ internal sealed partial record NodeInterface(string Name, string Type, Immutable
     public IEnumerable<string> Lower => this["vlan-raw-device"] is { } device ? [device] : Ports;
 
     public IEnumerable<string> Cidrs => new[] { this["cidr"], this["cidr6"] }.OfType<string>();
+
+    public IEnumerable<IPAddress> Addresses =>
+        Cidrs.Select(cidr => IPAddress.TryParse(cidr.Split('/')[0], out var address) ? address : null).OfType<IPAddress>();
+
+    public bool Autostarts => Settings.ContainsKey("autostart");
 
     public int? Mtu => int.TryParse(this["mtu"], CultureInfo.InvariantCulture, out var mtu) ? mtu : null;
 

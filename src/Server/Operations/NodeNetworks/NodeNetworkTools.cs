@@ -160,7 +160,7 @@ internal sealed class NodeNetworkTools(
         {
             Summary = $"{change.Verb.Proposed} {change.Subject}.",
             Changes = change.ListRows(),
-            WarningDetails = [.. guestWarnings, .. NetworkImpact.ListFileWarnings(change, inspection.Rewrite), .. outline.Warnings],
+            WarningDetails = [.. guestWarnings, .. NetworkImpact.ListWarnings(change, inspection.Rewrite), .. outline.Warnings],
             Duration = "about 30 seconds",
             Undo = outline.Undo,
             Binds = [inspection.Digest],

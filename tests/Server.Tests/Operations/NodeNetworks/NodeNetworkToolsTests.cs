@@ -44,7 +44,9 @@ public sealed class NodeNetworkToolsTests
         Assert.Contains("drops or changes line 7. pve1 loses 192.0.2.99.", plan, StringComparison.Ordinal);
         await rig.AssertRefusedAsync(Tool, Request(new { name = "vmbr0", remove = true }), "Cannot remove vmbr0, which is used by");
         await rig.AssertRefusedAsync(Tool, Request(new { name = "vmbr0", address = "198.51.100.2/24" }), "which Corosync uses");
-        await rig.AssertRefusedAsync(Tool, Request(new { name = "vmbr0", mtu = 1400 }, "pve2"), "is protected");
+        await rig.AssertRefusedAsync(Tool, Request(new { name = "vmbr0", autostart = false }), "would remove the address");
+        var (_, refusal) = await rig.CallAsync(Tool, Request(new { name = "vmbr0", mtu = 1400 }, "pve2"), confirmed: true);
+        Assert.Contains("is protected", refusal.ToString(), StringComparison.Ordinal);
         _node.Refusal = new("watchdog", "");
         await rig.AssertRefusedAsync(Tool, AddBridge, "ha-manager crm-command node-maintenance enable pve1");
         _node.Refusal = new("staged", "The node has pending network changes.");
