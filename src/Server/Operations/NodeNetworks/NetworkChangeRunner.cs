@@ -81,7 +81,7 @@ internal sealed class NetworkChangeRunner(
             await TryRevertAsync(CancellationToken.None);
             throw;
         }
-        catch (Exception e) when (IsExpected(e))
+        catch (Exception e) when (!cancellationToken.IsCancellationRequested)
         {
             await RevertAsync(e.Message, armedAt, cancellationToken);
         }
