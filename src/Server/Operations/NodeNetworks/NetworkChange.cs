@@ -25,7 +25,7 @@ internal sealed class NetworkChange(string node, NetworkConfig before, NetworkCo
     /// <summary>The addresses that the node still has afterwards, also after its next boot.</summary>
     public IEnumerable<IPAddress> KeptAddresses =>
         after
-            .Interfaces.Where(item => item.Autostarts || before[item.Name] is { Autostarts: false })
+            .Interfaces.Where(item => item.Autostarts || !Names.Contains(item.Name) || after.FindUser(item.Name) is not null)
             .SelectMany(item => item.Addresses);
 
     /// <summary>Names what changes: "the bridge vmbr0 on pve1".</summary>

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Jarvis.Safety;
@@ -119,6 +120,15 @@ public sealed class NetworkEditorTests
     [InlineData("{'name':'storage','create':'vlan','vlan_device':'eno3'}", "needs vlan_tag")]
     public void An_invalid_request_is_refused_with_its_cause(string request, string cause) =>
         Assert.Contains(cause, Assert.Throws<WrongStateException>(() => Edit(Node, request)).Message, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("{'name':'vmbr0','address':'192.0.2.11/24'}", false)]
+    [InlineData("{'name':'vmbr0','autostart':false}", false)]
+    [InlineData("{'name':'vmbr0','address':'','gateway':''},{'name':'eno3','address':'192.0.2.10/24'}", false)]
+    [InlineData("{'name':'vmbr0','address':'','gateway':''},{'name':'eno3','address':'192.0.2.10/24','autostart':true}", true)]
+    [InlineData("{'name':'vmbr0','address':'192.0.2.10/23'}", true)]
+    public void An_address_is_kept_only_on_an_interface_that_starts(string request, bool isKept) =>
+        Assert.Equal(isKept, Edit(Node, request).KeptAddresses.Contains(IPAddress.Parse("192.0.2.10")));
 
     [Fact]
     public void A_change_of_a_port_affects_its_bridge_but_a_comment_does_not()

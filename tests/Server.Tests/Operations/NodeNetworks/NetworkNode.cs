@@ -36,7 +36,7 @@ internal sealed class NetworkNode(Process init) : IDisposable
         setsid "$@" </dev/null >>/mnt/timer.log 2>&1 &
         echo $! > /mnt/timer.pid
         END
-        chmod 755 /usr/local/sbin/jarvis-network /usr/sbin/systemd-run
+        chmod 755 /usr/local/sbin/jarvis-network /usr/sbin/systemd-run /usr/sbin/ifup
         cat > /etc/network/interfaces <<'END'
         auto lo
         iface lo inet loopback

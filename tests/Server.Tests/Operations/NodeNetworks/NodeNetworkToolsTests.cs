@@ -43,8 +43,8 @@ public sealed class NodeNetworkToolsTests
         Assert.Matches(@"The guests on vmbr0 can lose their connections: .*\(100\)", plan);
         Assert.Contains("drops or changes line 7. pve1 loses 192.0.2.99.", plan, StringComparison.Ordinal);
         await rig.AssertRefusedAsync(Tool, Request(new { name = "vmbr0", remove = true }), "Cannot remove vmbr0, which is used by");
-        await rig.AssertRefusedAsync(Tool, Request(new { name = "vmbr0", address = "198.51.100.2/24" }), "which Corosync uses");
-        await rig.AssertRefusedAsync(Tool, Request(new { name = "vmbr0", autostart = false }), "would remove the address");
+        _node.Inspection = _node.Inspection with { Rewrite = new([7], [], [rig.Cluster.Simulators[0].Endpoints[0].Host]) };
+        await rig.AssertRefusedAsync(Tool, AddBridge, "which Corosync uses");
         var (_, refusal) = await rig.CallAsync(Tool, Request(new { name = "vmbr0", mtu = 1400 }, "pve2"), confirmed: true);
         Assert.Contains("is protected", refusal.ToString(), StringComparison.Ordinal);
         _node.Refusal = new("watchdog", "");
