@@ -154,7 +154,8 @@ internal sealed partial record InterfaceSetting(
         return ranges.Length > 0 && ranges.All(IsRange) ? string.Join(' ', ranges) : null;
 
         static bool IsRange(string range) =>
-            range.Split('-') is { Length: <= 2 } ends && ParseNumber(ends[0], 2, 4094) <= ParseNumber(ends[^1], 2, 4094);
+            range.Split('-') is { Length: <= 2 } ends
+            && ParseNumber(ends[0], 2, 4094) <= ParseNumber(ends[^1], 2, 4094);
     }
 
     /// <summary>ifupdown2 joins lines at a backslash, and runs templates as root, also in comments.</summary>

@@ -74,7 +74,10 @@ internal sealed class LockoutGuard(TargetResolver resolver, SshHostResolver host
         CancellationToken cancellationToken
     )
     {
-        var removed = change.Before.Addresses.Concat(dropped.Select(IPAddress.Parse)).Except(change.KeptAddresses).ToList();
+        var removed = change
+            .Before.Addresses.Concat(dropped.Select(IPAddress.Parse))
+            .Except(change.KeptAddresses)
+            .ToList();
         if (removed.Count == 0)
         {
             return;
@@ -91,7 +94,9 @@ internal sealed class LockoutGuard(TargetResolver resolver, SshHostResolver host
         [
             .. corosyncLinks,
             (hosts.Find(cluster.Key, change.Node)?.Address, "Jarvis uses for SSH"),
-            .. client.Statistics.Endpoints.Select(endpoint => ((string?)endpoint.Endpoint.IdnHost, "Jarvis uses for the API")),
+            .. client.Statistics.Endpoints.Select(endpoint =>
+                ((string?)endpoint.Endpoint.IdnHost, "Jarvis uses for the API")
+            ),
             (cluster.NodeAddresses.Find(change.Node), "Proxmox uses for the node's name"),
         ];
         foreach (var (host, user) in uses.Where(use => use.Host is not null))

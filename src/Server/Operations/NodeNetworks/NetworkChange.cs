@@ -25,7 +25,9 @@ internal sealed class NetworkChange(string node, NetworkConfig before, NetworkCo
     /// <summary>The addresses that the node still has afterwards, also after its next boot.</summary>
     public IEnumerable<IPAddress> KeptAddresses =>
         after
-            .Interfaces.Where(item => item.Autostarts || !Names.Contains(item.Name) || after.FindUser(item.Name) is not null)
+            .Interfaces.Where(item =>
+                item.Autostarts || !Names.Contains(item.Name) || after.FindUser(item.Name) is not null
+            )
             .SelectMany(item => item.Addresses);
 
     /// <summary>Names what changes: "the bridge vmbr0 on pve1".</summary>
@@ -87,7 +89,10 @@ internal sealed class NetworkChange(string node, NetworkConfig before, NetworkCo
 
         var detached = links.FirstOrDefault(port => item.Ports.Contains(port.Name) && port.Master != name);
         var cidr = item.Cidrs.Except(link.Addresses).FirstOrDefault();
-        var gateway = new[] { item["gateway"], item["gateway6"] }.OfType<string>().Except(link.Gateways).FirstOrDefault();
+        var gateway = new[] { item["gateway"], item["gateway6"] }
+            .OfType<string>()
+            .Except(link.Gateways)
+            .FirstOrDefault();
         return item switch
         {
             _ when detached is not null => $"{detached.Name} is not attached to {name}",

@@ -96,7 +96,9 @@ internal sealed class NetworkChangeRunner(
         }
         catch (Exception e) when (IsExpected(e))
         {
-            throw new TaskFailedException($"Could not start the timer, so the network of {Node} was not changed. {e.Message}");
+            throw new TaskFailedException(
+                $"Could not start the timer, so the network of {Node} was not changed. {e.Message}"
+            );
         }
     }
 

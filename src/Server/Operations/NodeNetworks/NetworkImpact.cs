@@ -51,11 +51,16 @@ internal static class NetworkImpact
 
             if (guests is not null)
             {
-                warnings.Add(PlanWarning.Downtime($"The guests on {bridge.Name} can lose their connections: {guests}."));
+                warnings.Add(
+                    PlanWarning.Downtime($"The guests on {bridge.Name} can lose their connections: {guests}.")
+                );
             }
 
             var tagged = ListGuests(configs, network => network["bridge"] == bridge.Name && network["tag"] is not null);
-            if (tagged is not null && (after["bridge_vids"] != bridge["bridge_vids"] || after["bridge_ports"] != bridge["bridge_ports"]))
+            if (
+                tagged is not null
+                && (after["bridge_vids"] != bridge["bridge_vids"] || after["bridge_ports"] != bridge["bridge_ports"])
+            )
             {
                 warnings.Add($"Guests with a VLAN tag may need a restart to reach their VLAN again: {tagged}.");
             }
@@ -91,7 +96,8 @@ internal static class NetworkImpact
         const string Rewrites = "Proxmox writes /etc/network/interfaces again";
         if (rewrite.Lines.Count > 0)
         {
-            var addresses = rewrite.Addresses.Count > 0 ? $" {change.Node} loses {PlanText.FormatList(rewrite.Addresses)}." : "";
+            var addresses =
+                rewrite.Addresses.Count > 0 ? $" {change.Node} loses {PlanText.FormatList(rewrite.Addresses)}." : "";
             yield return $"{Rewrites}, and drops or changes {FormatLines(rewrite.Lines)}.{addresses} An undo does not restore this.";
         }
 
@@ -122,7 +128,10 @@ internal static class NetworkImpact
         Func<PropertyString, bool> matches
     )
     {
-        var names = configs.Where(item => item.Config.Networks.Values.Any(matches)).Select(item => item.Guest.DisplayName).ToList();
+        var names = configs
+            .Where(item => item.Config.Networks.Values.Any(matches))
+            .Select(item => item.Guest.DisplayName)
+            .ToList();
         return names.Count == 0 ? null : NameList.Format(names, MaxNames);
     }
 
@@ -137,7 +146,8 @@ internal static class NetworkImpact
         await Parallel.ForEachAsync(
             cluster.Unfiltered.View.Guests.Where(guest => guest.Node == node && !guest.Missing),
             new ParallelOptions { MaxDegreeOfParallelism = MaxParallelReads, CancellationToken = cancellationToken },
-            async (guest, token) => configs.Add((guest, await resolver.CreateHandle(cluster, guest).ReadConfigAsync(token)))
+            async (guest, token) =>
+                configs.Add((guest, await resolver.CreateHandle(cluster, guest).ReadConfigAsync(token)))
         );
         return [.. configs.OrderBy(item => item.Guest.Vmid)];
     }

@@ -22,7 +22,11 @@ internal sealed record NodeLink(string Name, bool IsUp)
 }
 
 /// <summary>The lines, comment lines and addresses that Proxmox drops or changes when it writes the file again.</summary>
-internal sealed record RewriteLoss(IReadOnlyList<int> Lines, IReadOnlyList<int> Comments, IReadOnlyList<string> Addresses);
+internal sealed record RewriteLoss(
+    IReadOnlyList<int> Lines,
+    IReadOnlyList<int> Comments,
+    IReadOnlyList<string> Addresses
+);
 
 /// <summary>A node that is ready for a change. <c>Digest</c> is the SHA-256 of /etc/network/interfaces.</summary>
 internal sealed record NetworkInspection(string Digest, IReadOnlyList<NodeLink> Links, RewriteLoss Rewrite);
@@ -100,7 +104,13 @@ internal sealed class NetworkProgram(
         }
 
         var shell = shells.GetShell(cluster, node);
-        return runner.RunAsync<NetworkInspection>(shell, Program, new { action = "inspect" }, Timeout, cancellationToken);
+        return runner.RunAsync<NetworkInspection>(
+            shell,
+            Program,
+            new { action = "inspect" },
+            Timeout,
+            cancellationToken
+        );
     }
 
     public async Task<TimerStatus> SendAsync(

@@ -52,7 +52,8 @@ internal sealed record NetworkWrite(string Name, NodeInterface? From, NodeInterf
         bool IsPossible(NetworkWrite write)
         {
             var result = config.With(write.Name, write.To);
-            return result.ListDifferences(config).Contains(write.Name) && !result.ListErrors().Except(knownErrors).Any();
+            return result.ListDifferences(config).Contains(write.Name)
+                && !result.ListErrors().Except(knownErrors).Any();
         }
     }
 

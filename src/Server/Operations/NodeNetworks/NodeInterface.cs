@@ -8,7 +8,11 @@ using System.Text.RegularExpressions;
 namespace Jarvis.Server.Operations.NodeNetworks;
 
 /// <summary>An interface in a node's configuration. Its settings have the keys of the Proxmox API, and are never empty.</summary>
-internal sealed partial record NodeInterface(string Name, string Type, ImmutableSortedDictionary<string, string> Settings)
+internal sealed partial record NodeInterface(
+    string Name,
+    string Type,
+    ImmutableSortedDictionary<string, string> Settings
+)
 {
     /// <summary>Fields that show the present state, or repeat another field.</summary>
     private static readonly FrozenSet<string> DerivedKeys =
@@ -53,7 +57,9 @@ internal sealed partial record NodeInterface(string Name, string Type, Immutable
     public IEnumerable<string> Cidrs => new[] { this["cidr"], this["cidr6"] }.OfType<string>();
 
     public IEnumerable<IPAddress> Addresses =>
-        Cidrs.Select(cidr => IPAddress.TryParse(cidr.Split('/')[0], out var address) ? address : null).OfType<IPAddress>();
+        Cidrs
+            .Select(cidr => IPAddress.TryParse(cidr.Split('/')[0], out var address) ? address : null)
+            .OfType<IPAddress>();
 
     public bool Autostarts => Settings.ContainsKey("autostart");
 
@@ -118,8 +124,12 @@ internal sealed partial record NodeInterface(string Name, string Type, Immutable
             "bridge" => With("bridge_vids", this["bridge_vlan_aware"] is null ? null : this["bridge_vids"] ?? "2-4094"),
             "bond" => With("bond_mode", mode)
                 .With("bond-primary", mode is "active-backup" ? this["bond-primary"] : null)
-                .With("bond_xmit_hash_policy", mode is "balance-xor" or "802.3ad" ? this["bond_xmit_hash_policy"] : null),
-            "vlan" => With("vlan-raw-device", device ?? this["vlan-raw-device"]).With("vlan-id", tag ?? this["vlan-id"]),
+                .With(
+                    "bond_xmit_hash_policy",
+                    mode is "balance-xor" or "802.3ad" ? this["bond_xmit_hash_policy"] : null
+                ),
+            "vlan" => With("vlan-raw-device", device ?? this["vlan-raw-device"])
+                .With("vlan-id", tag ?? this["vlan-id"]),
             _ => this,
         };
     }

@@ -85,9 +85,14 @@ internal sealed class NodeNetworkTools(
         var runner = new NetworkChangeRunner(program, live, resolver.GetClient(live), change, run, time);
         await runner.RunAsync(inspection.Digest, cancellationToken);
         run.Report(
-            Verification.Verified($"{view.Name} has the new configuration, accepts new connections, and has lost no storage or quorum")
+            Verification.Verified(
+                $"{view.Name} has the new configuration, accepts new connections, and has lost no storage or quorum"
+            )
         );
-        var record = new SettingChangeRecord($"{change.Verb.Done} {change.Subject}.", change.ListRows()) { Node = view.Name };
+        var record = new SettingChangeRecord($"{change.Verb.Done} {change.Subject}.", change.ListRows())
+        {
+            Node = view.Name,
+        };
         await changeLog.RecordAsync(live, record, run.Caller, CancellationToken.None);
         return new(live.Key, view.Name, change.Names)
         {
@@ -160,7 +165,12 @@ internal sealed class NodeNetworkTools(
         {
             Summary = $"{change.Verb.Proposed} {change.Subject}.",
             Changes = change.ListRows(),
-            WarningDetails = [.. guestWarnings, .. NetworkImpact.ListWarnings(change, inspection.Rewrite), .. outline.Warnings],
+            WarningDetails =
+            [
+                .. guestWarnings,
+                .. NetworkImpact.ListWarnings(change, inspection.Rewrite),
+                .. outline.Warnings,
+            ],
             Duration = "about 30 seconds",
             Undo = outline.Undo,
             Binds = [inspection.Digest],

@@ -58,11 +58,15 @@ public sealed class NetworkEditorTests
 
     [Theory]
     [InlineData("{'name':'vmbr0','vlan_aware':true,'vlan_ids':'5,7-9'}")]
-    [InlineData("{'name':'vmbr0','ports':'bond0'},{'name':'bond0','create':'bond','ports':'eno3 eno1','bond_mode':'802.3ad','hash_policy':'layer3+4'}")]
+    [InlineData(
+        "{'name':'vmbr0','ports':'bond0'},{'name':'bond0','create':'bond','ports':'eno3 eno1','bond_mode':'802.3ad','hash_policy':'layer3+4'}"
+    )]
     [InlineData("{'name':'vmbr0','ports':'eno2'},{'name':'vmbr1','ports':'eno1'}")]
     [InlineData("{'name':'vmbr0','mtu':9000},{'name':'eno1','mtu':9000}")]
     [InlineData("{'name':'vmbr1','remove':true},{'name':'vmbr1.10','remove':true}")]
-    [InlineData("{'name':'vmbr0','address':'','gateway':''},{'name':'vlan7','create':'vlan','vlan_device':'vmbr0','address':'192.0.2.10/24','gateway':'192.0.2.1'}")]
+    [InlineData(
+        "{'name':'vmbr0','address':'','gateway':''},{'name':'vlan7','create':'vlan','vlan_device':'vmbr0','address':'192.0.2.10/24','gateway':'192.0.2.1'}"
+    )]
     [InlineData("{'name':'eno3','address':'198.51.100.2/30','address6':'FD00:0::3/64','autostart':true}")]
     [InlineData("{'name':'vmbr2','create':'bridge','ports':'eno3.40','comment':'two\\nlines'}")]
     public void Every_write_is_valid_for_Proxmox_and_the_undo_restores_the_configuration(string request)
@@ -114,18 +118,28 @@ public sealed class NetworkEditorTests
     [InlineData("{'name':'trunk','create':'bond','ports':'eno3'}", "the form bond0")]
     [InlineData("{'name':'bond0','create':'bond'}", "needs its slaves")]
     [InlineData("{'name':'bond0','create':'bond','ports':'eno3','bond_mode':'lacp'}", "one of balance-rr")]
-    [InlineData("{'name':'bond0','create':'bond','ports':'eno3','bond_mode':'active-backup','bond_primary':'eno4'}", "one of its slaves")]
+    [InlineData(
+        "{'name':'bond0','create':'bond','ports':'eno3','bond_mode':'active-backup','bond_primary':'eno4'}",
+        "one of its slaves"
+    )]
     [InlineData("{'name':'eno3.4095','create':'vlan'}", "from 1 to 4094")]
     [InlineData("{'name':'eno3.5','create':'vlan','vlan_tag':6}", "contradicts its name")]
     [InlineData("{'name':'storage','create':'vlan','vlan_device':'eno3'}", "needs vlan_tag")]
     public void An_invalid_request_is_refused_with_its_cause(string request, string cause) =>
-        Assert.Contains(cause, Assert.Throws<WrongStateException>(() => Edit(Node, request)).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            cause,
+            Assert.Throws<WrongStateException>(() => Edit(Node, request)).Message,
+            StringComparison.Ordinal
+        );
 
     [Theory]
     [InlineData("{'name':'vmbr0','address':'192.0.2.11/24'}", false)]
     [InlineData("{'name':'vmbr0','autostart':false}", false)]
     [InlineData("{'name':'vmbr0','address':'','gateway':''},{'name':'eno3','address':'192.0.2.10/24'}", false)]
-    [InlineData("{'name':'vmbr0','address':'','gateway':''},{'name':'eno3','address':'192.0.2.10/24','autostart':true}", true)]
+    [InlineData(
+        "{'name':'vmbr0','address':'','gateway':''},{'name':'eno3','address':'192.0.2.10/24','autostart':true}",
+        true
+    )]
     [InlineData("{'name':'vmbr0','address':'192.0.2.10/23'}", true)]
     public void An_address_is_kept_only_on_an_interface_that_starts(string request, bool isKept) =>
         Assert.Equal(isKept, Edit(Node, request).KeptAddresses.Contains(IPAddress.Parse("192.0.2.10")));
@@ -143,7 +157,12 @@ public sealed class NetworkEditorTests
     {
         var change = Edit(Node, "{'name':'vmbr0','vlan_aware':true}");
         NodeLink port = new("eno1", true) { Master = "vmbr0" };
-        NodeLink bridge = new("vmbr0", true) { IsVlanAware = true, Addresses = ["192.0.2.10/24"], Gateways = ["192.0.2.1"] };
+        NodeLink bridge = new("vmbr0", true)
+        {
+            IsVlanAware = true,
+            Addresses = ["192.0.2.10/24"],
+            Gateways = ["192.0.2.1"],
+        };
 
         Assert.Null(change.FindMissing([port, bridge]));
         Assert.Equal("vmbr0 is not up", change.FindMissing([port]));

@@ -54,10 +54,10 @@ internal sealed class NetworkNode(Process init) : IDisposable
             bridge-fd 0
         END
         ip netns add peer
-        for nic in eth0 eth1; do
-          ip link add $nic type veth peer name $nic netns peer
-          ip -n peer link set $nic up
-        done
+        ip link add eth0 type veth peer name eth0 netns peer
+        ip -n peer link set eth0 up
+        ip netns add nowhere
+        ip link add eth1 type veth peer name eth1 netns nowhere
         ip -n peer link set lo up
         ip -n peer address add 192.0.2.1/24 dev eth0
         ifup -a
@@ -119,7 +119,8 @@ internal sealed class NetworkNode(Process init) : IDisposable
     public async Task<Result<T, RootProgramRefusal>> SendAsync<T>(object request)
         where T : class
     {
-        var input = request as string ?? RootProgramRunner.CreateCommand(NetworkProgram.Program, request, default).Input!;
+        var input =
+            request as string ?? RootProgramRunner.CreateCommand(NetworkProgram.Program, request, default).Input!;
         var output = await RunAsync("printf %s \"$1\" | jarvis-network", input);
         return RootProgramRunner.ParseAnswer<T>(NetworkProgram.Program, "node", output);
     }
@@ -130,7 +131,13 @@ internal sealed class NetworkNode(Process init) : IDisposable
     /// <summary>Starts the timer, and then kills the caller.</summary>
     public async Task ArmAsync(string id, int seconds)
     {
-        var request = new { action = "arm", id, digest = (await InspectAsync()).Value!.Digest, seconds };
+        var request = new
+        {
+            action = "arm",
+            id,
+            digest = (await InspectAsync()).Value!.Digest,
+            seconds,
+        };
         var output = await RunAsync(
             """setsid -w sh -c 'echo "$0" | jarvis-network; kill -9 $$' "$1" || true""",
             JsonSerializer.Serialize(request)

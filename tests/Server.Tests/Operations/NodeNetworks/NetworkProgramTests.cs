@@ -19,7 +19,10 @@ public sealed class NetworkProgramTests
         await node.ArmAsync(Id, 600);
         var digest = await node.StageAsync(AddBridge);
         Assert.Equal(digest, (await node.GetStatusAsync(Id)).Staged);
-        Assert.Equal("changed", (await node.SendAsync<TimerStatus>(new TimerRequest("confirm", Id, digest))).Error?.Code);
+        Assert.Equal(
+            "changed",
+            (await node.SendAsync<TimerStatus>(new TimerRequest("confirm", Id, digest))).Error?.Code
+        );
         await node.ApplyAsync();
 
         var confirmed = (await node.SendAsync<TimerStatus>(new TimerRequest("confirm", Id, digest))).Value!;
@@ -27,7 +30,10 @@ public sealed class NetworkProgramTests
         Assert.Equal(TimerState.Confirmed, confirmed.State);
         Assert.Contains("198.51.100.2/24", confirmed.Links.Single(link => link.Name == "vmbr1").Addresses);
         Assert.Equal("vmbr1", confirmed.Links.Single(link => link.Name == "eth1").Master);
-        Assert.Equal(TimerState.Confirmed, (await node.SendAsync<TimerStatus>(new TimerRequest("revert", Id))).Value?.State);
+        Assert.Equal(
+            TimerState.Confirmed,
+            (await node.SendAsync<TimerStatus>(new TimerRequest("revert", Id))).Value?.State
+        );
         await node.RunAsync("jarvis-network watch");
         await node.RebootAsync();
         Assert.Equal(digest, (await node.InspectAsync()).Value?.Digest);
@@ -104,9 +110,18 @@ public sealed class NetworkProgramTests
         var other = TimerRequest.GetId("second");
         await node.ArmAsync(Id, 600);
 
-        Assert.Equal("open", (await node.SendAsync<TimerStatus>(new TimerRequest("arm", other, digest, 60))).Error?.Code);
-        Assert.Equal("late", (await node.SendAsync<TimerStatus>(new TimerRequest("confirm", other, digest))).Error?.Code);
-        Assert.Equal(TimerState.None, (await node.SendAsync<TimerStatus>(new TimerRequest("revert", other))).Value?.State);
+        Assert.Equal(
+            "open",
+            (await node.SendAsync<TimerStatus>(new TimerRequest("arm", other, digest, 60))).Error?.Code
+        );
+        Assert.Equal(
+            "late",
+            (await node.SendAsync<TimerStatus>(new TimerRequest("confirm", other, digest))).Error?.Code
+        );
+        Assert.Equal(
+            TimerState.None,
+            (await node.SendAsync<TimerStatus>(new TimerRequest("revert", other))).Value?.State
+        );
         Assert.Equal(TimerState.Armed, (await node.GetStatusAsync(Id)).State);
 
         await node.SendAsync<TimerStatus>(new TimerRequest("revert", Id));

@@ -42,10 +42,21 @@ public sealed class NodeNetworkToolsTests
 
         Assert.Matches(@"The guests on vmbr0 can lose their connections: .*\(100\)", plan);
         Assert.Contains("drops or changes line 7. pve1 loses 192.0.2.99.", plan, StringComparison.Ordinal);
-        await rig.AssertRefusedAsync(Tool, Request(new { name = "vmbr0", remove = true }), "Cannot remove vmbr0, which is used by");
-        _node.Inspection = _node.Inspection with { Rewrite = new([7], [], [rig.Cluster.Simulators[0].Endpoints[0].Host]) };
+        await rig.AssertRefusedAsync(
+            Tool,
+            Request(new { name = "vmbr0", remove = true }),
+            "Cannot remove vmbr0, which is used by"
+        );
+        _node.Inspection = _node.Inspection with
+        {
+            Rewrite = new([7], [], [rig.Cluster.Simulators[0].Endpoints[0].Host]),
+        };
         await rig.AssertRefusedAsync(Tool, AddBridge, "which Corosync uses");
-        var (_, refusal) = await rig.CallAsync(Tool, Request(new { name = "vmbr0", mtu = 1400 }, "pve2"), confirmed: true);
+        var (_, refusal) = await rig.CallAsync(
+            Tool,
+            Request(new { name = "vmbr0", mtu = 1400 }, "pve2"),
+            confirmed: true
+        );
         Assert.Contains("is protected", refusal.ToString(), StringComparison.Ordinal);
         _node.Refusal = new("watchdog", "");
         await rig.AssertRefusedAsync(Tool, AddBridge, "ha-manager crm-command node-maintenance enable pve1");
@@ -76,13 +87,17 @@ public sealed class NodeNetworkToolsTests
     [Theory]
     [InlineData("late", "too little time was left")]
     [InlineData("foreign", "the pending configuration of vmbr7 differs")]
-    public async Task A_staged_change_is_not_applied_if_the_timer_or_the_file_is_not_as_expected(string fault, string reason)
+    public async Task A_staged_change_is_not_applied_if_the_timer_or_the_file_is_not_as_expected(
+        string fault,
+        string reason
+    )
     {
         await using var rig = await StartAsync();
         var (_, waiting) = await rig.CallAsync(Tool, AddBridge, confirmed: true);
         _node.SecondsLeft = fault is "late" ? 60 : 180;
         _node.OnArm = fault is "foreign"
-            ? () => rig.SendToProxmoxAsync(HttpMethod.Post, "/nodes/pve1/network", ("iface", "vmbr7"), ("type", "bridge"))
+            ? () =>
+                rig.SendToProxmoxAsync(HttpMethod.Post, "/nodes/pve1/network", ("iface", "vmbr7"), ("type", "bridge"))
             : null;
 
         var answer = await rig.WaitForRunAsync(await DecideAsync(rig, waiting), TimeSpan.FromSeconds(1));
@@ -90,7 +105,11 @@ public sealed class NodeNetworkToolsTests
         Assert.Equal("failed", answer.GetProperty("outcome").GetString());
         Assert.Contains(reason, answer.ToString(), StringComparison.Ordinal);
         Assert.Equal(["arm", "status", "revert"], _node.Actions);
-        Assert.DoesNotContain("srvreload", $"{await rig.GetFromProxmoxAsync("/cluster/tasks")}", StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "srvreload",
+            $"{await rig.GetFromProxmoxAsync("/cluster/tasks")}",
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -125,7 +144,12 @@ public sealed class NodeNetworkToolsTests
     }
 
     private static async Task<JsonElement> DecideAsync(ToolRig rig, JsonElement waiting) =>
-        (await rig.DecideAsync(waiting.GetProperty("approval"), new { decision = "approve", keyword = HostRig.Keyword })).Answer;
+        (
+            await rig.DecideAsync(
+                waiting.GetProperty("approval"),
+                new { decision = "approve", keyword = HostRig.Keyword }
+            )
+        ).Answer;
 
     private async Task<ToolRig> StartAsync(params (string Key, string Value)[] settings)
     {
