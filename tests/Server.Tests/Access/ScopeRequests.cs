@@ -77,7 +77,7 @@ internal sealed partial class ScopeRequests(ScopeFixture fixture)
             "path" => "/etc/hostname",
             "port" => 80,
             "command" => "uptime",
-            "disk" => tool.Name is "attach_disk" ? "unused0" : "scsi0",
+            "disk" => tool.Name is "attach_disk" or "delete_unused_disk" ? "unused0" : "scsi0",
             "size_gib" or "add_gib" or "memory_mib" or "minutes" => 1,
             "id" when tool.Name is "silence_alert" => fixture.HiddenIds[2],
             "id" when tool.Name is "acknowledge_incident" => fixture.HiddenIds[3],

@@ -29,6 +29,7 @@ public sealed class PlanSurroundingsTests
         ("create_scheduled_snapshot", """{"guest":104}"""),
         ("create_snapshot", """{"guest":104,"name":"new"}"""),
         ("delete_snapshot", """{"guest":103,"name":"kept"}"""),
+        ("delete_unused_disk", """{"guest":104,"disk":"unused0"}"""),
         ("detach_disk", """{"guest":104,"disk":"scsi1"}"""),
         ("eject_iso", """{"guest":104}"""),
         ("evacuate_node", """{"node":"pve3"}"""),

@@ -101,6 +101,16 @@ test('a mount point is changed, detached and attached', async () => {
   expect(await read(container, 'mp0')).toMatch(new RegExp(`^${volume},.*mp=/srv/c`))
 })
 
+test.skipIf(!setup.passphrase)('delete_unused_disk destroys a detached volume', async () => {
+  await container.run('add_disk', { size_gib: 1, mount_path: '/srv/d' })
+  const volume = await getVolume(container, 'mp1')
+  await container.run('detach_disk', { disk: 'mp1' })
+  const args = { guest: container.vmid, disk: 'unused0' }
+  await jarvis.runWithPassphrase('delete_unused_disk', args, setup.passphrase ?? '')
+  const content = `/nodes/${container.node}/storage/${volume?.split(':')[0]}/content`
+  expect(await proxmox.get(content)).not.toContainEqual(expect.objectContaining({ volid: volume }))
+})
+
 test('Jarvis and Proxmox both refuse what only root@pam may set', async () => {
   await expect(container.run('set_container_features', { keyctl: true })).rejects.toThrow(
     /pct set \d+ --features/,

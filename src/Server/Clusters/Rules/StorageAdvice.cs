@@ -51,7 +51,7 @@ internal static class StorageAdvice
             StorageUseKind.Disk when StorageTypes.IsThin(type) =>
                 "Reclaim space, which runs fstrim in the guests, or move a large disk to another storage.",
             StorageUseKind.Disk => "Move a large disk to another storage.",
-            StorageUseKind.UnusedDisk => "Remove unused disks under the guest's Hardware or Resources in Proxmox.",
+            StorageUseKind.UnusedDisk => "Delete unused disks on the guest's Hardware tab.",
             StorageUseKind.OrphanedDisk =>
                 "If no other cluster uses the storage, run `pvesm free VOLUME` on a node for each orphaned disk.",
             StorageUseKind.Snapshot => "Delete snapshots that you no longer need. They grow as the disks change.",

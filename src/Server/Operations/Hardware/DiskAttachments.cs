@@ -25,7 +25,7 @@ internal static class DiskAttachments
         if (guest.Volumes.Any(volume => volume.IsUnused && volume.Slot == slot))
         {
             throw new WrongStateException(
-                $"{slot} of {guest.Name} is already detached. Removing it would destroy its data, so do that in Proxmox.",
+                $"{slot} of {guest.Name} is already detached. To destroy its data, choose Delete on the guest's Hardware tab.",
                 "disk"
             );
         }

@@ -31,6 +31,14 @@ function createActions(cluster: string, guest: GuestView) {
       danger: false,
       dialog: { kind: 'edit', cluster, vmid: guest.vmid, location },
     }),
+    deleteDisk: (disk: string): ResourceAction => ({
+      label: 'Delete',
+      title: `Delete ${disk} of ${formatGuest(guest)}`,
+      confirmLabel: 'Delete disk',
+      tool: 'delete_unused_disk',
+      args: { ...target, disk },
+      danger: true,
+    }),
     eject: (device: string): ResourceAction => ({
       label: 'Eject',
       title: `Eject the ISO from ${formatGuest(guest)}`,
@@ -77,7 +85,7 @@ function getDriveActions(
   key: string,
   value: string,
 ): readonly ResourceAction[] {
-  const { open, eject } = createActions(cluster, guest)
+  const { open, eject, deleteDisk } = createActions(cluster, guest)
   const drive = { key, properties: parseProperties(value) }
   const source = getSource(drive)
   if (isCloudInit(drive)) {
@@ -92,7 +100,7 @@ function getDriveActions(
   const disk = (label: string, tool: string, action = label) =>
     open(label, tool, { section: 'Disks', device: key, action })
   if (key.startsWith('unused')) {
-    return [disk('Attach', 'attach_disk')]
+    return [disk('Attach', 'attach_disk'), deleteDisk(key)]
   }
   const isFirmwareDisk = /^(efidisk|tpmstate)/.test(key)
   return [

@@ -205,7 +205,6 @@ function AttachDiskForm(section: SectionProps) {
         <TextInput name="mount_path" label="Mount path" placeholder="/mnt/data" />
       )}
       {args.device === undefined && <CheckboxInput name="backup" label="Include in backups" />}
-      <p className="dim">To delete an unused disk and its data, use Proxmox.</p>
     </SectionForm>
   )
 }

@@ -1,0 +1,109 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Dependencies;
+using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Operations.Hardware;
+
+/// <summary>The volume that was destroyed.</summary>
+public sealed record DeletedDisk(string Volume);
+
+/// <summary>The tool that destroys a detached disk. No backup has such a disk, so no model may request it.</summary>
+internal sealed class UnusedDiskTools(DeviceChangeRunner runner, DependencyMapReader maps)
+{
+    private const int TenMinutes = 600;
+
+    [Tool(
+        Tier.Orange,
+        Outside = true,
+        UserOnly = true,
+        Scope = ScopeAccess.WholeClusters,
+        TimeoutSeconds = TenMinutes,
+        Plan = nameof(PlanAsync),
+        Outline = nameof(Outline)
+    )]
+    [Description("Deletes an unused disk of a guest with its data. Only a signed-in user can request it.")]
+    [Examples(
+        "delete the unused disk of {guest}",
+        "destroy unused0 of {guest}",
+        "erase the detached disk of {guest} for good",
+        "get rid of the leftover unused volume of {guest}"
+    )]
+    [ReadBack("the guest's configuration and the storage's volumes")]
+    [Phrase("delete the disk {disk} of {guest}")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.StaysInSimulator | ToolTraits.RechecksRecommendations)]
+    [Destructive]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Config.Disk")]
+    [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace")]
+    public async Task<DeletedDisk> DeleteUnusedDiskAsync(
+        [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
+        [Description("config key, e.g. unused0"), ExampleValues("unused0"), Length(7, 12)] string disk,
+        ToolRun run,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
+        var volume = GetDisk(edited, disk).Source;
+        if (!run.Plan!.Binds.Contains(volume))
+        {
+            throw new WrongStateException($"{disk} of {edited.Name} is now another volume. Nothing was deleted.");
+        }
+
+        Dictionary<string, string> request = new(StringComparer.Ordinal) { ["delete"] = disk };
+        await runner.SendAsync(edited, $"Deleting {disk} of {edited.Name}", request, run, cancellationToken);
+        await run.RequireVolumeAsync(edited.Handle.Client, edited.Node, volume, content: null, exists: false);
+        return new(volume);
+    }
+
+    private static GuestVolume GetDisk(EditedGuest guest, string slot) =>
+        guest.GetVolume(slot, volume => volume.IsUnused, "unused disk");
+
+    // The approver must see which volume is in the slot.
+    private static StepOutline Outline() => new() { NeedsPlan = true };
+
+    private async Task<Plan> PlanAsync(
+        GuestRef guest,
+        string disk,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
+        var (handle, volume) = (edited.Handle, GetDisk(edited, disk));
+        edited.RequireUnprotected($"delete {disk}");
+        var storage = NodeStorages.Find(handle.Cluster, edited.Node, volume.Storage ?? "");
+        var map = await maps.ReadAsync(handle.Cluster, new([handle.Guest], MapParts.SharedVolumes), cancellationToken);
+        var other = map.ListSharedVolumes(handle.Guest)
+            .FirstOrDefault(shared => shared.VolumeId == volume.Source)
+            ?.Other;
+        var obstacle = (storage, other) switch
+        {
+            (null, _) => $"{edited.Node} does not have its storage",
+            _ when !volume.IsOwnedBy(handle.Vmid) => "its volume belongs to another guest",
+            _ when edited.Volumes.Count(own => own.Source == volume.Source) > 1 => "its volume is also attached",
+            (_, not null) => $"{other.Name} also has its volume",
+            _ when map.Gaps.UnreadGuests.Count > 0 => "it is unknown whether another guest has its volume",
+            _ => null,
+        };
+        if (obstacle is not null)
+        {
+            throw new WrongStateException($"Cannot delete {disk} of {edited.Name}: {obstacle}.", "disk");
+        }
+
+        return new()
+        {
+            Summary = $"Delete the unused disk {disk} of {edited.Name}.",
+            Changes = [new(disk, volume.Source, "deleted")],
+            Touches = [new(new(Kind.Storage, storage!.Name, handle.Cluster.Key, edited.Node), Effect.Changes)],
+            WarningDetails =
+            [
+                PlanWarning.DataLoss("All data on the disk is destroyed. Backups do not include unused disks."),
+            ],
+            Binds = [volume.Source],
+        };
+    }
+}
