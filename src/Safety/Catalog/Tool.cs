@@ -186,6 +186,6 @@ public sealed class Tool
     internal Raised? GetEscalation(object?[] values) =>
         (Raised?)_escalate?.Invoke(null, values, null, CancellationToken.None);
 
-    internal StepOutline? GetOutline(object?[] values) =>
-        (StepOutline?)_outline?.Invoke(null, values, null, CancellationToken.None);
+    internal StepOutline? GetOutline(object?[] values, CallOrigin origin = CallOrigin.Caller) =>
+        (StepOutline?)_outline?.Invoke(null, values, origin, CancellationToken.None);
 }

@@ -8,7 +8,7 @@ internal sealed class ToolMethod
 {
     private const int CancellationTokenArgument = -1;
 
-    /// <summary>The <see cref="ToolRun"/> of a tool, or the <see cref="CallOrigin"/> of a plan method.</summary>
+    /// <summary>The <see cref="ToolRun"/> of a tool, or the <see cref="CallOrigin"/> of a plan or outline method.</summary>
     private const int ContextArgument = -2;
 
     private readonly MethodInvoker _invoker;

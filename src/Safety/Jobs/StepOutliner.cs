@@ -14,7 +14,8 @@ internal static class StepOutliner
         HostDelegates host
     )
     {
-        var outline = call.Tool.GetOutline(call.Values) ?? new();
+        var outline = call.Tool.GetOutline(call.Values, call.Undo is null ? CallOrigin.Caller : CallOrigin.Undo)
+            ?? new();
         if (outline.NeedsPlan && note is not null)
         {
             throw new InvalidArgumentsException(

@@ -1,6 +1,6 @@
 namespace Jarvis.Safety;
 
-/// <summary>Where a call's arguments come from. A plan method can declare it as a parameter.</summary>
+/// <summary>Where a call's arguments come from. A plan or outline method can declare it as a parameter.</summary>
 public enum CallOrigin
 {
     Caller,

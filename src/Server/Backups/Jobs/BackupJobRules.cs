@@ -1,4 +1,6 @@
+using Jarvis.Proxmox;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.ProxmoxApi;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Settings;
 
@@ -9,6 +11,14 @@ internal sealed class BackupJobRules(BackupJobService service) : ISettingRules
 {
     public async Task CheckAsync(SettingEdit edit, CancellationToken cancellationToken)
     {
+        if (edit is { Call.Kind: "backup-job", After: { } restored })
+        {
+            // As for a new job, a mode that interrupts its guests makes them targets.
+            var job = restored.Keys.Aggregate(BackupJobSettings.Empty, (all, key) => all.With(key, restored.Find(key)));
+            var guests = job.Enabled && job.Mode != "snapshot" ? job.SelectGuests(edit.Cluster.Unfiltered.View) : [];
+            edit.TouchGuests(guests.Select(guest => guest.Vmid), Effect.Interrupts);
+        }
+
         if (edit.Before is null || edit.Call.Kind is not ("backup-job" or "storage" or "pool"))
         {
             return;
@@ -18,17 +28,12 @@ internal sealed class BackupJobRules(BackupJobService service) : ISettingRules
             job => job.Id,
             BackupJobSettings.FromJob
         );
-        var user = jobs.Values.FirstOrDefault(job =>
-            edit.Call.Kind switch
-            {
-                "storage" => job["storage"] == edit.Call.Id && StorageRules.TakesAway(edit, job["node"], "backup"),
-                "pool" => job["pool"] == edit.Call.Id && edit.After is null,
-                _ => false,
-            }
-        );
-        if (user is not null)
+        var rows = await edit.ReadAsync("/cluster/backup", [], cancellationToken);
+        if (rows.Find(row => IsNeededBy(edit, row)) is { } user)
         {
-            throw edit.Refuse($"it is in use by {user.Description}.");
+            throw edit.Refuse(
+                $"it is in use by {jobs.GetValueOrDefault(user.Find("id")!)?.Description ?? "a backup job"}."
+            );
         }
 
         var view = edit.Cluster.Unfiltered.View;
@@ -42,16 +47,27 @@ internal sealed class BackupJobRules(BackupJobService service) : ISettingRules
             .ToList();
         if (lost.Count > 0)
         {
-            edit.Warnings.Add($"No job will back up {edit.NameGuests(lost)} anymore.");
-        }
-
-        if (edit.Call.Kind is "backup-job")
-        {
-            edit.Warnings.Add(PlanWarning.Note("The existing backups stay."));
+            // A job stops at a step that has gained such a warning, as when it removes two backup jobs.
+            var text = $"No job will back up {edit.NameGuests(lost)} anymore.";
+            edit.Warnings.Add(edit is { After: null, IsUndo: false } ? PlanWarning.DataLoss(text) : text);
         }
     }
 
     public void Invalidate(SettingEdit edit) => service.Invalidate(edit.Cluster);
+
+    private static bool IsNeededBy(SettingEdit edit, RequestParameters job)
+    {
+        if (edit.Call.Kind is not "storage")
+        {
+            return edit is { Call.Kind: "pool", After: null } && job.Find("pool") == edit.Call.Id;
+        }
+
+        var (id, node) = (edit.Call.Id, job.Find("node"));
+        var target = job.Find("storage") ?? (job.ContainsKey("dumpdir") ? null : "local");
+        var fleecing = PropertyString.Parse(job.Find("fleecing") ?? "", "enabled");
+        return (target == id && StorageUse.TakesAway(edit, node, "backup"))
+            || (fleecing["storage"] == id && StorageUse.TakesAway(edit, node, "images"));
+    }
 
     private static IEnumerable<int> ListCovered(IEnumerable<BackupJobSettings> jobs, ClusterView view) =>
         jobs.Where(job => job.Enabled).SelectMany(job => job.SelectGuests(view)).Select(guest => guest.Vmid);

@@ -20,7 +20,7 @@ internal sealed record SettingCall(SettingObject Object, string Method, PathMatc
     public string Kind => Object.Kind;
 
     /// <summary>Null for an object that always exists, and for a new rule without a position.</summary>
-    public string? Id => Object.IdKey is { } key ? Values.Find(key) ?? Normalize(key, Path[key]) : null;
+    public string? Id => Object.IdKey is { } key ? Values.Find(key) ?? Path[key] : null;
 
     /// <summary>The guest that has the object, or null. The ID of a replication job starts with it.</summary>
     public int? Vmid => ParseVmid(Kind is "replication-job" ? Id?.Split('-')[0] : Path["vmid"]);
@@ -70,6 +70,12 @@ internal sealed record SettingCall(SettingObject Object, string Method, PathMatc
             {
                 throw StateErrors.Permanent($"The parameter “{name}” {problem}.", RequestParameters.Argument);
             }
+        }
+
+        // Proxmox finds an entry of an IP set only by its stored spelling.
+        if (match["cidr"] is { } entry)
+        {
+            match.Values["cidr"] = found.FindParameter("cidr")!.Normalize([entry])[0];
         }
 
         return new SettingCall(found, method, match, values).RequireComplete();
@@ -204,9 +210,6 @@ internal sealed record SettingCall(SettingObject Object, string Method, PathMatc
         );
     }
 
-    private string? Normalize(string name, string? value) =>
-        value is null ? null : string.Concat(Object.FindParameter(name)!.Normalize([value]));
-
     private SettingCall RequireComplete()
     {
         var key = Object.IdKey;
@@ -215,6 +218,7 @@ internal sealed record SettingCall(SettingObject Object, string Method, PathMatc
             (not (null or "pos"), null or "") => $"The parameter “{key}” is required.",
             (not null, { } id) when Address(SettingObject.Delete, id, []) is null || !IsSafeId(id) =>
                 $"The parameter “{key}” is not a valid name.",
+            _ when Kind is "replication-job" && Vmid is null => "The ID of a replication job has the form 100-0.",
             _ when Method is SettingObject.Put && Values.Keys.All(name => name == key) => "Name a setting to change.",
             _ => null,
         };

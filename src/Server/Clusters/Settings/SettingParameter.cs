@@ -114,18 +114,24 @@ internal sealed partial record SettingParameter(string Name, string Label, Param
             _ => null,
         };
 
-    /// <summary>Compares a value that was sent with the one that Proxmox returns, which can reorder options and drop zeros.</summary>
-    public bool IsStoredAs(string? sent, string? stored) =>
-        Format is ParameterFormat.Secret
-            ? sent is null == stored is null
-            : ListParts(sent ?? Default).SetEquals(ListParts(stored ?? Default));
+    /// <summary>Compares a value that was sent with the one that Proxmox returns, which can reorder and respell options.</summary>
+    public bool IsStoredAs(IReadOnlyList<string>? sent, IReadOnlyList<string>? stored) =>
+        Format switch
+        {
+            ParameterFormat.Secret => sent is null == stored is null,
+            ParameterFormat.Text or ParameterFormat.Keys => (sent ?? []).SequenceEqual(stored ?? []),
+            _ => ListEntries(sent).SetEquals(ListEntries(stored)),
+        };
 
-    private static HashSet<string> ListParts(string? value) =>
+    // A retention of zero is dropped.
+    private HashSet<string> ListEntries(IReadOnlyList<string>? values) =>
         new(
-            (value ?? "")
+            from value in values ?? [Default ?? ""]
+            let parts = value
                 .Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
-                .Where(part => !part.EndsWith("=0", StringComparison.Ordinal)),
-            StringComparer.OrdinalIgnoreCase
+                .Where(part => Name is not "prune-backups" || !part.EndsWith("=0", StringComparison.Ordinal))
+            select string.Join(',', parts.Order(StringComparer.OrdinalIgnoreCase)),
+            Name is "macro" or "cidr" or "fingerprint" ? StringComparer.OrdinalIgnoreCase : StringComparer.Ordinal
         );
 
     private static string NormalizeSwitch(string value) =>

@@ -27,6 +27,23 @@ internal sealed class ProtectionReader(Func<SafetyKernel> getKernel, TargetState
         return state?.Holds.Prepend(state).Select(Describe).FirstOrDefault(reason => reason is not null);
     }
 
+    /// <summary>For a storage that the cluster state lacks. A rule can name it as shared, or on any node.</summary>
+    public string? FindForStorage(LiveCluster cluster, string name) =>
+        cluster
+            .Unfiltered.View.Nodes.Select(node => $"{node.Name}/{name}")
+            .Append(name)
+            .Select(id =>
+                Describe(
+                    new()
+                    {
+                        Target = new(cluster.Key, Kind.Storage, id),
+                        Name = name,
+                        Fingerprint = "",
+                    }
+                )
+            )
+            .FirstOrDefault(reason => reason is not null);
+
     private async Task<TargetState?> FindNodeAsync(string cluster, string node, CancellationToken cancellationToken) =>
         (await targets.FindAsync(new(Kind.Node, node, cluster), cancellationToken)).SingleOrDefault();
 

@@ -57,7 +57,7 @@ internal sealed record EditedGuest(GuestHandle Handle, GuestConfig Config, bool 
         if (Config.Protection)
         {
             throw new WrongStateException(
-                $"Cannot {action} of {Name}: its Protection option is on. Turn it off in Proxmox first."
+                $"Cannot {action} of {Name}: its Protection option is on. Turn it off first."
             );
         }
     }

@@ -214,9 +214,9 @@ internal static partial class PassthroughChanges
     {
         var mappings = await ReadMappingsAsync(guest.Handle.Client, request.Type, cancellationToken);
         var mapping = mappings.FirstOrDefault(candidate => candidate.Id == request.Mapping)
-            ?? throw StateErrors.Permanent(
-                $"There is no resource mapping {request.Mapping} of this type. Create it in Proxmox under Datacenter → "
-                    + $"Resource Mappings. Available: {PlanText.FormatList(mappings.Select(m => m.Id).Order(StringComparer.Ordinal))}.",
+            ?? throw new WrongStateException(
+                $"There is no resource mapping {request.Mapping} of this type. Create it first. "
+                    + $"Available: {PlanText.FormatList(mappings.Select(m => m.Id).Order(StringComparer.Ordinal))}.",
                 "mapping"
             );
         if (!IsOnNode(mapping, guest.Node))

@@ -26,7 +26,7 @@ internal static class GuestPools
         )
         {
             throw new WrongStateException(
-                $"{cluster.Entry.Name} has no pool {pool}. Check its spelling and case, or create it in Proxmox.",
+                $"{cluster.Entry.Name} has no pool {pool}. Check its spelling and case, or create it first.",
                 "pool"
             );
         }

@@ -130,15 +130,22 @@ internal sealed class FirewallRules : ISettingRules
             );
         }
 
-        if (
-            editsOptions
-            && options.Find("policy_in") is not "ACCEPT"
-            && edit.ChangedKeys.Any(key => key is "enable" or "policy_in")
+        foreach (
+            var (key, fallback, direction) in new[] { ("policy_in", "DROP", "to"), ("policy_out", "ACCEPT", "from") }
         )
         {
-            edit.Warnings.Add(
-                PlanWarning.Downtime($"The firewall blocks every connection to {name} that no rule allows.")
-            );
+            if (
+                editsOptions
+                && (options.Find(key) ?? fallback) is not "ACCEPT"
+                && edit.ChangedKeys.Intersect(["enable", key]).Any()
+            )
+            {
+                edit.Warnings.Add(
+                    PlanWarning.Downtime(
+                        $"The firewall blocks every connection {direction} {name} that no rule allows."
+                    )
+                );
+            }
         }
     }
 

@@ -43,14 +43,20 @@ internal static partial class HostFolders
         folder.StartsWith(root, StringComparison.Ordinal) && GuestFolder.IsMatch(folder[root.Length..]);
 
     /// <summary>Whether a guest that gets this folder could reach the disks or backups on a storage.</summary>
-    public static bool Exposes(string folder, RequestParameters storage) =>
-        GetRoot(storage) is { } root
-        && (storage.Find("content") ?? "images").Split(',').Intersect(PrivateContent).Any()
-        && (
+    public static bool Exposes(string folder, RequestParameters storage)
+    {
+        if (GetRoot(storage) is not { } root)
+        {
+            return false;
+        }
+
+        // With "content-dirs", any folder of the storage can hold its content.
+        var containsData =
             $"{root}/".StartsWith($"{folder}/", StringComparison.Ordinal)
-            || IsInGuestFolder(folder, root)
-            || (storage.ContainsKey("content-dirs") && folder.StartsWith($"{root}/", StringComparison.Ordinal))
-        );
+            || (storage.ContainsKey("content-dirs") && folder.StartsWith($"{root}/", StringComparison.Ordinal));
+        var isPrivate = (storage.Find("content") ?? "images").Split(',').Intersect(PrivateContent).Any();
+        return (containsData && isPrivate) || IsInGuestFolder(folder, root);
+    }
 
     public static IEnumerable<string> ListFolders(RequestParameters mapping) =>
         (mapping.GetValueOrDefault("map") ?? []).Select(entry =>
@@ -64,7 +70,17 @@ internal static partial class HostFolders
         CancellationToken cancellationToken
     )
     {
+        // An undo restores what Proxmox had before.
+        if (edit.IsUndo)
+        {
+            return;
+        }
+
         var storages = await edit.ReadAsync("/storage", [], cancellationToken);
+        var dumpFolders = (await edit.Client.GetBackupJobsNowAsync(cancellationToken))
+            .Select(job => job.DumpDir)
+            .OfType<string>()
+            .ToList();
         foreach (var folder in ListFolders(mapping))
         {
             if (!SettingParameter.IsFolder(folder))
@@ -77,6 +93,11 @@ internal static partial class HostFolders
             if (IsSystemFolder(folder))
             {
                 throw edit.Forbid($"{folder} belongs to the node's system.");
+            }
+
+            if (dumpFolders.Exists(dump => $"{dump}/".StartsWith($"{folder}/", StringComparison.Ordinal)))
+            {
+                throw edit.Forbid($"{folder} would expose the backups of a backup job. Choose a folder of its own.");
             }
 
             if (storages.Find(storage => Exposes(folder, storage)) is { } exposed)

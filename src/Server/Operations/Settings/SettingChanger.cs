@@ -66,6 +66,7 @@ internal sealed class SettingChanger(
         }
 
         var edit = reader.Create(call, cluster);
+        edit.IsUndo = origin is CallOrigin.Undo;
         var editor = reader.GetEditor(call);
         var operation = await FindOperationAsync(edit, cancellationToken);
         await privileges.RequireAsync(

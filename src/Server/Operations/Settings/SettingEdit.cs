@@ -27,6 +27,8 @@ internal sealed class SettingEdit(SettingCall call, LiveCluster cluster, Proxmox
     /// <summary>The guest that has the object, or null.</summary>
     public GuestHandle? Guest => guest;
 
+    public bool IsUndo { get; set; }
+
     public SettingState State { get; set; } = new([], null, null);
 
     /// <summary>Null for a new object.</summary>
@@ -61,12 +63,9 @@ internal sealed class SettingEdit(SettingCall call, LiveCluster cluster, Proxmox
 
     public string NameGuests(IEnumerable<int> vmids) => DisplayFormat.List(vmids.Order().Select(NameGuest));
 
-    public void TouchGuests(IEnumerable<int> vmids) =>
+    public void TouchGuests(IEnumerable<int> vmids, Effect effect = Effect.Changes) =>
         Touches.AddRange(
-            vmids.Select(vmid => new PlannedTarget(
-                new(Kind.Guest, PlanText.FormatNumber(vmid), cluster.Key),
-                Effect.Changes
-            ))
+            vmids.Select(vmid => new PlannedTarget(new(Kind.Guest, PlanText.FormatNumber(vmid), cluster.Key), effect))
         );
 
     /// <summary>Creates the refusal of a state that an earlier step of a job can change.</summary>

@@ -2,7 +2,6 @@ using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.ProxmoxApi;
 using Jarvis.Server.Clusters.Settings;
-using Jarvis.Server.Operations.Settings.Editors;
 
 namespace Jarvis.Server.Operations.Settings;
 
@@ -46,13 +45,30 @@ internal static class SettingPlanText
 
     /// <summary>Returns the warnings that follow from the call alone.</summary>
     public static IEnumerable<PlanWarning> ListWarnings(SettingCall call) =>
-        call is { Kind: "replication-job", Method: SettingObject.Delete }
-            ? [ReplicationJobEditor.DeletesReplica]
-            : call
+        (call.Method, call.Kind) switch
+        {
+            (SettingObject.Delete, "replication-job") =>
+            [
+                PlanWarning.DataLoss(
+                    "Proxmox deletes the replica on the target node. A new job copies all disks again."
+                ),
+            ],
+            (SettingObject.Delete, "backup-job") => [PlanWarning.Note("The existing backups stay.")],
+            (SettingObject.Delete, "pool") =>
+            [
+                "Proxmox deletes the pool's permissions, and an undo does not restore them.",
+            ],
+            (SettingObject.Delete, "storage") =>
+            [
+                PlanWarning.Note("Only the definition is removed. The data on the storage stays."),
+                "Proxmox deletes the storage's permissions and pool memberships, and an undo does not restore them.",
+            ],
+            _ => call
                 .Values.Keys.Where(key => call.Values.Find(key) is not ("" or "0" or "keep-all=1"))
                 .Select(key => call.Object.FindParameter(key)!.Warning)
                 .OfType<PlanWarning>()
-                .Distinct();
+                .Distinct(),
+        };
 
     private static string GetLabel(SettingParameter parameter, string key) =>
         key == parameter.Name ? parameter.Label : $"{parameter.Label} ({key})";

@@ -97,7 +97,13 @@ internal sealed class SettingTools(TargetResolver resolver, SettingChanger chang
             ? new(Tier.Orange, "it decides who can log in to the guest")
             : null;
 
-    private static StepOutline Outline(string method, string path, ApiArguments? @params, ClusterKey? cluster) =>
+    private static StepOutline Outline(
+        string method,
+        string path,
+        ApiArguments? @params,
+        ClusterKey? cluster,
+        CallOrigin origin
+    ) =>
         TryParse(method, path, @params) is { } call
             ? new()
             {
@@ -106,7 +112,12 @@ internal sealed class SettingTools(TargetResolver resolver, SettingChanger chang
                 Effect = Effect.Changes,
                 Changes = SettingPlanText.ListValues(call),
                 Warnings = [.. SettingPlanText.ListWarnings(call)],
-                Undo = "restore the earlier settings",
+                // An earlier step can shift the positions, so the approver must see the rule itself.
+                NeedsPlan = origin is not CallOrigin.Undo && call.Path["pos"] is not null,
+                // The password of a removed storage is lost.
+                Undo = call is { Kind: "storage", Method: SettingObject.Delete }
+                    ? null
+                    : "restore the earlier settings",
             }
             : new();
 

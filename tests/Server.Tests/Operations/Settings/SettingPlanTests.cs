@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Jarvis.Server.Clusters.Settings;
 using Jarvis.Server.Tests.Automation.Jobs;
 using Jarvis.Server.Tests.Backups.Deletion;
@@ -37,6 +38,11 @@ public sealed class SettingPlanTests
     public async Task A_refusal_names_its_cause_and_nothing_is_written()
     {
         await using var rig = await StartAsync();
+        var policy = JsonSerializer.SerializeToNode(
+            (await rig.Cluster.RequestAsync("/api/policy")).GetProperty("policy")
+        )!;
+        policy["protected"] = JsonNode.Parse("""[{"kind":"storage","name":"old"}]""");
+        await rig.RequireAsync(HttpMethod.Put, "/api/policy", policy);
         await rig.PostToProxmoxAsync("/cluster/firewall/aliases", ("name", "admins"), ("cidr", "10.9.0.0/24"));
         await rig.PostToProxmoxAsync("/cluster/firewall/ipset", ("name", "trusted"));
         await rig.PostToProxmoxAsync("/cluster/firewall/ipset/trusted", ("cidr", "dc/admins"));
@@ -50,6 +56,16 @@ public sealed class SettingPlanTests
         await rig.PostToProxmoxAsync("/nodes/pve2/firewall/rules", ("type", "group"), ("action", "hosts"));
         await rig.PostToProxmoxAsync("/cluster/mapping/dir", ("id", "all"), ("map", "node=pve1,path=/mnt/pve/nfs"));
         await rig.PutToProxmoxAsync($"{Vm}/config", ("usb0", "mapping=dongle"));
+        await rig.PostToProxmoxAsync(
+            "/storage",
+            ("storage", "old"),
+            ("type", "nfs"),
+            ("server", "10.0.0.8"),
+            ("export", "/a"),
+            ("nodes", "pve1"),
+            ("content", "iso,backup"),
+            ("disable", "1")
+        );
         var before = await rig.GetGuestStatesAsync();
         (string Line, string Reason)[] refused =
         [
@@ -86,6 +102,21 @@ public sealed class SettingPlanTests
             ("""POST /storage {"storage":"thin","type":"lvm","vgname":"a","content":"iso"}""", "can be images,rootdir"),
             ("""POST /cluster/mapping/dir {"id":"zfs","map":"node=pve1,path=/tank"}""", "on the storage tank"),
             ("""POST /cluster/mapping/dir {"id":"root","map":"node=pve1,path=/"}""", "needs an absolute path"),
+            (
+                """POST /storage {"storage":"smb","type":"cifs","server":"a","share":"b","subdir":"/x,ip=10.6.6.6"}""",
+                "“subdir”"
+            ),
+            (
+                """POST /storage {"storage":"twin","type":"nfs","server":"10.0.0.8","export":"/a","nodes":"pve2"}""",
+                "the storage old a second time"
+            ),
+            (
+                """POST /cluster/mapping/dir {"id":"dump","map":"node=pve1,path=/mnt/pve/old/dump"}""",
+                "on the storage old"
+            ),
+            ("""PUT /storage/local-lvm {"delete":"username"}""", "a login cannot be removed"),
+            ("DELETE /storage/old", "old is protected"),
+            ("DELETE /cluster/replication/web-0", "has the form 100-0"),
             ("DELETE /cluster/mapping/usb/dongle", "it is in use by spare (105)"),
             ("DELETE /pools/prod", "it still contains web (100) and db (102)"),
             ("""POST /pools {"poolid":"prod"}""", "it already exists"),
@@ -165,6 +196,24 @@ public sealed class SettingPlanTests
             "the list of firewall rules was changed in the meantime"
         );
         Assert.Equal(2, (await rig.GetFromProxmoxAsync($"{Vm}/firewall/rules")).GetArrayLength());
+    }
+
+    [Fact]
+    public async Task A_job_cannot_remove_a_rule_whose_position_an_earlier_step_shifts()
+    {
+        await using var rig = await StartAsync();
+        foreach (var action in (string[])["ACCEPT", "DROP", "REJECT"])
+        {
+            await rig.PostToProxmoxAsync($"{Vm}/firewall/rules", ("type", "in"), ("action", action));
+        }
+
+        var job = JobTestSupport.Job(Step($"DELETE {Vm}/firewall/rules/0"), Step($"DELETE {Vm}/firewall/rules/1"));
+
+        Assert.Contains(
+            "Step 2: This action cannot be planned",
+            (await rig.CallAsync("run_job", job)).Answer.ToString(),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]

@@ -166,9 +166,11 @@ public sealed class SettingRoundTripTests
                         node = "pve2",
                         name = "notes",
                         template = JobTestSupport.Template,
+                        pool = "prod",
                         new_vmid = 300,
                     }
                 ),
+                Step("""PUT /pools/prod {"vms":105}"""),
                 Step("""PUT /nodes/*/lxc/300/config {"cpulimit":2}"""),
                 Step("""POST /nodes/*/lxc/300/firewall/rules {"type":"in","action":"DROP"}""")
             )
@@ -208,6 +210,8 @@ public sealed class SettingRoundTripTests
             $$"""POST {{path}}/ipset/friends {"cidr":"10.2.0.5/24","comment":"VPN"}""",
             $$"""PUT {{path}}/ipset/friends/10.2.0.0/24 {"nomatch":true}""",
             $"DELETE {path}/ipset/friends/10.2.0.0/24",
+            $$"""POST {{path}}/ipset/friends {"cidr":"10.3.0.1/32"}""",
+            $"DELETE {path}/ipset/friends/10.3.0.1/32",
             $"DELETE {path}/ipset/friends",
             $$"""POST {{path}}/{{rules}} {"type":"in","action":"ACCEPT","macro":"ssh"}""",
             $$"""POST {{path}}/{{rules}} {"type":"in","action":"DROP","pos":1,"comment":"Last"}""",

@@ -26,9 +26,9 @@ internal sealed class FirewallRuleEditor : SettingEditor
         }
 
         var after = base.Apply(edit);
-        if (values.Find(Enable) is "")
+        if (values.Find(Enable) is "" || values.Find(MoveTo) is "")
         {
-            throw edit.Forbid($"“{Enable}” must be true or false.");
+            throw edit.Forbid($"“{Enable}” and “{MoveTo}” need a value.");
         }
 
         if (values.Find(MoveTo) is not { } target)

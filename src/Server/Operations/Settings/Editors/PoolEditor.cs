@@ -78,7 +78,6 @@ internal sealed class PoolEditor(ReferenceService references) : SettingEditor
         if (edit.After is null)
         {
             RequireEmpty(edit);
-            edit.Warnings.Add("Proxmox deletes the pool's permissions, and an undo does not restore them.");
         }
 
         if (
@@ -114,6 +113,8 @@ internal sealed class PoolEditor(ReferenceService references) : SettingEditor
     }
 
     /// <summary>Other tools add new guests to a pool, so only the members that the call names matter.</summary>
+    public override string GetBoundState(SettingEdit edit) => string.Join('\n', ListUndoFacts(edit));
+
     public override IEnumerable<(string Key, string Value)> ListUndoFacts(SettingEdit edit) =>
         [
             (

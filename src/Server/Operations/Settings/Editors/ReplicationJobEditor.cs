@@ -11,9 +11,6 @@ internal sealed class ReplicationJobEditor : SettingEditor
 {
     private const string RemovalMark = "remove_job";
 
-    public static PlanWarning DeletesReplica { get; } =
-        PlanWarning.DataLoss("Proxmox deletes the replica on the target node. A new job copies all disks again.");
-
     public override IReadOnlyList<string> Kinds => ["replication-job"];
 
     public override IEnumerable<PrivilegeRequirement> ListPrivileges(SettingEdit edit)

@@ -129,7 +129,10 @@ internal class SettingEditor
 
         var differing = edit
             .ChangedKeys.Where(key =>
-                edit.Call.Object.FindParameter(key)?.IsStoredAs(edit.After.Find(key), stored.Find(key)) is false
+                edit
+                    .Call.Object.FindParameter(key)
+                    ?.IsStoredAs(edit.After.GetValueOrDefault(key), stored.GetValueOrDefault(key))
+                    is false
             )
             .ToList();
         if (differing.Count == 0)

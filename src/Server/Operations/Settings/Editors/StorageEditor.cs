@@ -23,14 +23,19 @@ internal sealed class StorageEditor(TargetRefresher refresher, TimeProvider time
     public override IReadOnlyList<string> Kinds => ["storage"];
 
     public static bool HasPassword(RequestParameters? storage) =>
-        storage?.ContainsKey("username") is true && storage.Find("type") is "cifs" or "pbs";
+        storage?.Find("type") is "pbs" || (storage?.Find("type") is "cifs" && storage.ContainsKey("username"));
 
     public override RequestParameters? Apply(SettingEdit edit)
     {
         var after = base.Apply(edit);
-        if (edit.Call.Values.Find(Password) is "" || (edit.SecretKey is not null && !HasPassword(after)))
+        if (edit.Call.Values.Find(Password) is "" || edit.Call.Values.Find("username") is "")
         {
-            throw edit.Forbid("a password needs a user name, and cannot be removed.");
+            throw edit.Forbid("a login cannot be removed. Remove the storage, and add it again.");
+        }
+
+        if (edit.SecretKey is not null && !HasPassword(after))
+        {
+            throw edit.Forbid("a password needs a user name.");
         }
 
         if (HasPassword(after) && Array.Exists(LoginKeys, key => edit.Before?.Find(key) != after!.Find(key)))
@@ -85,7 +90,7 @@ internal sealed class StorageEditor(TargetRefresher refresher, TimeProvider time
 
     /// <summary>The earlier password is unknown.</summary>
     public override SettingCall? CreateUndo(SettingEdit edit) =>
-        HasPassword(edit.Before) && (edit.After is null || edit.SecretKey is not null || !HasPassword(edit.After))
+        edit.Before is not null && (edit.SecretKey is not null || (edit.After is null && HasPassword(edit.Before)))
             ? null
             : base.CreateUndo(edit);
 
