@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Platform.Callers;
@@ -49,29 +48,17 @@ public static partial class McpSetup
             .AddPolicy(Policy, p =>
                 p.AddAuthenticationSchemes(McpAuthenticationHandler.Scheme).RequireAuthenticatedUser()
             );
-        services.AddSingleton<McpToolLists>();
-        services
-            .AddOptions<McpServerOptions>()
-            .Configure<McpToolLists>(
-                static (o, lists) =>
-                {
-                    o.ServerInfo = new()
-                    {
-                        Name = "jarvis",
-                        Title = "Jarvis",
-                        Version = ProductVersion.Text,
-                    };
-                    o.ServerInstructions = Instructions;
-                    o.ToolCollection ??= [];
-                    foreach (var tool in lists.All.Append(lists.WaitTool))
-                    {
-                        o.ToolCollection.TryAdd(tool);
-                    }
-                }
-            );
-        // Use a copy: the SDK's static options would cache what is created with them forever, and keep the whole server
-        // alive.
-        var serializerOptions = new JsonSerializerOptions(McpJsonUtilities.DefaultOptions);
+        services.AddSingleton<McpPrimitives>();
+        services.Configure<McpServerOptions>(static o =>
+        {
+            o.ServerInfo = new()
+            {
+                Name = "jarvis",
+                Title = "Jarvis",
+                Version = ProductVersion.Text,
+            };
+            o.ServerInstructions = Instructions;
+        });
         services
             .AddMcpServer()
             .WithHttpTransport(static o =>
@@ -79,9 +66,11 @@ public static partial class McpSetup
                 o.SessionMode = HttpServerSessionMode.Stateless;
                 o.ConfigureSessionOptions = static (http, options, _) =>
                 {
+                    var primitives = http.RequestServices.GetRequiredService<McpPrimitives>();
+                    primitives.AddTo(options);
                     if (http.Request.Query["profile"] == "facade")
                     {
-                        options.ToolCollection = http.RequestServices.GetRequiredService<McpToolLists>().Facade;
+                        options.ToolCollection = primitives.Facade;
                         options.ServerInstructions = $"{Instructions} {McpFacade.Instructions}";
                     }
 
@@ -167,23 +156,7 @@ public static partial class McpSetup
                         McpErrorCode.InvalidParams
                     );
                 }
-            )
-            .WithPrompts<McpPrompts>(serializerOptions);
-        foreach (
-            var method in typeof(McpResources)
-                .GetMethods()
-                .Where(static m => m.IsDefined(typeof(McpServerResourceAttribute), inherit: false))
-        )
-        {
-            services.AddSingleton(s =>
-                McpServerResource.Create(
-                    method,
-                    static r => ActivatorUtilities.CreateInstance<McpResources>(r.Services!),
-                    new() { Services = s, SerializerOptions = serializerOptions }
-                )
             );
-        }
-
         return builder;
     }
 
@@ -274,29 +247,4 @@ public static partial class McpSetup
 
     [LoggerMessage(Level = LogLevel.Information, Message = "MCP: {Actor} calls {Tool}")]
     private static partial void LogToolCall(ILogger logger, string actor, string tool);
-}
-
-/// <summary>The catalog's tools, the facade's tools, and the tool for waiting, which both endpoints list.</summary>
-internal sealed class McpToolLists
-{
-    public McpToolLists(McpToolCallHandler handler, McpOutcomeWaiter waiter)
-    {
-        WaitTool = waiter.CreateTool();
-        All =
-        [
-            .. handler
-                .Catalog.Tools.Where(t => t.Tier != Tier.Black && !t.UserOnly && !t.PowerPlanOnly)
-                .Select(t => new GatedMcpTool(t, handler)),
-        ];
-        foreach (var tool in new McpFacade(handler, WaitTool).CreateTools())
-        {
-            Facade.Add(tool);
-        }
-    }
-
-    public IReadOnlyList<McpServerTool> All { get; }
-
-    public DelegateMcpTool WaitTool { get; }
-
-    public McpServerPrimitiveCollection<McpServerTool> Facade { get; } = [];
 }
