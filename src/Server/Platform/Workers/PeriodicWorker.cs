@@ -44,6 +44,8 @@ internal abstract class PeriodicWorker(WorkerSupervisor supervisor, string job) 
         var ticksAtStart = FirstDelay == TimeSpan.Zero;
         using var timer = new PeriodicTimer(ticksAtStart ? Period : FirstDelay, Clock);
         _timer = timer;
+        // A disposed timer ends its wait without an exception, whose stack trace would be most of the cost of a stop.
+        using var stopping = stoppingToken.Register(Stop);
         try
         {
             if (ticksAtStart)
@@ -51,23 +53,36 @@ internal abstract class PeriodicWorker(WorkerSupervisor supervisor, string job) 
                 await RunTickAsync(stoppingToken);
             }
 
-            while (await timer.WaitForNextTickAsync(stoppingToken))
+            while (await timer.WaitForNextTickAsync(CancellationToken.None) && !stoppingToken.IsCancellationRequested)
             {
                 await RunTickAsync(stoppingToken);
             }
         }
         finally
         {
-            lock (_timerLock)
-            {
-                _timer = null;
-            }
+            Stop();
         }
+    }
+
+    private void Stop()
+    {
+        PeriodicTimer? timer;
+        lock (_timerLock)
+        {
+            (timer, _timer) = (_timer, null);
+        }
+
+        // Outside the lock, because the worker continues on this thread.
+        timer?.Dispose();
     }
 
     private async Task RunTickAsync(CancellationToken stoppingToken)
     {
-        SetPeriod(Period);
+        lock (_timerLock)
+        {
+            SetPeriod(Period);
+        }
+
         var succeeded = await RunStepAsync(TickAsync, stoppingToken);
         lock (_timerLock)
         {
