@@ -11,6 +11,7 @@ using Microsoft.Extensions.Configuration.CommandLine;
 using Microsoft.Extensions.Configuration.EnvironmentVariables;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
+using Microsoft.Extensions.Validation;
 
 namespace Jarvis.Server.Platform.Hosting;
 
@@ -157,11 +158,20 @@ public static class HostingSetup
             setup.AddTo(services);
         }
 
+        services.PostConfigure<ValidationOptions>(RemoveDuplicateResolvers);
         services.TryAddSingleton<WorkerSupervisor>();
         services.AddHealthChecks().AddCheck<WorkerHealthCheck>("workers");
         services.AddSingleton<WebAppFileServer>();
         services.AddCompression();
         return builder.AddListener().AddProblems().AddTelemetry().AddApiDescription();
+    }
+
+    /// <summary>Each assembly adds the same resolver of attributes, and each copy would read every endpoint's parameters.</summary>
+    private static void RemoveDuplicateResolvers(ValidationOptions options)
+    {
+        var resolvers = options.Resolvers.DistinctBy(resolver => resolver.GetType()).ToList();
+        options.Resolvers.Clear();
+        resolvers.ForEach(options.Resolvers.Add);
     }
 
     /// <summary>Adds the middleware pipeline. Call it before the features map their endpoints.</summary>

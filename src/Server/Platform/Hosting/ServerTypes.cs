@@ -19,8 +19,7 @@ internal static class ServerTypes
     [.. TopLevel.Where(type => type is { IsClass: true, IsAbstract: false })];
 
     /// <summary>The classes that derive from a class or implement an interface.</summary>
-    public static IEnumerable<Type> GetSubclasses<TBase>() =>
-        Classes.Where(type => type != typeof(TBase) && type.IsAssignableTo(typeof(TBase)));
+    public static IEnumerable<Type> GetSubclasses<TBase>() => Subclasses<TBase>.All;
 
     /// <summary>Creates one instance of each subclass, with its constructor's arguments from the services.</summary>
     public static IReadOnlyList<TBase> CreateAll<TBase>(IServiceProvider services) =>
@@ -53,5 +52,13 @@ internal static class ServerTypes
         return metadata.StringComparer.StartsWith(type.Name, "<")
             || (type.Attributes & TypeAttributes.VisibilityMask) == TypeAttributes.NestedPrivate
             || (type.IsNested && IsPrivate(metadata, type.GetDeclaringType()));
+    }
+
+    private static class Subclasses<TBase>
+    {
+        public static readonly IReadOnlyList<Type> All =
+        [
+            .. Classes.Where(type => type != typeof(TBase) && type.IsAssignableTo(typeof(TBase))),
+        ];
     }
 }
