@@ -47,6 +47,11 @@ internal sealed class WordIndex
                 _entryCounts[term] = _entryCounts.GetValueOrDefault(term) + share;
             }
         }
+
+        foreach (var entry in _entries)
+        {
+            entry.PhraseWeights = Array.ConvertAll(entry.Phrases, phrase => phrase.Sum(GetWeight));
+        }
     }
 
     /// <summary>Returns a score from 0 to 1 for each entry.</summary>
@@ -62,7 +67,7 @@ internal sealed class WordIndex
         return [.. _entries.Select(entry => weights.Count == 0 ? 0 : Score(entry, weights))];
     }
 
-    private double Score(Entry entry, Dictionary<string, double> weights)
+    private static double Score(Entry entry, Dictionary<string, double> weights)
     {
         var textWeight = TextWeight * Math.Min(1, Math.Sqrt(FullWeightTextTerms / entry.TextTerms.Count));
         var total = 0.0;
@@ -82,14 +87,25 @@ internal sealed class WordIndex
             }
         }
 
-        var bestPhrase = hasPhraseTerm ? entry.Phrases.Max(phrase => ScorePhrase(phrase, weights, total)) : 0;
+        var bestPhrase = hasPhraseTerm ? ScoreBestPhrase(entry, weights, total) : 0;
         return (entry.PhraseShare * bestPhrase) + ((1 - entry.PhraseShare) * covered / total);
     }
 
-    private double ScorePhrase(string[] phrase, Dictionary<string, double> weights, double total)
+    private static double ScoreBestPhrase(Entry entry, Dictionary<string, double> weights, double total)
     {
-        var shared = phrase.Sum(term => weights.GetValueOrDefault(term));
-        return shared == 0 ? 0 : shared / Math.Sqrt(total * phrase.Sum(GetWeight));
+        var best = 0.0;
+        for (var i = 0; i < entry.Phrases.Length; i++)
+        {
+            var shared = 0.0;
+            foreach (var term in entry.Phrases[i])
+            {
+                shared += weights.GetValueOrDefault(term);
+            }
+
+            best = shared == 0 ? best : Math.Max(best, shared / Math.Sqrt(total * entry.PhraseWeights[i]));
+        }
+
+        return best;
     }
 
     /// <summary>The inverse document frequency. An unknown term has the highest, so off-topic queries score low.</summary>
@@ -108,5 +124,9 @@ internal sealed class WordIndex
         HashSet<string> PhraseTerms,
         HashSet<string> TextTerms,
         double PhraseShare
-    );
+    )
+    {
+        /// <summary>The sum of the weights of each phrase's terms. It is known only when all entries are counted.</summary>
+        public double[] PhraseWeights { get; set; } = [];
+    }
 }
