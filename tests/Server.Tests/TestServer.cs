@@ -1,17 +1,22 @@
+using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Json;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Tests;
 
@@ -151,6 +156,36 @@ internal sealed class TestServer : IAsyncDisposable
         return await SignedInUser.ReadAsync(response);
     }
 
+    /// <summary>
+    /// Signs in the administrator without a request. A server builds its routes for the first request, so a test that
+    /// sends none runs without the HTTP side.
+    /// </summary>
+    public async Task<SignedInUser> SignInDirectlyAsync()
+    {
+        var context = new DefaultHttpContext { RequestServices = Services };
+        context.Connection.RemoteIpAddress = IPAddress.Loopback;
+        var outcome = await Services
+            .GetRequiredService<SignInService>()
+            .SignInAsync(
+                "admin",
+                Password,
+                new(null, null, new(Address.Host, "")),
+                AuthApi.GetClientInfo(context),
+                Cancellation
+            );
+        var result = AuthApi.CompleteSignIn(
+            context,
+            Services.GetRequiredService<AuthCookies>(),
+            Services.GetRequiredService<SessionService>(),
+            Assert.IsType<SignInOutcome.Success>(outcome).Session
+        );
+        var json = Services.GetRequiredService<IOptions<JsonOptions>>().Value.SerializerOptions;
+        return SignedInUser.Create(
+            JsonSerializer.SerializeToElement(result.Value, json),
+            [.. context.Response.Headers.SetCookie.OfType<string>()]
+        );
+    }
+
     /// <summary>Sends a JSON request with an optional access token.</summary>
     public Task<HttpResponseMessage> SendAsync<T>(HttpMethod method, string path, T body, string? bearer = null)
     {
@@ -240,7 +275,11 @@ internal sealed record SignedInUser(
     {
         response.EnsureSuccessStatusCode();
         var body = await response.Content.ReadFromJsonAsync<JsonElement>(TestContext.Current.CancellationToken);
-        var cookies = response.Headers.GetValues("Set-Cookie").ToList();
+        return Create(body, [.. response.Headers.GetValues("Set-Cookie")]);
+    }
+
+    public static SignedInUser Create(JsonElement body, IReadOnlyList<string> cookies)
+    {
         return new(
             body.GetProperty("accessToken").GetString()!,
             GetCookie("jarvis_refresh_"),

@@ -109,7 +109,7 @@ internal sealed class ClusterRig : IAsyncDisposable
             Folder = folder,
             Server = server,
             Simulators = simulators,
-            Signed = await server.SignInAsync(),
+            Signed = await server.SignInDirectlyAsync(),
             ServerFactory = serverFactory,
         };
         foreach (var cluster in rig.Clusters.All)
@@ -131,7 +131,7 @@ internal sealed class ClusterRig : IAsyncDisposable
         }
 
         Server = await ServerFactory!();
-        Signed = await Server.SignInAsync();
+        Signed = await Server.SignInDirectlyAsync();
     }
 
     /// <summary>Starts a simulated cluster without adding it to the server.</summary>

@@ -6,6 +6,7 @@ using Jarvis.Server.Investigation.Agent;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Storage;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Tests.Cli;
@@ -77,7 +78,7 @@ internal sealed class RemediationRig : IAsyncDisposable
         );
         foreach (var cluster in rig.Cluster.Clusters.All)
         {
-            await rig.SendAsync(HttpMethod.Put, "/api/monitor/autonomy", new { level, cluster = cluster.Key });
+            await rig.SetLevelAsync(cluster.Key, level);
         }
 
         // A guest or node that is off before the first evaluation is assumed to be off intentionally.
@@ -149,7 +150,7 @@ internal sealed class RemediationRig : IAsyncDisposable
             method,
             path,
             body,
-            (await Cluster.Server.SignInAsync()).Access
+            (await Cluster.Server.SignInDirectlyAsync()).Access
         );
         var text = await response.Content.ReadAsStringAsync(Cancellation);
         Assert.True(expected == response.StatusCode, $"{method} {path}: {response.StatusCode} {text}");
@@ -176,7 +177,7 @@ internal sealed class RemediationRig : IAsyncDisposable
     {
         var (status, response) = await Tools.SendAsync(
             JsonSerializer.Serialize(new { decision = "approve", keyword }),
-            (await Cluster.Server.SignInAsync()).Access,
+            (await Cluster.Server.SignInDirectlyAsync()).Access,
             $"/api/approvals/{approval}/decide",
             respondAsync: true
         );
@@ -335,6 +336,22 @@ internal sealed class RemediationRig : IAsyncDisposable
         static IEnumerable<string> SerializeOpenEntries<T>(EventSourcedStore<T> store, Projection<T> projection)
             where T : class, IProjectedEntry<T> =>
             [.. store.Open.Select(e => JsonSerializer.Serialize(e, projection.TypeInfo)).Order(StringComparer.Ordinal)];
+    }
+
+    /// <summary>Sends no request, so that a test of the monitor alone builds no routes.</summary>
+    private async Task SetLevelAsync(string cluster, int level)
+    {
+        var services = Cluster.Server.Services;
+        await services
+            .GetRequiredService<RemediationRuleStore>()
+            .UpdateRulesAsync(
+                cluster,
+                rules => rules with { Level = level },
+                "admin",
+                $"admin set automatic fixes for {cluster} to level {level}.",
+                Cancellation
+            );
+        services.GetRequiredService<RemediationEngine>().RecheckAll();
     }
 
     private bool HasEvaluatedAll() =>
