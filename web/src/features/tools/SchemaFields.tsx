@@ -139,7 +139,8 @@ function TextField({
       type={name === 'password' ? 'password' : 'text'}
       value={String(value ?? '')}
       onChange={(event) => onChange(event.target.value)}
-      hint={getHint(schema)}
+      // The description of a password instructs models.
+      hint={name === 'password' ? undefined : getHint(schema)}
       required={required}
       autoComplete={name === 'password' ? 'new-password' : 'off'}
       autoCapitalize="none"

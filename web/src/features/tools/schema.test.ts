@@ -78,6 +78,7 @@ it('edits a list of objects, and the arguments of another tool, as JSON', () => 
 
 it.each([
   ['server = nas\n\nprune-backups=keep-last=3\n', { server: 'nas', 'prune-backups': 'keep-last=3' }],
+  ['password=true', { password: true }],
   ['{"disable": true}', { disable: true }],
   ['server=a\nserver=b', 'server=a\nserver=b'],
   ['server=a\nexport', 'server=a\nexport'],

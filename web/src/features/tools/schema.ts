@@ -32,11 +32,12 @@ export const isJsonField = ({ type, properties, items }: JsonSchema): boolean =>
   (type === 'object' && !properties) || (type === 'array' && items?.type === 'object')
 
 /** Reads lines such as `server=192.168.1.5`. Returns null if a line has another form, or a name repeats. */
-function parseAssignments(text: string): Record<string, string> | null {
+function parseAssignments(text: string): Record<string, unknown> | null {
   const lines = text.split('\n').filter((line) => line.trim() !== '')
   const pairs = lines.flatMap((line) => {
     const [, name, value = ''] = /^\s*([\w-]+)\s*=(.*)$/.exec(line) ?? []
-    return name ? [[name, value.trim()] as const] : []
+    const text = value.trim()
+    return name ? [[name, /^(true|false)$/.test(text) ? text === 'true' : text] as const] : []
   })
   const values = Object.fromEntries(pairs)
   return lines.length > 0 && Object.keys(values).length === lines.length ? values : null

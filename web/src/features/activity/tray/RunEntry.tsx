@@ -187,13 +187,15 @@ export function RunEntry({ run: storedRun, hidden, isOpen, onShowLog }: Props) {
           {approval && <EntryButton label="Review" onClick={() => openApprovalDialog(approval)} />}
           {run.isFamilyOff && <AllowChangesButton cluster={run.args.cluster} />}
           {retry && (
-            <EntryButton
-              label="Try again"
-              onClick={() => {
-                removeToolRuns(({ id }) => id === run.id)
-                return runTool(retry)
-              }}
-            />
+            <span className={run.isFamilyOff ? 'tray-secondary' : undefined}>
+              <EntryButton
+                label="Try again"
+                onClick={() => {
+                  removeToolRuns(({ id }) => id === run.id)
+                  return runTool(retry)
+                }}
+              />
+            </span>
           )}
           {undo && !run.isUndone && (
             <span className="tray-secondary">

@@ -39,7 +39,7 @@ export default function AllowedChanges({ cluster }: { readonly cluster?: string 
       </p>
       {shown?.length === 0 && <NoClusters />}
       {shown?.map(({ key, name }) => (
-        <Panel key={key} title={`Allowed changes in ${name}`}>
+        <Panel key={key} title={`Settings of ${name}`}>
           <FamilyList cluster={key} />
         </Panel>
       ))}
