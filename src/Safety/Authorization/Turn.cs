@@ -36,6 +36,9 @@ public sealed class Turn(string channel, string conversation)
     /// <summary>Whether to return as soon as the run has started. The caller then polls for the outcome.</summary>
     public bool AnswerAtOnce { get; init; }
 
+    /// <summary>Whether the call is a step of a job, whose report other operators can read.</summary>
+    public bool IsJobStep { get; internal init; }
+
     /// <summary>Receives the progress of this turn's runs. Must not block or throw.</summary>
     public Action<string, double?>? Progress { get; init; }
 

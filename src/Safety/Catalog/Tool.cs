@@ -51,7 +51,7 @@ public sealed class Tool
         Waits = attribute.Waits;
         PlansManyGuests = attribute.PlansManyGuests;
         RunsJob = parameters.Members.Any(m => m.Type == typeof(IReadOnlyList<JobStepCall>));
-        IsGeneral = Tier > Tier.Green && parameters.Members.Any(m => m.Type == typeof(ApiArguments));
+        TakesApiArguments = parameters.Members.Any(m => m.Type == typeof(ApiArguments));
         Schema = JsonSerializer.SerializeToElement(parameters.Schema(), SafetyJson.Default.JsonObject);
         ResultType = resultType;
         _resultSchema = new(() => OutputPolicy.GetResultSchema(resultType));
@@ -95,7 +95,7 @@ public sealed class Tool
     /// Whether the tool changes something and takes <see cref="ApiArguments"/>. Its name then stands for many actions, so
     /// no grant, schedule or runbook covers it.
     /// </summary>
-    public bool IsGeneral { get; }
+    public bool IsGeneral => TakesApiArguments && Tier > Tier.Green;
 
     public bool Unrecorded { get; }
     public TimeSpan Timeout { get; }
@@ -133,6 +133,8 @@ public sealed class Tool
     public bool CanBeRaised => _escalate is not null;
 
     internal ObjectType Parameters { get; }
+
+    internal bool TakesApiArguments { get; }
 
     internal bool ChangesNothing => ReadBack?.Kind is ReadBackKind.ChangesNothing;
 

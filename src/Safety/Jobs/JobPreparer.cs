@@ -90,7 +90,8 @@ internal sealed class JobPreparer(
         var problem = tool switch
         {
             null => $"There is no tool named {PlainText.Shown(name, 60)}.",
-            { Tier: Tier.Green, Waits: WaitKind.None } =>
+            // A general read puts the state between two changes into the job's report.
+            { Tier: Tier.Green, Waits: WaitKind.None, TakesApiArguments: false } =>
                 $"{name} only reads, and no step can use another one's result. Call it before or after the job.",
             _ when ToolCatalogue.FlattenParameters(tool.Parameters).Any(m => m.Type == typeof(ToolArguments)) =>
                 "A step cannot be a job or create a schedule.",

@@ -9,7 +9,7 @@ namespace Jarvis.Safety;
 /// </summary>
 public sealed record JobStepCall([Length(1, 64)] string Tool, [Description("the tool's arguments")] ToolArguments Args);
 
-/// <summary>What a read-only tool waits for. Only such a read can be a step of a job.</summary>
+/// <summary>What a read-only tool waits for. Such a read can be a step of a job.</summary>
 public enum WaitKind
 {
     None,

@@ -55,7 +55,12 @@ internal sealed class JobStepRunner
     {
         var index = job.Results.Count;
         var caller = ScheduleRules.ForStep(job.Caller, index);
-        var turn = new Turn(job.Channel, job.Conversation) { AnswerAtOnce = true, Progress = onProgress };
+        var turn = new Turn(job.Channel, job.Conversation)
+        {
+            AnswerAtOnce = true,
+            IsJobStep = true,
+            Progress = onProgress,
+        };
         HashSet<Target> reconfigured = [];
         var (call, refusal) = await _validator.PrepareAsync(job, caller, reconfigured, jobRun.Token);
         await WaitWhileSuspendedAsync();

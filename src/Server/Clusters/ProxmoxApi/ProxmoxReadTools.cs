@@ -48,7 +48,9 @@ internal sealed class ProxmoxReadTools(
     {
         var clusters = resolver.GetClusters(cluster);
         var parameters = RequestParameters.Parse(@params?.Json);
-        var request = ApiReadRequest.Create(path, parameters, run.Caller.Role, clusters.All(c => c.CanSeeAll()));
+        // Every operator can read the report of a job.
+        var role = run.Turn.IsJobStep && run.Caller.Role is Role.Admin ? Role.Operator : run.Caller.Role;
+        var request = ApiReadRequest.Create(path, parameters, role, clusters.All(c => c.CanSeeAll()));
         return reader.ReadAsync(request, fields ?? [], clusters, cancellationToken);
     }
 

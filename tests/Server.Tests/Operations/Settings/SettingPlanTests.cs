@@ -217,6 +217,26 @@ public sealed class SettingPlanTests
     }
 
     [Fact]
+    public async Task A_job_reads_between_its_changes_but_nothing_that_is_only_for_administrators()
+    {
+        await using var rig = await StartAsync();
+        var job = JobTestSupport.Job(
+            Step("""POST /pools {"poolid":"media"}"""),
+            ("proxmox_get", new { path = "/pools" }),
+            ("proxmox_get", new { path = "/access/users" })
+        );
+
+        var report = await rig.GetReportAsync(await rig.RunJobAsync(job));
+
+        Assert.Equal(["completed", "completed", "failed"], report.ListSteps("state"));
+        Assert.Contains(
+            "media",
+            report.GetProperty("steps")[1].GetProperty("result").GetString(),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
     public async Task A_family_is_off_until_it_is_turned_on_and_an_undo_still_runs()
     {
         await using var rig = await ToolRig.StartAsync();
