@@ -30,6 +30,10 @@ internal static class DependencyRules
     {
         // A hint for models in a description. No code depends on it.
         ["src/Server/Cameras/CameraTools.cs"] = "analyze_camera_snapshot",
+        // The tables of that tool are here, because Activity and the search of the schema read them.
+        ["src/Server/Clusters/Settings/SettingCall.cs"] = "proxmox_change",
+        ["src/Server/Clusters/ProxmoxApi/ApiSearch.cs"] = "proxmox_change",
+        ["src/Server/Clusters/ProxmoxApi/ProxmoxReadTools.cs"] = "proxmox_change",
         // The fix of a recommendation about an excluded disk. The tool refreshes the backup coverage.
         ["src/Server/Monitoring/HealthChecks/Audit/HardwareFixes.cs"] = "include_disk_in_backup",
         // The undo of a new guest. The deletion is above the provisioning because it takes a final backup.

@@ -435,6 +435,7 @@ internal sealed partial class ClusterPoller(
             }
         );
         _newDetails.Clear();
+        next = cluster.ConfirmedStates.ForgetRemovedStorages(next, clock.GetUtcNow());
         next = cluster.Temperatures.ApplyTo(WithoutStaleDetails(next), clock.GetUtcNow());
         if (connection.Options.NodeDetails)
         {

@@ -48,9 +48,15 @@ internal sealed class ProxmoxReadTools(
     {
         var clusters = resolver.GetClusters(cluster);
         var parameters = RequestParameters.Parse(@params?.Json);
-        // Every operator can read the report of a job.
-        var role = run.Turn.IsJobStep && run.Caller.Role is Role.Admin ? Role.Operator : run.Caller.Role;
-        var request = ApiReadRequest.Create(path, parameters, role, clusters.All(c => c.CanSeeAll()));
+        var request = ApiReadRequest.Create(path, parameters, run.Caller.Role, clusters.All(c => c.CanSeeAll()));
+        if (run.Turn.IsJobStep && request.Rule.MinRole is Role.Admin)
+        {
+            throw new WrongStateException(
+                "A job cannot read this path, because every operator can read its report.",
+                "path"
+            );
+        }
+
         return reader.ReadAsync(request, fields ?? [], clusters, cancellationToken);
     }
 

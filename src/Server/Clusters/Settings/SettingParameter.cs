@@ -89,7 +89,7 @@ internal sealed partial record SettingParameter(string Name, string Label, Param
             ParameterFormat.Many => values.Select(value => value.Trim()),
             ParameterFormat.List or ParameterFormat.Vmids => [string.Join(',', items.Order(StringComparer.Ordinal))],
             ParameterFormat.Words => [string.Join(' ', items)],
-            ParameterFormat.Switch => [NormalizeSwitch(joined)],
+            ParameterFormat.Switch or ParameterFormat.Secret => [NormalizeSwitch(joined)],
             ParameterFormat.Keys => [NormalizeKeys(string.Join('\n', values))],
             ParameterFormat.Folder => [joined.Length > 1 ? joined.TrimEnd('/') : joined],
             ParameterFormat.Cidr => [NormalizeNetwork(joined)],

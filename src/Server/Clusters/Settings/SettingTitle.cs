@@ -28,6 +28,7 @@ internal static class SettingTitle
         var only = call.Values.Count == 1 ? call.Values.GetAt(0).Key : null;
         return (call.Method, call.Kind, only, only is null ? null : call.Values.Find(only)) switch
         {
+            (SettingObject.Post, "pool" or "group", _, _) => $"create {title}",
             (SettingObject.Post, _, _, _) => $"add {Fill(call.Object.TitleWhenAdded, call, nameGuest)}",
             (SettingObject.Delete, _, _, _) => $"remove {title}",
             (_, "pool", _, _) when call.Vmids.Count + call.ListItems("storage").Length > 0 => call.Values.Find(

@@ -13,6 +13,10 @@ internal sealed class FirewallRules : ISettingRules
 {
     private const string ClusterPath = "/cluster/firewall";
 
+    // A rule can name an alias or IP set with its scope, as in "dc/office".
+    private const string GuestScope = "guest";
+    private const string ClusterScope = "dc";
+
     /// <summary>The objects that Proxmox itself applies to the nodes.</summary>
     private static readonly string[] BuiltIn =
     [
@@ -61,7 +65,7 @@ internal sealed class FirewallRules : ISettingRules
         var addresses =
             from address in $"{row.Find("source")},{row.Find("dest")},{row.Find("cidr")}".ToLowerInvariant().Split(',')
             let name = address.Trim().TrimStart('+', '!')
-            where !name.StartsWith(otherScope, StringComparison.Ordinal)
+            where !name.StartsWith($"{otherScope}/", StringComparison.Ordinal)
             select $"{(address.Contains('+', StringComparison.Ordinal) ? "ipset" : "alias")} {name.Split('/')[^1]}";
         return row.Find("type") is "group" ? [$"group {row.Find("action")}".ToLowerInvariant()] : addresses;
     }
@@ -99,7 +103,7 @@ internal sealed class FirewallRules : ISettingRules
         string[] segments = [handle.Guest.Node, PlanText.FormatNumber(handle.Vmid)];
         if (
             edit is { After: null, Call.Kind: "alias" or "ipset" }
-            && await UsesAsync(edit, handle.Guest, [GetObject(edit.Call)!], "dc/", cancellationToken)
+            && await UsesAsync(edit, handle.Guest, [GetObject(edit.Call)!], ClusterScope, cancellationToken)
         )
         {
             throw edit.Refuse("a rule or an IP set of the guest uses it.");
@@ -162,7 +166,7 @@ internal sealed class FirewallRules : ISettingRules
                     [row.Find(key)!],
                     cancellationToken
                 );
-                if (content.Exists(entry => affected.Overlaps(ListReferences(entry, "guest/"))))
+                if (content.Exists(entry => affected.Overlaps(ListReferences(entry, GuestScope))))
                 {
                     affected.Add($"{kind} {row.Find(key)}".ToLowerInvariant());
                 }
@@ -180,7 +184,7 @@ internal sealed class FirewallRules : ISettingRules
             hostRules.AddRange(await edit.ReadAsync("/nodes/{node}/firewall/rules", [node.Name], cancellationToken));
         }
 
-        if (affected.Overlaps(BuiltIn) || hostRules.Exists(rule => affected.Overlaps(ListReferences(rule, "guest/"))))
+        if (affected.Overlaps(BuiltIn) || hostRules.Exists(rule => affected.Overlaps(ListReferences(rule, GuestScope))))
         {
             throw edit.Forbid(
                 "it affects the firewall of a node, where a mistake can lock everyone out. Change it in Proxmox under Datacenter → Firewall."
@@ -189,7 +193,7 @@ internal sealed class FirewallRules : ISettingRules
 
         var users = await GuestScanner.FindAsync(
             edit,
-            (guest, token) => UsesAsync(edit, guest, affected, "guest/", token),
+            (guest, token) => UsesAsync(edit, guest, affected, GuestScope, token),
             cancellationToken
         );
         var vmids = users.ConvertAll(guest => guest.Vmid);

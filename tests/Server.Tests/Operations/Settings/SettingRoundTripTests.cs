@@ -112,6 +112,9 @@ public sealed class SettingRoundTripTests
             await rig.ChangeAsync(undo);
             Assert.Equal($"{line}\n{before}", $"{line}\n{await ReadAsync(rig, line)}");
         }
+
+        // A storage that was removed on purpose is no problem.
+        Assert.DoesNotContain(rig.Cluster.Clusters.Only!.Current.View.Storages, storage => storage.Missing);
     }
 
     [Fact]
