@@ -153,8 +153,8 @@ internal sealed class JobPreparer(
                 ? request.StateError
                 : $"Step {calls.IndexOf(blocked) + 1}: {blocked.StateError}",
             StateErrorArgument = blocked is null ? request.StateErrorArgument : blockedArgument,
-            StateErrorCause = blocked?.StateErrorCause,
-            StateErrorCommands = blocked?.StateErrorCommands,
+            StateErrorCause = (blocked ?? request).StateErrorCause,
+            StateErrorCommands = (blocked ?? request).StateErrorCommands,
         };
     }
 
