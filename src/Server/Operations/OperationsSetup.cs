@@ -1,5 +1,6 @@
 using Jarvis.Server.Clusters.ProxmoxApi;
 using Jarvis.Server.Clusters.Settings;
+using Jarvis.Server.Operations.ContainerAccess;
 using Jarvis.Server.Operations.Hardware;
 using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.NodeNetworks;
@@ -23,6 +24,8 @@ internal static class OperationsSetup
     public static IHostApplicationBuilder AddOperations(this IHostApplicationBuilder builder)
     {
         builder.Services.AddSingleton<DeviceChangeRunner>();
+        builder.Services.AddSingleton<ContainerAccessProgram>().AddSingleton<ContainerAccessPlanner>();
+        builder.Services.AddSingleton<NewContainerAccessChecker>();
         builder.Services.AddSingleton<GuestMigrator>().AddSingleton<HaMoveWatcher>();
         builder.Services.AddSingleton<TargetAssigner>().AddSingleton<MigrationSequencer>();
         builder.Services.AddSingleton<DrainPlanner>().AddSingleton<NodeDrainer>().AddSingleton<EvacuationLog>();

@@ -103,7 +103,9 @@ test('a bind mount shows the command for root@pam on a phone', async ({ page }) 
   await field(page, 'Path on the node').fill("/srv/Bob's films")
   await field(page, 'Mount path').fill('/films')
   await expect(plan(page)).toContainText('only root@pam may add or change a bind mount')
-  await expect(plan(page).locator('pre')).toHaveText("pct set 106 --mp0 '/srv/Bob'\\''s films,mp=/films'")
+  await expect(plan(page).locator('pre')).toHaveText(
+    "pct set 106 --mp0 '/srv/Bob'\\''s films,mp=/films,replicate=0'",
+  )
   await expect(dialogButton(page, 'Copy')).toBeVisible()
   await expect(dialogButton(page, 'Add device')).toBeDisabled()
   await checkAccessibility(page, 'a root-only change')

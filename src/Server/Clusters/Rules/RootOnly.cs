@@ -15,6 +15,9 @@ internal static class RootOnly
     /// <summary>Settings that only root may set or remove, whatever their value.</summary>
     private static readonly string[] Settings = ["args", "hookscript", "ivshmem", "vmstate", "lxc"];
 
+    /// <summary>The features of a container that Jarvis's root program changes.</summary>
+    private static readonly string[] RootProgramFeatures = ["nesting", "keyctl", "fuse"];
+
     /// <summary>The vzdump options that name a program or folder on the node.</summary>
     private static readonly string[] BackupOptions = ["dumpdir", "script", "tmpdir"];
 
@@ -97,11 +100,20 @@ internal static class RootOnly
             "dev" => "add or remove a container's device",
             "features" when current.GetValueOrDefault("unprivileged") != "1" =>
                 "change the features of a privileged container",
-            "features" when !GetOtherFeatures(before).SetEquals(GetOtherFeatures(value)) =>
-                "change a feature other than nesting",
+            "features" when ChangesOtherFeatures(before, value, "nesting") => "change a feature other than nesting",
             _ => null,
         };
     }
+
+    /// <summary>Whether the root program for containers can make a change that <see cref="FindRestrictedChange"/> reports.</summary>
+    public static bool HasRootProgram(IReadOnlyDictionary<string, string> current, string key, string? value) =>
+        current.GetValueOrDefault("unprivileged") == "1"
+        && GuestDevice.GetKind(key) switch
+        {
+            "mp" or "dev" => true,
+            "features" => !ChangesOtherFeatures(current.GetValueOrDefault(key), value, RootProgramFeatures),
+            _ => false,
+        };
 
     /// <summary>Returns an option that prevents starting a backup with a job's options.</summary>
     public static string? FindOptionThatPreventsRun(IEnumerable<string> options) =>
@@ -115,6 +127,11 @@ internal static class RootOnly
     private static bool HasAddress(string key, string? value) =>
         value is not null && GuestDevice.From([new(key, value)]).Any(device => device.Address is not null);
 
-    private static HashSet<KeyValuePair<string, string>> GetOtherFeatures(string? features) =>
-        [.. PropertyString.Parse(features ?? "", "").Parts.Where(feature => feature.Key != "nesting")];
+    private static bool ChangesOtherFeatures(string? before, string? after, params string[] ignored)
+    {
+        return !GetOthers(before).SetEquals(GetOthers(after));
+
+        HashSet<KeyValuePair<string, string>> GetOthers(string? features) =>
+            [.. PropertyString.Parse(features ?? "", "").Parts.Where(feature => !ignored.Contains(feature.Key))];
+    }
 }

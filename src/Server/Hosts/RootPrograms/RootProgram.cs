@@ -34,12 +34,7 @@ internal sealed record RootProgram(string Name, string Purpose, string Text)
                 $"{host.User}-{Name}".Replace('.', '_'),
                 [$"{host.User} ALL=(root) NOPASSWD: {Path} \"\""]
             );
-        string[] steps =
-        [
-            NodeSetupCommand.GetActivationStep(Path),
-            .. rule,
-            $"echo 'Installed {Path}.'",
-        ];
+        string[] steps = [NodeSetupCommand.GetActivationStep(Path), .. rule, $"echo 'Installed {Path}.'"];
         return $"""
             rm -f "$0"
             cat > {Path}.new <<'{EndOfText}' &&

@@ -9,8 +9,7 @@ namespace Jarvis.Server.Hosts.RootPrograms;
 /// <summary>A request that a root program has rejected before it changed anything.</summary>
 /// <param name="Code">The program's name for the cause, by which Jarvis adds advice or a command.</param>
 /// <param name="Message">A sentence for the user.</param>
-/// <param name="Subject">The value that the code refers to, such as a resolved path.</param>
-internal sealed record RootProgramRefusal(string Code, string Message, string? Subject = null);
+internal sealed record RootProgramRefusal(string Code, string Message);
 
 /// <summary>Runs the root programs of nodes.</summary>
 internal interface IRootProgramRunner
@@ -120,7 +119,7 @@ internal sealed class RootProgramRunner(NodeShellService shells) : IRootProgramR
         var (need, action) = state is "outdated" ? ("another version of the", "update") : ("the", "install");
         throw new WrongStateException(
             $"{program.Purpose} needs {need} program {program.Name} on {shell.Node}. "
-                + $"To {action} it, run this there as root: {command}"
+                + $"To {action} it, run this there as root: `{command}`"
         )
         {
             Kind = StateErrorKind.Permanent,

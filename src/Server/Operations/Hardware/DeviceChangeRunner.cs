@@ -1,13 +1,18 @@
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Operations.ContainerAccess;
 using Jarvis.Server.Operations.Placement;
 using Jarvis.Server.Operations.Provisioning;
 
 namespace Jarvis.Server.Operations.Hardware;
 
 /// <summary>Sends a change of a guest's devices to Proxmox, and reads it back.</summary>
-internal sealed class DeviceChangeRunner(TargetResolver resolver, ConfigEditRunner edits)
+internal sealed class DeviceChangeRunner(
+    TargetResolver resolver,
+    ConfigEditRunner edits,
+    ContainerAccessProgram rootProgram
+)
 {
     public Task<EditedGuest> ReadAsync(GuestRef guest, ClusterKey? cluster, CancellationToken cancellationToken) =>
         EditedGuest.ReadAsync(resolver.GetGuest(guest, cluster), cancellationToken);
@@ -20,7 +25,7 @@ internal sealed class DeviceChangeRunner(TargetResolver resolver, ConfigEditRunn
             .Settings.Select(setting => FindRestriction(setting.Key, setting.Value))
             .Concat(deleted.Select(key => FindRestriction(key, null)))
             .FirstOrDefault(text => text is not null);
-        if (action is not null)
+        if (action is not null && change.AsRoot is null)
         {
             throw RefuseAsRootOnly(guest, action, change.Settings);
         }
@@ -46,7 +51,13 @@ internal sealed class DeviceChangeRunner(TargetResolver resolver, ConfigEditRunn
             PlanText.FormatNumber(guest.Handle.Vmid),
             .. settings.SelectMany(setting => (string[])[$"--{setting.Key}", setting.Value]),
         ];
-        return RootOnly.Refuse($"Cannot change {guest.Name}:", action, guest.Node, command);
+        return RootOnly.Refuse(
+            $"Cannot change {guest.Name}:",
+            action,
+            guest.Node,
+            command,
+            warning: FindAlternative(guest, settings)
+        );
     }
 
     public async Task<DeviceReport> ApplyAsync(
@@ -57,7 +68,12 @@ internal sealed class DeviceChangeRunner(TargetResolver resolver, ConfigEditRunn
     )
     {
         var (handle, config, _) = guest;
-        await SendAsync(guest, $"Updating {change.Device} of {guest.Name}", change.Settings, run, cancellationToken);
+        var operation = $"Updating {change.Device} of {guest.Name}";
+        await (
+            change.AsRoot is { } rootChange
+                ? SendAsRootAsync(guest, operation, rootChange, run, cancellationToken)
+                : SendAsync(guest, operation, change.Settings, run, cancellationToken)
+        );
         var pending = await PendingChanges.ReadKeysAsync(handle, cancellationToken);
         await run.RequireAsync(async token =>
             ConfigReadBacks.Create(
@@ -98,4 +114,46 @@ internal sealed class DeviceChangeRunner(TargetResolver resolver, ConfigEditRunn
             cancellationToken
         );
     }
+
+    /// <summary>Says how Jarvis can get the same result through its root program, or returns null.</summary>
+    private static string? FindAlternative(EditedGuest guest, IReadOnlyDictionary<string, string> settings)
+    {
+        var current = guest.Config.Settings;
+        if (settings.GetValueOrDefault("revert")?.Split(',') is { } reverted)
+        {
+            return reverted.Any(key => RootOnly.HasRootProgram(current, key, current.GetValueOrDefault(key)))
+                ? "Or let Jarvis make the opposite change."
+                : null;
+        }
+
+        var (key, value) = GuestEditChecker.ToChanges(settings).First();
+        if (!RootOnly.HasRootProgram(current, key, value))
+        {
+            return null;
+        }
+
+        return GuestVolume.IsSlot(key) && current.ContainsKey(key)
+            ? "Or let Jarvis remove the bind mount, and add it again with the new options."
+            : "With SSH set up under Settings → SSH, Jarvis can do this for you.";
+    }
+
+    private Task<TaskReport> SendAsRootAsync(
+        EditedGuest guest,
+        string operation,
+        RootChange change,
+        ToolRun run,
+        CancellationToken cancellationToken
+    ) =>
+        edits.RunAsync(
+            guest.Handle,
+            operation,
+            [change.Request.Key],
+            async token =>
+            {
+                await rootProgram.ApplyAsync(change.Shell, operation, change.Request, token);
+                return null;
+            },
+            run,
+            cancellationToken
+        );
 }

@@ -63,7 +63,7 @@ internal static class DiskAttachments
                 WarningDetails = warnings,
                 Undo = isKept
                     ? $"attach the unused disk as {slot}"
-                    : $"add it again as root@pam: {slot}: {guest.Config[slot]}",
+                    : $"add it again{(guest.IsUnprivileged ? "" : " as root@pam")}: {slot}: {guest.Config[slot]}",
                 Binds = [$"{slot}: {guest.Config[slot]}"],
             }
         );

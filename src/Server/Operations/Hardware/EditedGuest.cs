@@ -12,6 +12,8 @@ internal sealed record EditedGuest(GuestHandle Handle, GuestConfig Config, bool 
 {
     public bool IsVm => Handle.Type is GuestType.Qemu;
 
+    public bool IsUnprivileged => Config["unprivileged"] == "1";
+
     public string Name => Handle.Guest.DisplayName;
 
     public string Node => Handle.Guest.Node;

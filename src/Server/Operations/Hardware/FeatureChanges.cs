@@ -47,6 +47,11 @@ internal static class FeatureChanges
             false => ["Docker and current versions of systemd need nesting, so the container may not start properly."],
             null => [],
         };
+        if (request.Fuse is true)
+        {
+            warnings = [.. warnings, "With a FUSE mount, the container can hang during a snapshot or a backup."];
+        }
+
         return new(
             Key,
             after.Length == 0

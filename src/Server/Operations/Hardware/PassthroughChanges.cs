@@ -3,6 +3,7 @@ using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Operations.ContainerAccess;
 using Jarvis.Server.Operations.Provisioning;
 using Jarvis.Server.Platform.Tools;
 
@@ -17,7 +18,13 @@ public enum PassthroughType
     DeviceNode,
 }
 
-internal sealed record PassthroughRequest(PassthroughType Type, string? Mapping, string? Host, string? MountPath);
+internal sealed record PassthroughRequest(
+    PassthroughType Type,
+    string? Mapping,
+    string? Host,
+    string? MountPath,
+    bool IsReadOnly
+);
 
 /// <summary>Works out changes to the devices that a guest gets from its node.</summary>
 internal static partial class PassthroughChanges
@@ -44,27 +51,20 @@ internal static partial class PassthroughChanges
     public static bool IsOnNode(DeviceMapping mapping, string node) =>
         mapping.Map?.Any(device => PropertyString.Parse(device, "")["node"] == node) is true;
 
-    /// <exception cref="WrongStateException">The request does not fit the guest.</exception>
+    /// <summary>Adds a USB or PCI device to a VM. The request must have passed <see cref="Validate"/>.</summary>
+    /// <exception cref="WrongStateException">The VM cannot have the device.</exception>
     public static async Task<DeviceChange> AddAsync(
         EditedGuest guest,
         PassthroughRequest request,
         CancellationToken cancellationToken
     )
     {
-        Validate(guest, request);
-        var (prefix, count) = request.Type switch
-        {
-            PassthroughType.Usb => ("usb", 14),
-            PassthroughType.Pci => ("hostpci", 16),
-            PassthroughType.BindMount => ("mp", 256),
-            _ => ("dev", 256),
-        };
+        var (prefix, count) = request.Type is PassthroughType.Usb ? ("usb", 14) : ("hostpci", 16);
         var slot = DeviceChanges.FindFreeSlot(guest.Handle, guest.Config, prefix, count);
         var value = request switch
         {
             { Mapping: not null } => $"mapping={request.Mapping}",
             { Type: PassthroughType.Usb } => $"host={request.Host}",
-            { Type: PassthroughType.BindMount } => $"{request.Host},mp={request.MountPath}",
             _ => request.Host!,
         };
         if (request.Mapping is not null)
@@ -108,7 +108,10 @@ internal static partial class PassthroughChanges
         var config = guest.Config;
         var drives = guest.Volumes.Where(CdDriveChanges.IsDrive).ToList();
         var removable = config
-            .Settings.Keys.Where(key => GuestDevice.GetKind(key) is "usb" or "hostpci" or "dev")
+            .Settings.Keys.Where(key =>
+                GuestDevice.GetKind(key) is "usb" or "hostpci"
+                || HostResource.Parse(key, config.Settings[key]) is not null
+            )
             .Concat(drives.Select(d => d.Slot))
             .Order(StringComparer.Ordinal)
             .ToList();
@@ -156,7 +159,8 @@ internal static partial class PassthroughChanges
         );
     }
 
-    private static void Validate(EditedGuest guest, PassthroughRequest request)
+    /// <exception cref="WrongStateException">The request does not fit the guest.</exception>
+    public static void Validate(EditedGuest guest, PassthroughRequest request)
     {
         var isForVm = request.Type is PassthroughType.Usb or PassthroughType.Pci;
         if (isForVm != guest.IsVm)
@@ -176,13 +180,14 @@ internal static partial class PassthroughChanges
                 : new WrongStateException("Specify a path on the node. Containers have no resource mappings.", "host");
         }
 
-        if (request.Type is PassthroughType.BindMount)
+        if (request.Type is PassthroughType.BindMount && request.MountPath is null)
         {
-            DeviceChanges.ValidateMountPath(guest.Config, request.MountPath, isVm: false);
+            throw new WrongStateException("A bind mount needs a mount path, such as /mnt/media.", "mount_path");
         }
-        else if (request.MountPath is not null)
+
+        if (request.Type is not PassthroughType.BindMount && (request.MountPath is not null || request.IsReadOnly))
         {
-            throw new WrongStateException("Only a bind mount has a mount path.", "mount_path");
+            throw new WrongStateException("Only a bind mount has a mount path, or can be read-only.", "mount_path");
         }
 
         if (request.Host is { } host && FindHostError(request.Type, host) is { } error)
@@ -197,11 +202,6 @@ internal static partial class PassthroughChanges
             PassthroughType.Usb when !UsbAddress().IsMatch(host) =>
                 "Enter a vendor and product ID such as 1a86:7523, or a port such as 1-2.",
             PassthroughType.Pci when !PciAddress().IsMatch(host) => "Enter a PCI address such as 0000:01:00.0.",
-            PassthroughType.BindMount when !HostPath().IsMatch(host) =>
-                "Enter an absolute path without commas, equals signs, backticks or the segments . and ..",
-            PassthroughType.DeviceNode
-                when !HostPath().IsMatch(host) || !host.StartsWith("/dev/", StringComparison.Ordinal) =>
-                "Enter a path below /dev, such as /dev/dri/renderD128.",
             _ => null,
         };
 
@@ -244,8 +244,4 @@ internal static partial class PassthroughChanges
 
     [GeneratedRegex(@"\A(?:[0-9a-f]{4,}:)?[0-9a-f]{2}:[0-9a-f]{2}(?:\.[0-9a-f])?\z")]
     private static partial Regex PciAddress();
-
-    // Commas and equals signs would add options to the property string, and a backtick would end the quoted command.
-    [GeneratedRegex(@"\A(?:/(?!\.{1,2}(?:/|\z))[^/,=`\p{C}]+)+/?\z")]
-    private static partial Regex HostPath();
 }

@@ -1,13 +1,14 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
+using Jarvis.Server.Operations.ContainerAccess;
 using Jarvis.Server.Operations.Provisioning;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Operations.Hardware;
 
 /// <summary>Tools that give a guest access to its node's devices and features, and take it away.</summary>
-internal sealed class PassthroughTools(DeviceChangeRunner runner)
+internal sealed class PassthroughTools(DeviceChangeRunner runner, ContainerAccessPlanner containers)
 {
     private const int TenMinutes = 600;
 
@@ -20,19 +21,28 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner)
         Outline = nameof(OutlineAddDevice)
     )]
     [Description(
-        "Passes a USB or PCI device through to a VM by its resource mapping. Only root@pam may add an unmapped device, "
-            + "or a container's bind mount or device node: the refusal gives the command."
+        "Gives a container a folder of its node (bind_mount) or a device such as a GPU (device_node, e.g. "
+            + "/dev/dri/renderD128), which all its users can then use. Passes a USB or PCI device through to a VM by its "
+            + "resource mapping. If root must allow something first, the refusal gives the command."
     )]
     [Examples(
         "pass a USB stick through to {guest}",
         "add the mapped GPU to {guest}",
         "PCI passthrough for {guest}",
         "bind mount a host folder into {guest}",
-        "give {guest} access to /dev/dri"
+        "give {guest} access to /dev/dri",
+        "mount my media folder in the container {guest}"
     )]
     [ReadBack("the guest's configuration and pending changes")]
-    [Phrase("add the device {mapping} to {guest}", "add a device to {guest}")]
+    [Phrase(
+        "add the device {mapping} to {guest}",
+        "{own}mount {host} at {mount_path} in {guest}",
+        "{own}add the device {host} to {guest}",
+        "{type=bind_mount}mount a folder of the node in {guest}",
+        "add a device to {guest}"
+    )]
     [NeedsPrivileges(AclPaths.Guest, "VM.Config.HWType", For = GuestKinds.Vm)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Config.Disk", For = GuestKinds.Container)]
     public async Task<DeviceReport> AddDeviceAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         PassthroughType type,
@@ -40,12 +50,13 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner)
         [Description("the name of a USB or PCI resource mapping"), Length(2, 128)] string? mapping = null,
         [Description("instead of a mapping: an address or path on the node"), Length(1, 128)] string? host = null,
         [Description("for a bind mount"), Length(1, 128)] string? mountPath = null,
+        [Description("for a bind mount")] bool readOnly = false,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
         var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
-        var change = await PassthroughChanges.AddAsync(edited, new(type, mapping, host, mountPath), cancellationToken);
+        var change = await AddAsync(edited, new(type, mapping, host, mountPath, readOnly), cancellationToken);
         return await runner.ApplyAsync(edited, change, run, cancellationToken);
     }
 
@@ -57,7 +68,7 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner)
         Plan = nameof(PlanRemoveDeviceAsync),
         Outline = nameof(OutlineRemoveDevice)
     )]
-    [Description("Removes a passed-through USB or PCI device, or a CD drive, from a guest.")]
+    [Description("Removes a passed-through device, a bind mount or a CD drive from a guest. A folder keeps its files.")]
     [Examples(
         "remove the USB device from {guest}",
         "stop passing the GPU through to {guest}",
@@ -69,9 +80,14 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner)
     [Traits(ToolTraits.PublicPlan | ToolTraits.Reconfigures)]
     [SucceedsOnce("it deletes its target")]
     [NeedsPrivileges(AclPaths.Guest, "VM.Config.HWType", "VM.Config.CDROM", AnyOf = true, For = GuestKinds.Vm)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Config.Disk", For = GuestKinds.Container)]
     public async Task<DeviceReport> RemoveDeviceAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
-        [Description("e.g. usb0, hostpci0 or ide2"), ExampleValues("usb0", "hostpci0", "ide2"), Length(4, 10)]
+        [
+            Description("e.g. usb0, hostpci0, ide2, dev0 or mp0"),
+            ExampleValues("usb0", "hostpci0", "ide2"),
+            Length(3, 10)
+        ]
             string device,
         ToolRun run,
         ClusterKey? cluster = null,
@@ -79,7 +95,8 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner)
     )
     {
         var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
-        return await runner.ApplyAsync(edited, PassthroughChanges.Remove(edited, device), run, cancellationToken);
+        var change = await RemoveAsync(edited, device, cancellationToken);
+        return await runner.ApplyAsync(edited, change, run, cancellationToken);
     }
 
     [Tool(
@@ -91,8 +108,8 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner)
         Outline = nameof(OutlineSetContainerFeatures)
     )]
     [Description(
-        "Turns a container's features on or off; omitted ones stay as they are. An API token may change only nesting, "
-            + "and only in an unprivileged container. Otherwise the refusal gives the command for root@pam."
+        "Turns a container's features on or off; omitted ones stay as they are. Docker needs nesting and keyctl. "
+            + "If root must allow or make the change, the refusal gives the command."
     )]
     [Examples(
         "enable nesting for {guest}",
@@ -118,10 +135,50 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner)
     {
         var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
         var change = FeatureChanges.Set(edited, new(nesting, keyctl, fuse, mknod, nfs, cifs));
+        change = await containers.RouteAsync(edited, change, cancellationToken);
         return await runner.ApplyAsync(edited, change, run, cancellationToken);
     }
 
-    private static StepOutline OutlineAddDevice() => new() { Undo = "remove the device" };
+    private static StepOutline OutlineAddDevice(PassthroughType type) =>
+        type switch
+        {
+            PassthroughType.BindMount => new()
+            {
+                Warnings = HostResource.ListEffects(isFolder: true),
+                Undo = "remove the bind mount",
+            },
+            PassthroughType.DeviceNode => new()
+            {
+                Warnings = HostResource.ListEffects(isFolder: false),
+                Undo = "remove the device",
+            },
+            _ => new() { Undo = "remove the device" },
+        };
+
+    private Task<DeviceChange> AddAsync(
+        EditedGuest guest,
+        PassthroughRequest request,
+        CancellationToken cancellationToken
+    )
+    {
+        PassthroughChanges.Validate(guest, request);
+        return guest.IsVm
+            ? PassthroughChanges.AddAsync(guest, request, cancellationToken)
+            : containers.AddAsync(
+                guest,
+                HostResource.Create(request.Host!, request.MountPath, request.IsReadOnly),
+                cancellationToken
+            );
+    }
+
+    private async Task<DeviceChange> RemoveAsync(
+        EditedGuest guest,
+        string device,
+        CancellationToken cancellationToken
+    ) =>
+        guest.Config[device] is { } value && HostResource.Parse(device, value) is { } resource
+            ? await containers.RemoveAsync(guest, device, resource, cancellationToken)
+            : PassthroughChanges.Remove(guest, device);
 
     private async Task<Plan> PlanAddDeviceAsync(
         GuestRef guest,
@@ -129,12 +186,13 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner)
         string? mapping,
         string? host,
         string? mountPath,
+        bool readOnly,
         ClusterKey? cluster,
         CancellationToken cancellationToken
     )
     {
         var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
-        var change = await PassthroughChanges.AddAsync(edited, new(type, mapping, host, mountPath), cancellationToken);
+        var change = await AddAsync(edited, new(type, mapping, host, mountPath, readOnly), cancellationToken);
         return DeviceChangeRunner.GetPlan(edited, change);
     }
 
@@ -148,7 +206,7 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner)
     )
     {
         var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
-        return DeviceChangeRunner.GetPlan(edited, PassthroughChanges.Remove(edited, device));
+        return DeviceChangeRunner.GetPlan(edited, await RemoveAsync(edited, device, cancellationToken));
     }
 
     private static StepOutline OutlineSetContainerFeatures() => new() { Undo = "restore the previous features" };
@@ -167,6 +225,6 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner)
     {
         var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
         var change = FeatureChanges.Set(edited, new(nesting, keyctl, fuse, mknod, nfs, cifs));
-        return DeviceChangeRunner.GetPlan(edited, change);
+        return DeviceChangeRunner.GetPlan(edited, await containers.RouteAsync(edited, change, cancellationToken));
     }
 }

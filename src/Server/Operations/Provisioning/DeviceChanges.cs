@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Operations.ContainerAccess;
 using Jarvis.Server.Operations.Hardware;
 using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Tools;
@@ -19,6 +20,9 @@ internal sealed record DeviceChange(string Device, IReadOnlyDictionary<string, s
 
     /// <summary>The previous values as text. Null uses the plan's first change.</summary>
     public string? Previous { get; init; }
+
+    /// <summary>Null if the API makes the change.</summary>
+    public RootChange? AsRoot { get; init; }
 }
 
 internal sealed record DiskRequest(int SizeGib, StorageId? Storage, string? MountPath, bool Backup);

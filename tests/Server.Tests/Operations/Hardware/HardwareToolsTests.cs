@@ -141,12 +141,12 @@ public sealed class HardwareToolsTests
             (
                 "add_device",
                 """{"guest":106,"type":"bind_mount","host":"/srv/Bob's $films","mount_path":"/bob"}""",
-                @"`pct set 106 --mp1 '/srv/Bob'\''s $films,mp=/bob'`"
+                @"`pct set 106 --mp1 '/srv/Bob'\''s $films,mp=/bob,replicate=0'`"
             ),
             (
                 "add_device",
                 """{"guest":106,"type":"device_node","host":"/dev/net/tun"}""",
-                "`pct set 106 --dev0 /dev/net/tun`"
+                "`pct set 106 --dev0 /dev/net/tun,mode=0666`"
             ),
             (
                 "add_device",

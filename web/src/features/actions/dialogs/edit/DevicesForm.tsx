@@ -1,6 +1,6 @@
 import { ErrorMessage } from '../../../../components/status/ErrorMessage.tsx'
 import { useFormModel } from '../../form/FormModel.ts'
-import { SelectInput, TextInput } from '../../form/inputs.tsx'
+import { CheckboxInput, SelectInput, TextInput } from '../../form/inputs.tsx'
 import { describeDevice, findDevices, type Settings } from '../guestConfig.ts'
 import { useHardwareOptions } from '../queries.ts'
 import { SectionForm } from './SectionForm.tsx'
@@ -99,13 +99,14 @@ function VmDeviceForm(section: SectionProps) {
 }
 
 function ContainerDeviceForm(section: SectionProps) {
-  const form = useFormModel({ type: 'bind_mount', host: '', mount_path: '' }, section.draft)
+  const form = useFormModel({ type: 'bind_mount', host: '', mount_path: '', read_only: false }, section.draft)
   const type = form.raw('type')
   const isFolder = type === 'bind_mount'
   const args = {
     type,
     host: form.required(form.text('host'), 'Enter the path on the node.'),
     mount_path: isFolder ? form.required(form.text('mount_path'), 'Enter a mount path.') : undefined,
+    read_only: isFolder ? form.flag('read_only') : undefined,
   }
   return (
     <SectionForm
@@ -120,7 +121,7 @@ function ContainerDeviceForm(section: SectionProps) {
         name="type"
         label="Type"
         options={CONTAINER_TYPES}
-        hint="Both need root@pam. The plan shows the command to run."
+        hint="If root must allow it first, the plan shows the command to run."
       />
       <TextInput
         name="host"
@@ -128,6 +129,7 @@ function ContainerDeviceForm(section: SectionProps) {
         placeholder={isFolder ? '/tank/media' : '/dev/dri/renderD128'}
       />
       {isFolder && <TextInput name="mount_path" label="Mount path" placeholder="/mnt/media" />}
+      {isFolder && <CheckboxInput name="read_only" label="Read-only" />}
     </SectionForm>
   )
 }

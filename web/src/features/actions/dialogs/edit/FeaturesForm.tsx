@@ -34,7 +34,7 @@ export function FeaturesForm(section: SectionProps) {
       {FEATURES.map((feature) => (
         <CheckboxInput key={feature.name} {...feature} />
       ))}
-      <p className="dim">Most features need root@pam. For those, the plan shows the command to run.</p>
+      <p className="dim">If a feature needs root, the plan shows the command to run.</p>
     </SectionForm>
   )
 }
