@@ -4,13 +4,20 @@ using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.ContainerAccess;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Automation.Jobs;
 
 /// <summary>Tools that run several calls on one approval, and report on them.</summary>
-internal sealed class JobTools(JobReporter reporter, LongRunTracker runs, LiveClusters clusters, TimeProvider time)
+internal sealed class JobTools(
+    JobReporter reporter,
+    LongRunTracker runs,
+    LiveClusters clusters,
+    NewContainerAccessChecker newContainers,
+    TimeProvider time
+)
 {
     public const string RunTool = "run_job";
 
@@ -32,7 +39,7 @@ internal sealed class JobTools(JobReporter reporter, LongRunTracker runs, LiveCl
             Outside = true,
             Scope = ScopeAccess.AnyScope,
             TimeoutSeconds = OneDay,
-            Plan = nameof(PlanJob)
+            Plan = nameof(PlanJobAsync)
         ),
         ClusterWide
     ]
@@ -101,6 +108,19 @@ internal sealed class JobTools(JobReporter reporter, LongRunTracker runs, LiveCl
         step.Tool is "bulk_guests" && JsonElement.Parse(step.Args.Json).TryGetProperty("action", out var action)
             ? PowerChanges.Get(action.ToString())
             : PowerChanges.Get(step.Tool);
+
+    private async Task<Plan> PlanJobAsync(
+        string title,
+        IReadOnlyList<JobStepCall> steps,
+        bool? stopAtFailure,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var plan = PlanJob(title, steps, stopAtFailure);
+        var warnings = await newContainers.CheckAsync(steps, cluster, cancellationToken);
+        return plan with { WarningDetails = [.. plan.WarningDetails, .. warnings] };
+    }
 
     private static Plan PlanJob(string title, IReadOnlyList<JobStepCall> steps, bool? stopAtFailure)
     {
