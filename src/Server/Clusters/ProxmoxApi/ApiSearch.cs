@@ -50,20 +50,16 @@ internal sealed class ApiSearch(IEnumerable<IApiWriteCatalog> writeCatalogs)
             var rule = reads.GetValueOrDefault(template);
             var refusal = rule is null ? "Jarvis does not list this read." : rule.FindRefusal(role, seesWholeCluster);
             var summary = rule?.MinRole is null ? null : rule.Reason;
-            return new("GET", template, operation, summary, rule?.Parameters ?? [], refusal);
+            return new("GET", template, operation, summary, rule?.Parameters ?? [], "proxmox_get", refusal);
         }
 
         Entry CreateWrite(ApiOperation operation)
         {
-            var rule = writeCatalogs
-                .Select(catalog => catalog.Find(operation.Method, operation.Template))
-                .FirstOrDefault(r => r is not null)
-                ?? new(
-                    [],
-                    "proxmox_change does not allow this. Another tool may; otherwise the user can do it in Proxmox."
-                );
+            var catalog = writeCatalogs.FirstOrDefault(c => c.Find(operation.Method, operation.Template) is not null);
+            var rule = catalog?.Find(operation.Method, operation.Template)
+                ?? new([], "This write is not listed. A dedicated tool may do it; otherwise the user can in Proxmox.");
             var refusal = rule.Refusal ?? (role < Role.Admin ? "It needs the admin role." : null);
-            return new(operation.Method, operation.Template, operation, null, rule.Parameters, refusal);
+            return new(operation.Method, operation.Template, operation, null, rule.Parameters, catalog?.Tool, refusal);
         }
     }
 
@@ -121,12 +117,11 @@ internal sealed class ApiSearch(IEnumerable<IApiWriteCatalog> writeCatalogs)
             .ThenByDescending(CountMatches)
             .Take(terms is null ? int.MaxValue : MaxDescribedParameters)
             .ToList();
-        var tool = entry.Method is "GET" ? "proxmox_get" : "proxmox_change";
         return new(
             entry.Method,
             entry.Path,
             entry.Summary ?? Shorten(entry.Operation?.Description),
-            entry.Refusal is null ? tool : null,
+            entry.Refusal is null ? entry.Tool : null,
             entry.Refusal,
             [.. described.Select(name => Describe(name, all[name], entry.Operation!.IsRequired(name)))],
             string.Join(' ', allowed.Except(described))
@@ -167,6 +162,7 @@ internal sealed class ApiSearch(IEnumerable<IApiWriteCatalog> writeCatalogs)
         ApiOperation? Operation,
         string? Summary,
         IReadOnlyCollection<string> Parameters,
+        string? Tool,
         string? Refusal
     );
 }

@@ -3,6 +3,9 @@ namespace Jarvis.Server.Clusters.ProxmoxApi;
 /// <summary>Tells the search of the schema which writes Jarvis allows.</summary>
 internal interface IApiWriteCatalog
 {
+    /// <summary>The name of the tool that runs the allowed writes.</summary>
+    string Tool { get; }
+
     /// <summary>Returns null for a write that is not listed, and therefore refused.</summary>
     /// <param name="method">POST, PUT or DELETE.</param>
     /// <param name="template">The path as the schema spells it.</param>

@@ -62,8 +62,8 @@ internal sealed class ProxmoxReadTools(
 
     [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope)]
     [Description(
-        "Finds the paths and parameters for proxmox_get and proxmox_change in the node's API schema, and says which are "
-            + "allowed. A path as the query describes all of its parameters."
+        "Finds the paths and parameters of reads and writes in the node's API schema, each with the tool that runs it "
+            + "or the reason why none does. A path as the query describes all of its parameters."
     )]
     [Examples(
         "search the Proxmox API schema",

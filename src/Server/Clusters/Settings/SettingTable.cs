@@ -22,6 +22,8 @@ internal sealed class SettingTable : IApiWriteCatalog
             )
             ?[2];
 
+    public string Tool => SettingCall.Tool;
+
     public ApiWriteRule? Find(string method, string template)
     {
         if (Objects.FirstOrDefault(row => row.GetTemplate(method, isUndo: false)?.Text == template) is not { } found)

@@ -137,6 +137,8 @@ public sealed class ApiSchemaTests
 
     private sealed class WidgetCatalog : IApiWriteCatalog
     {
+        public string Tool => "proxmox_change";
+
         public ApiWriteRule? Find(string method, string template) =>
             method switch
             {
