@@ -87,7 +87,9 @@ internal sealed class CallAuthorizer(KernelContext context)
                 && transaction.Runs.AnyRunning(
                     caller.Kind,
                     call.Cluster,
-                    context.Time.GetUtcNow() - RunbookLockDuration
+                    context.Time.GetUtcNow() - RunbookLockDuration,
+                    // An investigation reads as a runbook, and must not hold up a fix.
+                    context.Catalogue.Tools.Where(tool => tool.OnlyReads).Select(tool => tool.Name)
                 )
                     ? 0
                     : budget - transaction.Limits.GetUsedBudget(owner, call.Cluster, now, GetRefundedStates(caller));

@@ -92,14 +92,15 @@ internal sealed class RunTable(StatementCache sql)
     /// <summary>
     /// Whether a run by this kind of caller that started after the given time is still active in the cluster.
     /// </summary>
-    public bool AnyRunning(string kind, string cluster, DateTimeOffset since) =>
+    public bool AnyRunning(string kind, string cluster, DateTimeOffset since, IEnumerable<string> ignoredTools) =>
         sql.QueryInt64(
             "SELECT COUNT(*) FROM runs WHERE state = $0 AND kind = $1 AND at > $2 AND EXISTS (SELECT 1 "
-                + "FROM json_each(targets) WHERE value ->> '$.cluster' = $3)",
+                + "FROM json_each(targets) WHERE value ->> '$.cluster' = $3) AND instr($4, ' ' || tool || ' ') = 0",
             (int)RunState.Running,
             kind,
             ApprovalTable.ToUnixMilliseconds(since),
-            cluster
+            cluster,
+            $" {string.Join(' ', ignoredTools)} "
         ) > 0;
 
     public void RenameActor(string actor, string newName) =>

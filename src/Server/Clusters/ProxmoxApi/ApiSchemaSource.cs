@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using Jarvis.Proxmox;
-using Jarvis.Safety;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Tools;

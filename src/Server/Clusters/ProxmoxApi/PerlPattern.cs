@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Jarvis.Safety;
 
 namespace Jarvis.Server.Clusters.ProxmoxApi;
 

@@ -75,7 +75,9 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel, IChatToolDirecto
         if (outcome is ToolOutcome.Completed { Output: var output })
         {
             var text = ReadOutput(output, caller, maxLength);
-            return InvestigationPrompt.FormatSource(run, run.CompleteStep(text), call.Name);
+            var source = InvestigationPrompt.FormatSource(run, run.CompleteStep(text), call.Name);
+            var isFiltered = caller.Role < run.Caller.Role && ToolFacts.Get(call.Name).SeesCaller;
+            return isFiltered ? $"{source}\nThis result omits what only a higher role or one user can see." : source;
         }
 
         var error = GetError(outcome);

@@ -44,7 +44,7 @@ internal sealed class ContainerAccessPlanner(NodeShellService shells, ContainerA
                 // Proxmox mounts a folder at once.
                 .. resource.IsFolder ? [] : guest.WarnOfNextStart(),
             ],
-            Undo = $"remove {slot}",
+            Undo = guest.IsRunning ? $"remove {slot}, and restart the container" : $"remove {slot}",
             Binds = [$"{slot}: {resource.Value}"],
             BindsOnlyState = true,
         };

@@ -84,6 +84,7 @@ internal sealed partial record HostResource(string Path, string? MountPath, bool
             ?
             [
                 "A container with a bind mount cannot have snapshots, so later changes in it run without one.",
+                PlanWarning.Note("The folder hides any files that the container already has in that path."),
                 PlanWarning.Note(
                     "Backups leave out the folder, and only root@pam can restore them. The container cannot migrate. "
                         + "Deleting it keeps the folder."

@@ -18,7 +18,7 @@ my $MAX_REQUEST_BYTES = 4096;
 # another encoding, so Proxmox would mount another path than the one that was checked.
 my $PATH = qr{(?:/(?!\.\.?(?:[/,]|\z))[^/,=`\\]+)+(?<! )};
 my $TARGET = qr{(?:/(?!\.\.?(?:[/,]|\z))[A-Za-z0-9_.-]+)+};
-my $SYSTEM_FOLDER = qr{\A/(?!var/lib/vz/)(?:bin|boot|dev|etc|lib[^/]*|proc|root|run|sbin|sys|tmp|usr|var)(?:/|\z)};
+my $SYSTEM_FOLDER = qr{\A/(?!var/lib/vz/)(?:bin|boot|dev|etc|lib(?:32|64|x32)?|proc|root|run|sbin|sys|tmp|usr|var)(?:/|\z)};
 my $GUEST_DATA = qr{\A(?:(?:vm|base)-[0-9]+-disk-|(?:subvol|basevol)-[0-9]+-|vzdump-(?:qemu|lxc)-|\.(?:chunks|zfs)\z)};
 my @STORAGE_FOLDERS = qw(images private dump snippets template import);
 my $SAFE_DEVICE = qr{\A/dev/(?:
@@ -223,6 +223,9 @@ sub check_device {
     }
     refuse('forbidden', "$path is not a character device.") if !-c $path;
     refuse('forbidden', "$path gives access to the node's memory or disks.") if $real =~ $FORBIDDEN_DEVICE;
+
+    refuse('link', "$path is a link whose target depends on the process that opens it.")
+        if -l $path && readlink($path) =~ m{(?:\A|/)(?:proc|fd|std(?:in|out|err))(?:/|\z)};
 
     # Proxmox follows a device's links at each start, so only root may be able to change them.
     for my $name ($path, $real) {

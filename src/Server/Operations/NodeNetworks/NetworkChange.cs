@@ -49,6 +49,13 @@ internal sealed class NetworkChange(string node, NetworkConfig before, NetworkCo
     /// <summary>Returns the <see cref="InterfaceChange"/>s that restore the earlier values.</summary>
     public JsonArray BuildUndo() => [.. Names.Select(BuildUndo)];
 
+    /// <summary>False if an earlier value was written by hand, and no request may set it.</summary>
+    public bool CanUndo =>
+        Names.All(name =>
+            ListChangedSettings(name)
+                .All(setting => before[name]?[setting.Key] is not { } old || setting.Values.Parse(old) is not null)
+        );
+
     /// <summary>Whether the change concerns the traffic of an interface, directly or in one below it.</summary>
     public bool Affects(string name, int depth = 0)
     {

@@ -12,12 +12,15 @@ internal static class NetworkImpact
 {
     private const int MaxNames = 12;
 
+    private static readonly string[] UplinkKeys = ["bridge_ports", "autostart", "mtu"];
+    private static readonly string[] VlanKeys = ["bridge_vlan_aware", "bridge_vids"];
+
     [Limit("Guest configurations that the plan of a network change reads at once")]
     private const int MaxParallelReads = 8;
 
     /// <summary>Returns the warnings about the guests on the bridges that change.</summary>
     /// <exception cref="WrongStateException">A bridge that is removed is in use.</exception>
-    public static async Task<List<PlanWarning>> CheckGuestsAsync(
+    public static async Task<(List<PlanWarning> Warnings, List<PlannedTarget> Targets)> CheckGuestsAsync(
         TargetResolver resolver,
         LiveCluster cluster,
         NetworkChange change,
@@ -29,11 +32,12 @@ internal static class NetworkImpact
             .ToList();
         if (bridges.Count == 0)
         {
-            return [];
+            return ([], []);
         }
 
         var configs = await ReadGuestsAsync(resolver, cluster, change.Node, cancellationToken);
         List<PlanWarning> warnings = [];
+        List<PlannedTarget> targets = [];
         foreach (var bridge in bridges)
         {
             var guests = ListGuests(configs, network => network["bridge"] == bridge.Name);
@@ -56,6 +60,22 @@ internal static class NetworkImpact
                 );
             }
 
+            // Jarvis's checks do not notice a guest that stays offline, so the guests that can are targets.
+            var changesUplink =
+                UplinkKeys.Any(key => after[key] != bridge[key]) || bridge.Lower.Any(lower => change.Affects(lower));
+            var changesVlans = VlanKeys.Any(key => after[key] != bridge[key]);
+            targets.AddRange(
+                from item in configs
+                where
+                    item.Config.Networks.Values.Any(network =>
+                        network["bridge"] == bridge.Name
+                        && (changesUplink || (changesVlans && (network["tag"] ?? network["trunks"]) is not null))
+                    )
+                select new PlannedTarget(
+                    new(Kind.Guest, PlanText.FormatNumber(item.Guest.Vmid), cluster.Key),
+                    Effect.Interrupts
+                )
+            );
             var tagged = ListGuests(configs, network => network["bridge"] == bridge.Name && network["tag"] is not null);
             if (
                 tagged is not null
@@ -66,7 +86,7 @@ internal static class NetworkImpact
             }
         }
 
-        return warnings;
+        return (warnings, targets);
     }
 
     /// <summary>Finds the users that no configuration shows, such as an SDN zone or a guest with a pending change.</summary>

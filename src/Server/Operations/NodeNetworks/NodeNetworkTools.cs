@@ -96,7 +96,9 @@ internal sealed class NodeNetworkTools(
         await changeLog.RecordAsync(live, record, run.Caller, CancellationToken.None);
         return new(live.Key, view.Name, change.Names)
         {
-            Undo = UndoCall.Create(ChangeTool, live, new() { ["node"] = view.Name, ["changes"] = change.BuildUndo() }),
+            Undo = change.CanUndo
+                ? UndoCall.Create(ChangeTool, live, new() { ["node"] = view.Name, ["changes"] = change.BuildUndo() })
+                : null,
         };
     }
 
@@ -154,7 +156,7 @@ internal sealed class NodeNetworkTools(
         }
 
         var (change, inspection) = await PrepareAsync(live, view.Name, changes, cancellationToken);
-        var guestWarnings = await NetworkImpact.CheckGuestsAsync(resolver, live, change, cancellationToken);
+        var (guestWarnings, guests) = await NetworkImpact.CheckGuestsAsync(resolver, live, change, cancellationToken);
         NetworkImpact.RequireUnused(change, inspection.Links);
         await guard.RequireAddressesAsync(live, change, inspection.Rewrite.Addresses, cancellationToken);
         await guard.RequireNoFencingAsync(live, view.Name, cancellationToken);
@@ -165,6 +167,7 @@ internal sealed class NodeNetworkTools(
         {
             Summary = $"{change.Verb.Proposed} {change.Subject}.",
             Changes = change.ListRows(),
+            Touches = guests,
             WarningDetails =
             [
                 .. guestWarnings,
@@ -172,7 +175,7 @@ internal sealed class NodeNetworkTools(
                 .. outline.Warnings,
             ],
             Duration = "about 30 seconds",
-            Undo = outline.Undo,
+            Undo = change.CanUndo ? outline.Undo : null,
             Binds = [inspection.Digest],
             BindsOnlyState = true,
         };

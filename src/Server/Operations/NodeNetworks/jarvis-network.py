@@ -290,13 +290,15 @@ def wait_for_other_reload():
 
 def restore(change, is_booting):
     # First, so that Proxmox can no longer apply it.
-    with suppress(FileNotFoundError):
+    with suppress(OSError):
         write(change / "discarded", STAGED.read_bytes())
     STAGED.unlink(missing_ok=True)
     if get_state(change) == "armed" and digest(CONFIG) == digest(change / CONFIG.name):
         return set_state(change, "reverted")
 
-    set_state(change, "reverting")
+    # A full disk must not stop the revert.
+    with suppress(OSError):
+        set_state(change, "reverting")
     wait_for_other_reload()
     with suppress(OSError):
         if not (change / "rejected").exists():

@@ -15,7 +15,7 @@ internal static partial class HostFolders
     private static readonly string[] PrivateContent = ["images", "rootdir", "backup", "snippets"];
 
     [GeneratedRegex(
-        @"\A/(?:(?:bin|boot|dev|etc|lib\w*|proc|root|run|sbin|sys|tmp|usr|var|home/jarvis[^/]*)(?:/|\z)|(?:home|mnt|mnt/pve)\z)"
+        @"\A/(?:(?:bin|boot|dev|etc|lib(?:32|64|x32)?|proc|root|run|sbin|sys|tmp|usr|var|home/jarvis[^/]*)(?:/|\z)|(?:home|mnt|mnt/pve)\z)"
     )]
     private static partial Regex SystemFolder { get; }
 

@@ -1,7 +1,6 @@
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.ProxmoxApi;
-using Jarvis.Server.Clusters.Settings;
 using Jarvis.Server.Operations.Hardware;
 using Jarvis.Server.Operations.Pickers;
 using Jarvis.Server.Operations.Provisioning;

@@ -1,4 +1,3 @@
-using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.ProxmoxApi;
 using Jarvis.Server.Clusters.Settings;
