@@ -95,6 +95,12 @@ internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer au
             return stepRefusal;
         }
 
+        var toolNames = (approval.Plan.Steps ?? []).Select(step => step.Tool).Append(approval.Tool);
+        if (by.Role < Role.Admin && toolNames.Any(name => context.Catalogue.Find(name) is { AdminApproves: true }))
+        {
+            return new(VerdictCode.DenyRole, "Only an administrator can approve this action.");
+        }
+
         var tool = context.Catalogue.Find(approval.Tool);
         if (SecretRules.CheckDecision(tool, approval.Plan.AsksForSecret, approve) is { } secretRefusal)
         {

@@ -379,6 +379,11 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
             return RequireApproval(call, "the two-person rule applies to its target");
         }
 
+        if (call.Caller.Role < Role.Admin && call.StepTools.Append(call.Tool).Any(tool => tool.AdminApproves))
+        {
+            return RequireApproval(call, "only an administrator can approve it");
+        }
+
         if (call.Caller is Caller.Operator { Confirmed: true })
         {
             return PreApproved(Consent.Own, "the user confirmed the call in the request");

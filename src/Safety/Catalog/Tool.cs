@@ -38,6 +38,7 @@ public sealed class Tool
         Unrecorded = attribute.Unrecorded;
         SnapshotFirst = attribute.SnapshotFirst;
         MinRole = attribute.MinRole;
+        AdminApproves = attribute.AdminApproves;
         UserOnly = attribute.UserOnly;
         CanIncludeProtected = attribute.CanIncludeProtected;
         Scope = attribute.Scope;
@@ -66,6 +67,9 @@ public sealed class Tool
     public bool Sends { get; }
     public bool ClusterWide { get; }
     public bool SnapshotFirst { get; }
+
+    /// <inheritdoc cref="ToolAttribute.AdminApproves"/>
+    public bool AdminApproves { get; }
 
     /// <inheritdoc cref="ToolAttribute.UserOnly"/>
     public bool UserOnly { get; }

@@ -37,6 +37,12 @@ public class ToolAttribute(Tier tier) : Attribute
     public Role MinRole { get; set; }
 
     /// <summary>
+    /// Whether only an administrator can approve the tool, although operators, API keys and MCP clients can request it.
+    /// The tier must be RED or ORANGE.
+    /// </summary>
+    public bool AdminApproves { get; set; }
+
+    /// <summary>
     /// Whether only a signed-in user can request and approve the tool, on <see cref="Turn.RestChannel"/> and outside
     /// break-glass mode. It cannot be scheduled. The tier must be ORANGE, which no grant or voice command can approve.
     /// </summary>

@@ -141,6 +141,10 @@ public sealed class ToolCatalogue
             attribute.Tier != Tier.Yellow || objectType.Members.All(m => m.Type != typeof(ApiArguments)),
             "a general tool cannot be Yellow"
         );
+        Require(
+            !attribute.AdminApproves || attribute.Tier is Tier.Red or Tier.Orange,
+            "AdminApproves requires the tier Red or Orange"
+        );
         Require(attribute.Waits is WaitKind.None || attribute.Tier == Tier.Green, "Waits requires the tier Green");
         Require(
             attribute.Tier > Tier.Green || FlattenParameters(objectType).All(m => m.Type != typeof(ToolArguments)),

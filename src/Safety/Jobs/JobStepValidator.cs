@@ -117,7 +117,8 @@ internal sealed class JobStepValidator(KernelContext context, CallAuthorizer aut
     {
         var role = await context.Host.RoleOf(job.ApprovedBy, cancellationToken);
         var scope = await context.Host.ScopeOf(job.ApprovedBy, cancellationToken);
-        return role >= Role.Operator && role >= tool.MinRole && scope?.Contains(job.Caller.Access) is not false
+        var minRole = tool.AdminApproves ? Role.Admin : Role.Operator;
+        return role >= minRole && role >= tool.MinRole && scope?.Contains(job.Caller.Access) is not false
             ? null
             : new(
                 VerdictCode.DenyRole,

@@ -27,7 +27,7 @@ public sealed record UndoCall(string Tool, JsonElement Args)
         return new(tool, JsonElement.Parse(arguments.ToJsonString()));
     }
 
-    /// <summary>Removes a new object of Proxmox's configuration. Null unless the caller is an administrator, who alone may.</summary>
+    /// <summary>Removes a new object of Proxmox's configuration. Null unless the caller is an administrator, who alone can approve that.</summary>
     internal static UndoCall? ForNewObject(LiveCluster cluster, string path, Caller caller) =>
         caller.Role is Role.Admin
             ? Create(SettingCall.Tool, cluster, new() { ["method"] = SettingObject.Delete, ["path"] = path })

@@ -45,6 +45,19 @@ public sealed class GeneralToolTests : IDisposable
         );
     }
 
+    [Theory]
+    [InlineData("administer_settings", "{}")]
+    [InlineData(JobRig.Tool, """{"title":"Upkeep","steps":[{"tool":"administer_settings","args":{}}]}""")]
+    public async Task Anyone_can_request_what_only_an_administrator_can_approve(string tool, string arguments)
+    {
+        var approval = await _rig.RequestApproval(tool, arguments, Rig.Otto with { Confirmed = true });
+
+        Assert.Equal("DENY_ROLE", Rig.Code(await _rig.Approve(approval, Rig.Otto)));
+        Assert.Empty(_tools.Done);
+        Assert.IsType<ToolOutcome.Completed>(await _rig.Approve(approval, Rig.Anna));
+        Assert.Equal(["all"], _tools.Done);
+    }
+
     [Fact]
     public async Task A_request_is_not_planned_as_an_undo()
     {
@@ -80,6 +93,13 @@ public sealed class GeneralToolTests : IDisposable
         public string Configure(ApiArguments values)
         {
             Done.Add(Read(values, "guest")!);
+            return "done";
+        }
+
+        [Tool(Tier.Red, Outside = false, AdminApproves = true), ClusterWide, Description("Changes all settings.")]
+        public string AdministerSettings()
+        {
+            Done.Add("all");
             return "done";
         }
 

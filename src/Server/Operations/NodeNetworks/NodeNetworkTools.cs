@@ -38,7 +38,7 @@ internal sealed class NodeNetworkTools(
     [Tool(
         Tier.Orange,
         Outside = true,
-        MinRole = Role.Admin,
+        AdminApproves = true,
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = 480,
         PlansManyGuests = true,

@@ -17,7 +17,7 @@ internal sealed class SettingTools(TargetResolver resolver, SettingChanger chang
     [Tool(
         Tier.Red,
         Outside = true,
-        MinRole = Role.Admin,
+        AdminApproves = true,
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = FiveMinutes,
         PlansManyGuests = true,

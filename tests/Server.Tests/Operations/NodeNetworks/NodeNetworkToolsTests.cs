@@ -66,6 +66,18 @@ public sealed class NodeNetworkToolsTests
     }
 
     [Fact]
+    public async Task A_protected_guest_refuses_a_change_that_can_cut_it_off()
+    {
+        await using var rig = await StartAsync(("Safety:ProtectedGuests:0", "101"));
+
+        var (_, refusal) = await rig.CallAsync(Tool, Request(new { name = "vmbr0", mtu = 1400 }));
+        var (status, _) = await rig.CallAsync(Tool, Request(new { name = "vmbr0", vlan_aware = true }));
+
+        Assert.Contains("dns (101) is protected", refusal.ToString(), StringComparison.Ordinal);
+        Assert.Equal(HttpStatusCode.Accepted, status);
+    }
+
+    [Fact]
     public async Task A_node_without_SSH_is_refused()
     {
         await using var rig = await ToolRig.StartAsync();

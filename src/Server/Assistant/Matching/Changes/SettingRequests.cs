@@ -37,7 +37,7 @@ internal static class SettingRequests
             return Asks("offer.setting") ? NeedsModel : null;
         }
 
-        return catalog.Find(Tool) is { } tool && caller.Role >= tool.MinRole && caller.Access is null
+        return catalog.Find(Tool) is not null && caller.Role is Role.Admin && caller.Access is null
             ? new Intent.ToolCalls([new("get_backup_jobs", [])], IsExact: false)
             {
                 Then = answers => OfferRemoval(message, answers),
