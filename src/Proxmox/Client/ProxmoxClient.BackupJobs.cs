@@ -60,37 +60,6 @@ public sealed partial class ProxmoxClient
         ];
     }
 
-    /// <summary>Needs Sys.Modify on <c>/</c> and Datastore.Allocate on the job's storage.</summary>
-    public Task CreateBackupJobAsync(
-        string id,
-        IReadOnlyDictionary<string, string> settings,
-        CancellationToken cancellationToken
-    ) =>
-        WriteAsync(
-            HttpMethod.Post,
-            ApiPath.Create("/cluster/backup"),
-            CreateJobForm(settings).Add("id", id),
-            cancellationToken
-        );
-
-    /// <summary>Sets and deletes settings of a job, and keeps all others.</summary>
-    /// <remarks>
-    /// Needs the same privileges as creating a job, and VM.Backup on a pool. <c>vmid</c>, <c>all</c> and <c>pool</c>
-    /// replace each other. There is no digest.
-    /// </remarks>
-    public Task UpdateBackupJobAsync(
-        string id,
-        IReadOnlyDictionary<string, string> settings,
-        IReadOnlyCollection<string> delete,
-        CancellationToken cancellationToken
-    ) =>
-        WriteAsync(
-            HttpMethod.Put,
-            ApiPath.Create("/cluster/backup/{id}", id),
-            CreateJobForm(settings).Add("delete", delete.Count == 0 ? null : string.Join(',', delete)),
-            cancellationToken
-        );
-
     /// <summary>Runs vzdump on one node with a job's options. Returns null if the node has none of its guests.</summary>
     public Task<Upid?> RunBackupJobAsync(
         string node,
@@ -100,10 +69,7 @@ public sealed partial class ProxmoxClient
         StartOptionalTaskAsync(
             HttpMethod.Post,
             ApiPath.Create("/nodes/{node}/vzdump", node),
-            CreateJobForm(jobOptions),
+            CreateForm(jobOptions),
             cancellationToken
         );
-
-    private static Form CreateJobForm(IEnumerable<KeyValuePair<string, string>> settings) =>
-        settings.Aggregate(new Form(), (form, setting) => form.Add(setting.Key, setting.Value));
 }

@@ -34,6 +34,7 @@ internal static class OperationsSetup
             .AddSingleton<HaMaintenanceMode>()
             .AddWorker<HaMaintenanceCleanupWorker>();
         builder.Services.AddSingleton<GuestPowerService>();
+        builder.Services.AddSingleton<SettingWriter>();
         builder.Services.AddSingleton<SettingChanger>().AddSingleton<SettingEditReader>().AddSingleton<GuestScanner>();
         builder.Services.AddSingleton<IApiWriteCatalog, SettingTable>();
         builder.Services.AddSingleton<NewGuestFinisher>().AddSingleton<DownloadUrlChecker>();

@@ -60,8 +60,8 @@ public sealed class ReadBackTests(SharedServers shared) : IClassFixture<SharedSe
         """{"storage":"local","schedule":"21:00","guests":[104]}""",
         "does not list the backup job"
     )]
-    [InlineData("add_to_ha", """{"guest":104}""", "HA does not manage ci (104)")]
-    [InlineData("remove_from_ha", """{"guest":100}""", "HA still manages web (100)")]
+    [InlineData("add_to_ha", """{"guest":104}""", "does not list the HA resource of ci (104)")]
+    [InlineData("remove_from_ha", """{"guest":100}""", "still lists the HA resource of web (100)")]
     [InlineData("run_replication", """{"guest":102}""", "db (102) to pve3 has not run")]
     [InlineData("bulk_guests", """{"action":"snapshot","selector":{"names":[103]}}""", "has no snapshot bulk-")]
     public async Task A_change_that_Proxmox_only_reports_fails_as_not_confirmed(string tool, string args, string read)

@@ -1,10 +1,10 @@
-using System.Collections.Frozen;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using Jarvis.Safety;
 using Jarvis.Server.Backups.Actions;
 using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Clusters.Settings;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
@@ -23,30 +23,23 @@ internal static class BackupJobPlans
             Key = "retention",
         };
 
-    private static readonly FrozenDictionary<string, string> Labels = new Dictionary<string, string>
-    {
-        ["all"] = "All guests",
-        ["exclude"] = "Excluded guests",
-        ["prune-backups"] = "Retention",
-        ["vmid"] = "Guests",
-    }.ToFrozenDictionary(StringComparer.Ordinal);
-
     /// <summary>Returns <paramref name="after"/> if an API token may save it.</summary>
     /// <exception cref="WrongStateException">Only root may edit the job. The message has the command.</exception>
     public static BackupJobSettings RequireEditable(string job, BackupJobSettings before, BackupJobSettings after)
     {
-        var (set, delete) = after.GetUpdate(before);
-        if (!RootOnly.PreventsJobChange(before["dumpdir"]) || set.Count + delete.Count == 0)
+        var update = after.GetUpdate(before);
+        if (!RootOnly.PreventsJobChange(before["dumpdir"]) || update.Count == 0)
         {
             return after;
         }
 
+        var delete = update.Keys.Where(key => after[key] is null).ToList();
         string[] command =
         [
             "pvesh",
             "set",
             $"/cluster/backup/{job}",
-            .. set.SelectMany(setting => new[] { $"--{setting.Key}", setting.Value }),
+            .. update.ToForm().SelectMany(setting => new[] { $"--{setting.Key}", setting.Value }),
             .. delete.Count == 0 ? [] : new[] { "--delete", string.Join(',', delete) },
         ];
         throw RootOnly.Refuse(
@@ -189,7 +182,7 @@ internal static class BackupJobPlans
         ClusterView view
     )
     {
-        var label = Labels.GetValueOrDefault(key) ?? DisplayFormat.Capitalize(key);
+        var label = SettingTable.Get(BackupJobSettings.ObjectKind).FindParameter(key)!.Label;
         if (key is not ("vmid" or "exclude"))
         {
             return new(label, FormatValue(key, before[key]), FormatValue(key, after[key]))

@@ -47,18 +47,17 @@ internal sealed class BackupJobService(LookupService lookupService, BackupStatus
         return new(items, unavailable);
     }
 
-    /// <summary>Runs one change at a time, and then discards the cached jobs and coverage.</summary>
-    public async Task ChangeAsync(LiveCluster cluster, Func<Task> change, CancellationToken cancellationToken)
+    /// <summary>Runs one edit at a time.</summary>
+    public async Task<T> EditAsync<T>(Func<Task<T>> edit, CancellationToken cancellationToken)
     {
         await _editLock.WaitAsync(cancellationToken);
         try
         {
-            await change();
+            return await edit();
         }
         finally
         {
             _editLock.Release();
-            Invalidate(cluster);
         }
     }
 

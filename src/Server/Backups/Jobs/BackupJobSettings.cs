@@ -3,6 +3,7 @@ using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Backups.Inventory;
+using Jarvis.Server.Clusters.ProxmoxApi;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Backups.Jobs;
@@ -10,10 +11,8 @@ namespace Jarvis.Server.Backups.Jobs;
 /// <summary>The editable settings of a backup job, by their Proxmox keys. Immutable.</summary>
 internal sealed class BackupJobSettings
 {
+    public const string ObjectKind = "backup-job";
     public static readonly string[] SelectionKeys = ["all", "exclude", "pool", "vmid"];
-
-    /// <summary>Sent for a new job, but not editable, and therefore not read.</summary>
-    private static readonly string[] CreationKeys = ["compress", "notes-template"];
 
     private BackupJobSettings(ImmutableSortedDictionary<string, string> values) => Values = values;
 
@@ -97,32 +96,20 @@ internal sealed class BackupJobSettings
     public IReadOnlyList<string> GetChangedKeys(BackupJobSettings before) =>
         [.. Values.Keys.Union(before.Values.Keys).Where(key => this[key] != before[key])];
 
-    /// <summary>Returns the settings to send for a change. Proxmox validates a changed selection as a whole.</summary>
-    public (Dictionary<string, string> Set, List<string> Delete) GetUpdate(BackupJobSettings before)
+    /// <summary>Returns the parameters of a change. One without a value removes its setting.</summary>
+    public RequestParameters GetUpdate(BackupJobSettings before)
     {
         var changed = GetChangedKeys(before);
-        var keys = changed.Intersect(SelectionKeys).Any() ? changed.Union(SelectionKeys) : changed;
-        return (
-            keys.Where(Values.ContainsKey).ToDictionary(key => key, key => Values[key]),
-            [.. changed.Where(key => !Values.ContainsKey(key))]
-        );
+        // Proxmox validates a changed selection as a whole.
+        var selection = changed.Intersect(SelectionKeys).Any() ? SelectionKeys.Where(Values.ContainsKey) : [];
+        RequestParameters update = [];
+        foreach (var key in changed.Union(selection))
+        {
+            update[key] = this[key] is { } value ? [value] : [];
+        }
+
+        return update;
     }
-
-    /// <summary>Returns the keys that were changed since <paramref name="before"/> but differ in the saved job.</summary>
-    public IReadOnlyList<string> FindUnsavedKeys(BackupJobSettings before, BackupJobSettings saved) =>
-        [
-            .. GetChangedKeys(before)
-                .Except(CreationKeys)
-                .Where(key => !GetParts(this[key]).SetEquals(GetParts(saved[key]))),
-        ];
-
-    // Proxmox reorders lists and drops retention options that are zero.
-    private static HashSet<string> GetParts(string? value) =>
-        [
-            .. (value ?? "")
-                .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
-                .Where(part => !part.EndsWith("=0", StringComparison.Ordinal)),
-        ];
 
     private static string JoinIds(IEnumerable<int> vmids) =>
         string.Join(',', vmids.Distinct().Order().Select(vmid => vmid.ToString(CultureInfo.InvariantCulture)));

@@ -6,10 +6,12 @@ using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Backups.Actions;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Settings;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Pickers;
 using Jarvis.Server.Operations.Provisioning;
+using Jarvis.Server.Operations.Settings;
 using Jarvis.Server.Platform.References;
 using Jarvis.Server.Platform.Tools;
 
@@ -25,6 +27,7 @@ public sealed record BackupJobChangeReport(string Cluster, string Job)
 internal sealed class BackupJobTools(
     TargetResolver resolver,
     BackupJobService jobs,
+    SettingWriter writer,
     PrivilegeCheck privileges,
     ReferenceService references,
     TimeProvider time
@@ -133,7 +136,7 @@ internal sealed class BackupJobTools(
         CancellationToken cancellationToken = default
     )
     {
-        var (liveCluster, client) = resolver.GetCluster(cluster);
+        var liveCluster = resolver.GetCluster(cluster).Cluster;
         var edit = new BackupJobEdit(
             storage,
             schedule,
@@ -150,12 +153,9 @@ internal sealed class BackupJobTools(
             .With("compress", "zstd")
             .With("notes-template", "{{guestname}}");
         var id = $"backup-{RandomNumberGenerator.GetHexString(12, lowercase: true).Insert(8, "-")}";
-        await jobs.ChangeAsync(
-            liveCluster,
-            () => SendAsync(client.CreateBackupJobAsync(id, settings.Values, cancellationToken)),
-            cancellationToken
-        );
-        await RequireJobAsync(run, client, id, BackupJobSettings.Empty, settings);
+        var values = settings.GetUpdate(BackupJobSettings.Empty);
+        var call = SettingCall.ForTool(SettingObject.Post, BackupJobSettings.ObjectKind, id, values);
+        await writer.WriteAsync(call, liveCluster, run, cancellationToken);
         return new(liveCluster.Key, id)
         {
             Undo = UndoCall.ForNewObject(liveCluster, $"/cluster/backup/{id}", run.Caller),
@@ -256,26 +256,6 @@ internal sealed class BackupJobTools(
                 "job"
             );
 
-    private static Task RequireJobAsync(
-        ToolRun run,
-        ProxmoxClient client,
-        string id,
-        BackupJobSettings before,
-        BackupJobSettings sent
-    ) =>
-        run.RequireAsync(async token =>
-        {
-            if ((await client.GetBackupJobsNowAsync(token)).FirstOrDefault(job => job.Id == id) is not { } job)
-            {
-                return Verification.Contradicted("Proxmox does not list the backup job");
-            }
-
-            var differing = sent.FindUnsavedKeys(before, BackupJobSettings.FromJob(job));
-            return differing.Count == 0
-                ? Verification.Verified("the backup job has the requested settings")
-                : Verification.Contradicted($"the backup job lacks the change to {string.Join(", ", differing)}");
-        });
-
     private static List<VmId>? FindVmids(LiveCluster cluster, IReadOnlyList<GuestRef>? guests)
     {
         var existing = cluster.Current.View.Guests.Where(guest => !guest.Missing).ToList();
@@ -283,18 +263,6 @@ internal sealed class BackupJobTools(
             ?.Select(guest => GuestLookup.Find(cluster, existing, guest).Vmid)
             .Select(vmid => VmId.TryCreate(vmid, out var id) ? id : throw new UnreachableException())
             .ToList();
-    }
-
-    private static async Task SendAsync(Task write)
-    {
-        try
-        {
-            await write;
-        }
-        catch (ProxmoxException e) when (e.Kind is ProxmoxFailure.OutcomeUnknown)
-        {
-            throw new OutcomeUnknownException($"Saving the backup job: {e.Message}", e);
-        }
     }
 
     private Task<Plan> PlanCreateBackupJobAsync(
@@ -452,7 +420,7 @@ internal sealed class BackupJobTools(
     private BackupJobSettings AddGuests(BackupJobSettings job, IReadOnlyList<GuestRef> guests, ClusterKey? cluster) =>
         BackupJobEdit.AddGuests(job, [.. guests.Select(guest => resolver.GetGuest(guest, cluster).Guest)]);
 
-    private async Task<BackupJobChangeReport> UpdateAsync(
+    private Task<BackupJobChangeReport> UpdateAsync(
         string job,
         ToolRun run,
         ClusterKey? cluster,
@@ -461,23 +429,16 @@ internal sealed class BackupJobTools(
     )
     {
         var (liveCluster, client) = resolver.GetCluster(cluster);
-        var before = BackupJobSettings.Empty;
-        var after = before;
-        await jobs.ChangeAsync(
-            liveCluster,
-            async () =>
-            {
-                before = await ReadJobAsync(client, job, cancellationToken);
-                after = apply(before, liveCluster.Current.View);
-                var (set, delete) = after.GetUpdate(before);
-                if (set.Count + delete.Count > 0)
-                {
-                    await SendAsync(client.UpdateBackupJobAsync(job, set, delete, cancellationToken));
-                }
-            },
-            cancellationToken
-        );
-        await RequireJobAsync(run, client, job, before, after);
-        return new(liveCluster.Key, job) { Undo = BackupJobUndo.Create(liveCluster, job, before, after) };
+        return jobs.EditAsync(EditAsync, cancellationToken);
+
+        async Task<BackupJobChangeReport> EditAsync()
+        {
+            var before = await ReadJobAsync(client, job, cancellationToken);
+            var after = apply(before, liveCluster.Current.View);
+            var values = after.GetUpdate(before);
+            var call = SettingCall.ForTool(SettingObject.Put, BackupJobSettings.ObjectKind, job, values);
+            await writer.WriteAsync(call, liveCluster, run, cancellationToken);
+            return new(liveCluster.Key, job) { Undo = BackupJobUndo.Create(liveCluster, job, before, after) };
+        }
     }
 }

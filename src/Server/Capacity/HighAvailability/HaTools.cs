@@ -4,8 +4,11 @@ using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Dependencies;
+using Jarvis.Server.Clusters.ProxmoxApi;
+using Jarvis.Server.Clusters.Settings;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Migration;
+using Jarvis.Server.Operations.Settings;
 using Jarvis.Server.Platform.Tools;
 using Jarvis.Server.Search;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
@@ -20,8 +23,9 @@ public sealed record HaResourceReport(string Cluster, [Unit(UnitKind.GuestId)] i
 
 /// <summary>Tools that add guests to HA and remove them. Neither changes a guest's power state or node.</summary>
 [RequiresIntegration(Integration.Ha)]
-internal sealed class HaTools(TargetResolver resolver, DependencyService dependencies, TargetRefresher refresher)
+internal sealed class HaTools(TargetResolver resolver, DependencyService dependencies, SettingWriter writer)
 {
+    private const string ObjectKind = "ha-resource";
     private const string Started = "started";
     private const string Stopped = "stopped";
 
@@ -67,16 +71,9 @@ internal sealed class HaTools(TargetResolver resolver, DependencyService depende
             );
         }
 
-        await handle.Client.AddHaResourceAsync(handle.Sid, state, group, cancellationToken);
-        await refresher.PublishAsync(handle.Cluster, handle.Client);
-        await run.RequireAsync(async token =>
-            await FindResourceAsync(handle, token) is { } resource
-                ? Verification.FromRead(
-                    HaScheduler.IsStarted(resource) == (state == Started),
-                    $"HA keeps {handle.Guest.DisplayName} {(HaScheduler.IsStarted(resource) ? "running" : "stopped")}"
-                )
-                : Verification.Contradicted($"HA does not manage {handle.Guest.DisplayName}")
-        );
+        RequestParameters values = new() { ["state"] = [state], ["group"] = group is null ? [] : [group] };
+        var call = SettingCall.ForTool(SettingObject.Post, ObjectKind, handle.Sid, values);
+        await writer.WriteAsync(call, handle.Cluster, run, cancellationToken);
         return new(handle.Cluster.Key, handle.Vmid, state) { Undo = UndoCall.Create("remove_from_ha", handle) };
     }
 
@@ -104,13 +101,8 @@ internal sealed class HaTools(TargetResolver resolver, DependencyService depende
     {
         var handle = resolver.GetGuest(guest, cluster);
         var undo = await CreateAddCallAsync(handle, cancellationToken);
-        await handle.Client.RemoveHaResourceAsync(handle.Sid, cancellationToken);
-        await refresher.PublishAsync(handle.Cluster, handle.Client);
-        await run.RequireAsync(async token =>
-            await FindResourceAsync(handle, token) is null
-                ? Verification.Verified($"HA no longer manages {handle.Guest.DisplayName}")
-                : Verification.Contradicted($"HA still manages {handle.Guest.DisplayName}")
-        );
+        var call = SettingCall.ForTool(SettingObject.Delete, ObjectKind, handle.Sid, []);
+        await writer.WriteAsync(call, handle.Cluster, run, cancellationToken);
         return new(handle.Cluster.Key, handle.Vmid, null) { Undo = undo };
     }
 

@@ -4,8 +4,11 @@ using System.Globalization;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.ProxmoxApi;
 using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Clusters.Settings;
 using Jarvis.Server.Operations;
+using Jarvis.Server.Operations.Settings;
 using Jarvis.Server.Platform.Scheduling;
 using Jarvis.Server.Platform.Tools;
 using Jarvis.Server.Search;
@@ -25,6 +28,7 @@ public sealed record ReplicationReport(string Cluster, [Unit(UnitKind.GuestId)] 
 internal sealed class ReplicationTools(
     TargetResolver resolver,
     TargetRefresher refresher,
+    SettingWriter writer,
     ReplicationRunner runner,
     TimeProvider time
 )
@@ -68,23 +72,15 @@ internal sealed class ReplicationTools(
             .Range(0, jobs.Count + 1)
             .Select(number => string.Create(CultureInfo.InvariantCulture, $"{handle.Vmid}-{number}"))
             .First(candidate => jobs.All(job => job.Id != candidate));
-        await handle.Client.CreateReplicationJobAsync(
-            id,
-            targetNode.Value,
-            schedule.Trim(),
-            rateMbps,
-            cancellationToken
-        );
-        await refresher.PublishAsync(handle.Cluster, handle.Client);
-        await run.RequireAsync(async token =>
+        RequestParameters values = new()
         {
-            var current = await handle.Client.GetReplicationJobsNowAsync(token);
-            var exists = current.Any(job => job.Id == id && job.Target == targetNode.Value);
-            return Verification.FromRead(
-                exists,
-                $"{handle.Guest.DisplayName} has {(exists ? "a" : "no")} replication job to {targetNode}"
-            );
-        });
+            ["type"] = ["local"],
+            ["target"] = [targetNode.Value],
+            ["schedule"] = [schedule.Trim()],
+            ["rate"] = rateMbps is { } rate ? [rate.ToString(CultureInfo.InvariantCulture)] : [],
+        };
+        var call = SettingCall.ForTool(SettingObject.Post, "replication-job", id, values);
+        await writer.WriteAsync(call, handle.Cluster, run, cancellationToken);
         return new(handle.Cluster.Key, handle.Vmid, [id])
         {
             Undo = UndoCall.ForNewObject(handle.Cluster, $"/cluster/replication/{id}", run.Caller),

@@ -22,8 +22,16 @@ internal sealed record SettingCall(SettingObject Object, string Method, PathMatc
     /// <summary>Null for an object that always exists, and for a new rule without a position.</summary>
     public string? Id => Object.IdKey is { } key ? Values.Find(key) ?? Path[key] : null;
 
-    /// <summary>The guest that has the object, or null. The ID of a replication job starts with it.</summary>
-    public int? Vmid => ParseVmid(Kind is "replication-job" ? Id?.Split('-')[0] : Path["vmid"]);
+    /// <summary>The guest that has the object, or null.</summary>
+    public int? Vmid =>
+        ParseVmid(
+            Kind switch
+            {
+                "replication-job" => Id?.Split('-')[0],
+                "ha-resource" => Id?.Split(':')[^1],
+                _ => Path["vmid"],
+            }
+        );
 
     /// <summary>The guest that has the object, or the guests that join or leave a pool.</summary>
     public IReadOnlyList<int> Vmids =>
@@ -79,6 +87,19 @@ internal sealed record SettingCall(SettingObject Object, string Method, PathMatc
         }
 
         return new SettingCall(found, method, match, values).RequireComplete();
+    }
+
+    /// <summary>Creates the call of a dedicated tool, which checks its own request instead of the tables.</summary>
+    public static SettingCall ForTool(string method, string kind, string id, RequestParameters values)
+    {
+        var row = SettingTable.Get(kind);
+        if (method is not SettingObject.Post)
+        {
+            return new(row, method, row.Item.Fill(_ => id), values);
+        }
+
+        values[row.IdKey!] = [id];
+        return new(row, method, row.List!.Fill(_ => id), values);
     }
 
     /// <summary>Reads the arguments of a call that the gate has seen. Null if they are invalid.</summary>

@@ -17,6 +17,7 @@ internal sealed partial record SettingObject
 
     public required SettingFamily Family { get; init; }
 
+    /// <summary>The methods that <c>proxmox_change</c> allows. A dedicated tool can use others.</summary>
     public required IReadOnlyList<string> Methods { get; init; }
 
     /// <summary>Lists the objects, and takes the POST. Null for an object that always exists.</summary>

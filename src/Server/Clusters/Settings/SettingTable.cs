@@ -14,6 +14,8 @@ internal sealed class SettingTable : IApiWriteCatalog
 
     public static IReadOnlyList<SettingObject> Objects => LazyObjects.Value;
 
+    public static SettingObject Get(string kind) => Objects.First(row => row.Kind == kind);
+
     /// <summary>Returns a sentence with the tool or the page of Proxmox for a write or one of its parameters, or null.</summary>
     public static string? FindAdvice(string path, string? parameter) =>
         ReadRows("refused-writes.tsv")

@@ -1,15 +1,11 @@
 using System.Security.Cryptography;
 using System.Text;
-using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Activities;
 using Jarvis.Server.Clusters.ProxmoxApi;
 using Jarvis.Server.Clusters.Settings;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Pickers;
 using Jarvis.Server.Platform.Formatting;
-using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Operations.Settings;
@@ -20,15 +16,11 @@ internal sealed class SettingChanger(
     SettingFamilies families,
     ApiSchemaSource schemas,
     PrivilegeCheck privileges,
-    TargetRefresher refresher,
-    ISettingChangeLog changeLog,
-    IServiceProvider services
+    SettingWriter writer
 )
 {
     private const string PasswordArgument = "password";
     private const string DigestKey = "digest";
-
-    private IReadOnlyList<ISettingRules> Rules => field ??= ServerTypes.CreateAll<ISettingRules>(services);
 
     /// <summary>Returns the guests and storages that a call names.</summary>
     public static IEnumerable<PlannedTarget> ListTargets(SettingCall call, string? cluster)
@@ -74,7 +66,7 @@ internal sealed class SettingChanger(
             new(SettingCall.Tool, [.. editor.ListPrivileges(edit)]),
             cancellationToken
         );
-        await PrepareAsync(edit, cancellationToken);
+        await writer.PrepareAsync(edit, cancellationToken);
         if (operation.FindError(CreateRequest(edit, operation, "12345678")) is { } error)
         {
             throw StateErrors.Permanent($"Cannot {edit.Phrase}. {error}", RequestParameters.Argument);
@@ -86,7 +78,7 @@ internal sealed class SettingChanger(
         }
 
         await editor.CheckAsync(edit, cancellationToken);
-        foreach (var rules in Rules)
+        foreach (var rules in writer.Rules)
         {
             await rules.CheckAsync(edit, cancellationToken);
         }
@@ -121,9 +113,8 @@ internal sealed class SettingChanger(
     )
     {
         var edit = reader.Create(call, cluster);
-        var editor = reader.GetEditor(call);
         var operation = await FindOperationAsync(edit, cancellationToken);
-        await PrepareAsync(edit, cancellationToken);
+        await writer.PrepareAsync(edit, cancellationToken);
         if (!run.Plan!.Binds.Contains(GetFingerprint(edit)))
         {
             throw edit.Refuse("someone else has changed it since the plan was made. Nothing was changed.");
@@ -131,46 +122,8 @@ internal sealed class SettingChanger(
 
         // The undo depends on the cluster's state before the write, such as a guest's earlier pool.
         var undo = CreateUndo(edit);
-        var changes = SettingPlanText.ListChanges(edit);
-        var summary = $"{DisplayFormat.Capitalize(ActionPhrases.ToPast(edit.Phrase))}.";
-        var storage = call.Kind is "storage" ? call.Id : null;
-        await using var tracking = storage is null
-            ? null
-            : await changeLog.BeginAsync(cluster, null, run.Caller, cancellationToken);
-        try
-        {
-            await editor.SendAsync(edit, CreateRequest(edit, operation, password?.Reveal()), run, cancellationToken);
-        }
-        catch (ProxmoxException e) when (e.Kind is ProxmoxFailure.OutcomeUnknown)
-        {
-            throw new OutcomeUnknownException(e.Message, e);
-        }
-        finally
-        {
-            foreach (var rules in Rules)
-            {
-                rules.Invalidate(edit);
-            }
-
-            await refresher.PublishAsync(cluster, edit.Client);
-        }
-
-        await run.RequireAsync(token => editor.VerifyAsync(edit, token));
-
-        // The timeline records a guest's configuration by itself.
-        if (call.Object.Family is not SettingFamily.GuestOptions)
-        {
-            var rows = edit.After is null
-                ? changes.ConvertAll(row => row with { Before = row.After, After = null })
-                : changes;
-            SettingChangeRecord record = new(summary, rows)
-            {
-                Vmid = call.Vmids is [var vmid] ? vmid : null,
-                Storage = storage,
-            };
-            await changeLog.RecordAsync(cluster, record, run.Caller, cancellationToken);
-        }
-
+        var request = CreateRequest(edit, operation, password?.Reveal());
+        var summary = await writer.WriteAsync(edit, request, run, cancellationToken);
         return new(summary)
         {
             Undo = undo is null ? null : UndoCall.Create(SettingCall.Tool, cluster, undo.ToArguments()),
@@ -196,16 +149,6 @@ internal sealed class SettingChanger(
         catch (ReadFailedException e)
         {
             throw StateErrors.Permanent($"Cannot {edit.Phrase}. {e.Message}");
-        }
-    }
-
-    private async Task PrepareAsync(SettingEdit edit, CancellationToken cancellationToken)
-    {
-        await reader.ReadAsync(edit, cancellationToken);
-        edit.After = reader.GetEditor(edit.Call).Apply(edit);
-        if (!edit.ChangedKeys.Any())
-        {
-            throw StateErrors.AlreadyDone($"There is no need to {edit.Phrase}: Proxmox already has these settings.");
         }
     }
 

@@ -23,11 +23,11 @@ public sealed class BackupJobEditTests
     [Fact]
     public void An_update_sends_only_the_changed_settings()
     {
-        var (set, delete) = new BackupJobEdit(Schedule: "sun 01:00", Retention: "").ApplyTo(Job, View).GetUpdate(Job);
+        var update = new BackupJobEdit(Schedule: "sun 01:00", Retention: "").ApplyTo(Job, View).GetUpdate(Job);
 
         Assert.Equal("keep-daily=7,keep-weekly=4", Job["prune-backups"]);
-        Assert.Equal(KeyValuePair.Create("schedule", "sun 01:00"), Assert.Single(set));
-        Assert.Equal(["prune-backups"], delete);
+        Assert.Equal(KeyValuePair.Create("schedule", "sun 01:00"), Assert.Single(update.ToForm()));
+        Assert.Equal(["prune-backups"], update.Keys.Where(key => update[key].Count == 0));
     }
 
     [Fact]
@@ -35,10 +35,10 @@ public sealed class BackupJobEditTests
     {
         var before = BackupJobSettings.FromJob(new() { Id = "job", Exclude = "100" });
 
-        var (set, delete) = BackupJobEdit.AddGuests(before, [View.Guests[0]]).GetUpdate(before);
+        var update = BackupJobEdit.AddGuests(before, [View.Guests[0]]).GetUpdate(before);
 
-        Assert.Equal(KeyValuePair.Create("all", "1"), Assert.Single(set));
-        Assert.Equal(["exclude"], delete);
+        Assert.Equal(KeyValuePair.Create("all", "1"), Assert.Single(update.ToForm()));
+        Assert.Equal(["exclude"], update.Keys.Where(key => update[key].Count == 0));
     }
 
     [Fact]

@@ -73,13 +73,17 @@ internal class SettingEditor
         [(edit.Call.Item, GetBoundState(edit))];
 
     /// <summary>Returns the parameters of the request, without the digest and the password.</summary>
-    public virtual RequestParameters CreateRequest(SettingEdit edit, ApiOperation operation)
+    public virtual RequestParameters CreateRequest(SettingEdit edit, ApiOperation operation) =>
+        CreatePlainRequest(edit, operation.IsRequired);
+
+    /// <summary>Returns the changed settings, and those that Proxmox needs even if they are unchanged.</summary>
+    public static RequestParameters CreatePlainRequest(SettingEdit edit, Func<string, bool> isRequired)
     {
         var (row, method, _, _) = edit.Call;
         var changed = edit.ChangedKeys.ToList();
         // A mapping's PUT needs "map", although not every schema says so.
         var request = Select(edit.After ?? [], key =>
-            changed.Contains(key) || operation.IsRequired(key) || key is "map" || (row.ReplacesAll && key != row.IdKey)
+            changed.Contains(key) || isRequired(key) || key is "map" || (row.ReplacesAll && key != row.IdKey)
         );
         var deleted = changed.FindAll(key => edit.After?.ContainsKey(key) is false);
         if (deleted.Count > 0 && !row.ReplacesAll)
