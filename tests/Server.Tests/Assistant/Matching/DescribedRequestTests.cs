@@ -63,12 +63,12 @@ public sealed class DescribedRequestTests
 
         foreach (
             var message in (string[])
-                ["restart pveproxy on pve1 every sunday at 3", "tomorrow at 4 restart the cron service on pve2"]
+                ["restart pveproxy on pve1 every sunday at 3", "tonight at 11 restart the cron service on pve2"]
         )
         {
             var answer = await AskAsync(rig, message);
 
-            Assert.Equal(["create_schedule"], ListTools(answer));
+            Assert.True(ListTools(answer) is ["create_schedule"], $"{message}: {GetText(answer)}");
             var id = Assert.Single(answer.GetProperty("approvals").EnumerateArray());
             Assert.Contains(
                 "restart_service",
