@@ -35,11 +35,11 @@ internal static class SettingPlanText
         [
             .. from key in call.Values.Keys
             let parameter = call.Object.FindParameter(key)!
-            where key is not SettingCall.DeleteKey
+            where parameter is not { Use: ParameterUse.Edit, Format: ParameterFormat.Switch }
             select new Change(
                 GetLabel(parameter, key),
                 null,
-                Format(parameter, call.Values, key, PlanText.FormatNumber) ?? "default"
+                Format(parameter, call.Values, key, vmid => $"guest {vmid}") ?? "default"
             ),
         ];
 
