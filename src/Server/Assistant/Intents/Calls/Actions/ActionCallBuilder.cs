@@ -92,6 +92,12 @@ internal sealed class ActionCallBuilder(ActionClause clause, DateTimeOffset now)
             );
         }
 
+        // "Restart the VM on pve2" must not reboot pve2.
+        if (tool is "reboot_node" && Input.HasPhrase("vm on", "container on", "guest on", "ct on", "thing on"))
+        {
+            return AskForTarget();
+        }
+
         JsonArray destinations = [.. clause.FindNodesAfter("to", "onto", "and").Except([node]).Select(m => m.Called)];
         var targetNodes = tool is "evacuate_node" && destinations.Count > 0 ? destinations : null;
         return clause.CreateChange(tool, node, ("node", name), ("target_nodes", targetNodes));
