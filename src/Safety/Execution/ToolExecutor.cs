@@ -378,7 +378,7 @@ internal sealed class ToolExecutor(KernelContext context)
         TryRecord(outcome.AuditId, () =>
         {
             context.InjectFault(FaultPoint.Finish);
-            if (call.Tier == Tier.Green)
+            if (!StoresRun(call, turn))
             {
                 context.Store.Enqueue(entry);
                 return;
@@ -450,6 +450,10 @@ internal sealed class ToolExecutor(KernelContext context)
             ReportEnd(outcome.AuditId, call.Tool.Name, ending);
         }
     }
+
+    /// <summary>Whether the call has a stored run: every change, and a read whose answer belongs in a job's report.</summary>
+    public static bool StoresRun(PreparedToolCall call, Turn turn) =>
+        call.Tier > Tier.Green || (turn.IsJobStep && call.Tool.TakesApiArguments);
 
     public void ReportEnd(string id, string tool, NoticeRun run) =>
         context.Host.Tell(new Notice(NoticeKind.RunEnded, id, run.DescribeEnd(tool)) { Tool = tool, Run = run });

@@ -209,6 +209,9 @@ public enum StateErrorKind
     /// <summary>An earlier step of a job may bring the target into the right state.</summary>
     Changeable,
 
+    /// <summary>Only an earlier step with a general tool can create what is missing, such as a resource mapping.</summary>
+    MissingSetting,
+
     /// <summary>The call's result already holds, such as a start of a running guest.</summary>
     AlreadyDone,
 

@@ -125,9 +125,9 @@ internal sealed class JobStepRunner
     {
         var index = job.Results.Count - 1;
         var (step, id) = (job.Steps[index], job.Results[index].AuditId!);
-        if (step.Waits is not WaitKind.None)
+        if (step.Waits is not WaitKind.None || step.Tier is Tier.Green)
         {
-            // A wait changes nothing, so it starts again.
+            // A wait or a read changes nothing, so it starts again.
             return await UpdateAsync(job.Id, stored => stored with { Results = [.. stored.Results.Take(index)] });
         }
 
@@ -251,7 +251,7 @@ internal sealed class JobStepRunner
         var action = job.Consent is Consent.Request ? "Requested" : "Approved";
         var allowed = new Verdict(VerdictCode.AllowLogged, $"{action} by {approver}, as a step of a job.", job.Consent);
         transaction.Jobs.Save(job with { Results = [.. job.Results, new(JobStepState.Running, id, null, null)] });
-        if (call.Tier > Tier.Green)
+        if (ToolExecutor.StoresRun(call, turn))
         {
             var run = _authorizer.CreateRun(call, caller, turn, id, allowed, null, _context.Time.GetUtcNow());
             transaction.Runs.Insert(run with { Job = job.Id });

@@ -210,6 +210,7 @@ internal sealed class StepPlanner(
         var isDeferred = call.StateErrorKind switch
         {
             StateErrorKind.AlreadyDone => true,
+            StateErrorKind.MissingSetting => followsGeneralChange,
             StateErrorKind.Permanent => false,
             _ => isDependent && (call.StateError is not null || isOutdated),
         };
@@ -217,7 +218,8 @@ internal sealed class StepPlanner(
         var note = (isDeferred, isDependent) switch
         {
             (false, _) => null,
-            (true, true) when call.StateErrorKind is StateErrorKind.Changeable && !isOutdated =>
+            (true, true)
+                when call.StateErrorKind is StateErrorKind.Changeable or StateErrorKind.MissingSetting && !isOutdated =>
                 $"This step is checked when its turn comes. An earlier step must resolve this: {call.StateError}",
             (true, true) => "This step depends on an earlier one, so it is checked when its turn comes.",
             (true, false) => "There is nothing to do right now. The step is skipped if that still holds at its turn.",

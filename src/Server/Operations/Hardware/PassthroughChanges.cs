@@ -214,7 +214,7 @@ internal static partial class PassthroughChanges
     {
         var mappings = await ReadMappingsAsync(guest.Handle.Client, request.Type, cancellationToken);
         var mapping = mappings.FirstOrDefault(candidate => candidate.Id == request.Mapping)
-            ?? throw new WrongStateException(
+            ?? throw StateErrors.MissingSetting(
                 $"There is no resource mapping {request.Mapping} of this type. Create it first. "
                     + $"Available: {PlanText.FormatList(mappings.Select(m => m.Id).Order(StringComparer.Ordinal))}.",
                 "mapping"

@@ -13,6 +13,10 @@ internal static class StateErrors
     public static WrongStateException Permanent(string message, string? argument = null) =>
         Create(StateErrorKind.Permanent, message, argument);
 
+    /// <summary>Only a <c>proxmox_change</c> step can remove the cause. A job without one is refused before its approval.</summary>
+    public static WrongStateException MissingSetting(string message, string? argument = null) =>
+        Create(StateErrorKind.MissingSetting, message, argument);
+
     private static WrongStateException Create(StateErrorKind kind, string message, string? argument) =>
         argument is null ? new(message) { Kind = kind } : new(message, argument) { Kind = kind };
 }
