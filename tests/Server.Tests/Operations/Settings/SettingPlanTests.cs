@@ -35,6 +35,17 @@ public sealed class SettingPlanTests
     }
 
     [Fact]
+    public async Task A_move_names_the_pool_that_the_guest_leaves()
+    {
+        await using var rig = await StartAsync();
+        await rig.PostToProxmoxAsync("/pools", ("poolid", "media"));
+
+        var plan = await rig.PlanChangeAsync("""PUT /pools/media {"vms":"100,105","allow-move":true}""");
+
+        Assert.Contains("This takes web (100) out of the pool prod.", plan.ListWarnings());
+    }
+
+    [Fact]
     public async Task A_refusal_names_its_cause_and_nothing_is_written()
     {
         await using var rig = await StartAsync();

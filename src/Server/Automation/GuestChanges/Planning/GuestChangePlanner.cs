@@ -22,13 +22,16 @@ internal sealed class GuestChangePlanner(FileWritePlanner files, GuestChangeStor
     {
         PlanBlock[] blocks = [.. request.Files.Select(PlanBlocks.ForArguments), .. PlanBlocks.ForCommands(request)];
         var hasFiles = request.Files.Count > 0;
+        // The guest cannot be read yet, and an earlier step may add what prevents a snapshot, such as a bind mount.
+        var condition = snapshot && request.Script is not null ? ", if the guest supports snapshots" : null;
+        var undo = DescribeUndo(request, hasFiles, snapshot);
         return new()
         {
             Blocks = blocks,
             Changes = [.. ListRows(request, blocks, hasFiles)],
             Warnings = [.. ListWarnings(request)],
             WithoutSnapshot = !snapshot,
-            Undo = DescribeUndo(request, hasFiles, snapshot),
+            Undo = undo is null ? null : undo + condition,
         };
     }
 

@@ -88,6 +88,12 @@ internal sealed class PoolEditor(ReferenceService references) : SettingEditor
             throw edit.Refuse($"a guest is in the pool {other}. To move it, set “{AllowMove}” to true.");
         }
 
+        foreach (var origin in ListEarlierPools(edit).OfType<string>().Distinct())
+        {
+            var leaving = edit.Call.Vmids.Where(vmid => edit.Cluster.Unfiltered.Guest(vmid)?.Pool == origin);
+            edit.Warnings.Add($"This takes {edit.NameGuests(leaving)} out of the pool {origin}.");
+        }
+
         var storages = await edit.ReadAsync("/storage", [], cancellationToken);
         if (
             edit.Call.ListItems(Storages).Except(storages.Select(row => row.Find(Storages))).FirstOrDefault() is
