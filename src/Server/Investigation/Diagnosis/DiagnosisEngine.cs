@@ -45,7 +45,12 @@ internal static class DiagnosisEngine
             .ToList();
         var first = findings.Find(finding => !IsUnrelated(finding.Fault, fault)) ?? asked;
         string? missingTask = null;
-        if (FaultLocator.Broaden(fault, target) is { } open && Explain(open, changes) is { Match: { } found } broad)
+        var broad = FaultLocator.Broaden(fault, target) is { } broadened ? Explain(broadened, changes) : null;
+        if (broad is { Match: null, Fault.Symptom: Symptom.Stopped } && IsAnsweredByStop(first))
+        {
+            first = broad;
+        }
+        else if (broad is { Match: { } found, Fault: var open })
         {
             if (Outweighs(found, first))
             {
@@ -118,6 +123,10 @@ internal static class DiagnosisEngine
         var isWeak = isOrdinary ? first.Fault.Complaint is not Symptom.Rebooted : first.Match!.IsUncertain;
         return isWeak && found is { IsUncertain: false, IsOrdinary: false };
     }
+
+    /// <summary>That a guest is stopped is a better answer than a guess at why it does not respond.</summary>
+    private static bool IsAnsweredByStop(Finding first) =>
+        first is { Match: null or { IsUncertain: true }, Explanation: null } && !first.Fault.Symptom.IsTaskFailure();
 
     private static bool IsSameFinding(RuleMatch match, RuleMatch other) =>
         match.Summary.Contains(other.Summary, StringComparison.Ordinal)

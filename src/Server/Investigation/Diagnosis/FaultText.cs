@@ -69,7 +69,9 @@ internal static class FaultText
             return fault.FindReboot() is { Kind: RebootKind.Unknown } reboot ? $"{reboot.Summary} {NoCause}" : NoCause;
         }
 
-        return DescribeMissingTask(fault) ?? NoCause;
+        return fault is { Symptom: Symptom.Stopped, Guest.Status: "stopped" }
+            ? $"{fault.Guest} is stopped. {NoCause}"
+            : DescribeMissingTask(fault) ?? NoCause;
     }
 
     /// <summary>Returns null unless the symptom is a failed task that was not found.</summary>
@@ -133,6 +135,7 @@ internal static class FaultText
             { Symptom: Symptom.Slow, Guest: { Type: not "ct", Status: "running" } vm }
                 when vm.VmMemory?.UsedPercent is null =>
                 $"Check the memory and the logs inside {vm}: its memory usage is not reported.",
+            { Guest.Status: "stopped" } => $"Start {fault.Guest}. If it stops again, read the logs inside it.",
             { Guest: not null } => $"Read the logs of the apps and services inside {fault.Guest}.",
             _ => "Read the node's journal around that time.",
         };

@@ -23,6 +23,7 @@ internal sealed class DiskTools(DeviceChangeRunner runner)
     [Examples(
         "enable discard on scsi0 of {guest}",
         "turn on TRIM for {guest}",
+        "exclude scsi1 of {guest} from backups",
         "set the cache mode of scsi0 on {guest} to write back",
         "make the mount point of {guest} read-only",
         "change the mount path of mp0 in {guest}"

@@ -48,6 +48,27 @@ public sealed class DiagnosisToolTests
     }
 
     [Fact]
+    public async Task A_complaint_about_a_stopped_guest_is_answered_with_its_stop()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.RunAsync("shutdown_container", new { guest = 101 }, confirmed: true);
+        await rig.AdvanceOneMinuteAsync();
+
+        foreach (var symptom in (string[])["unreachable", "slow", "service_down", "stopped"])
+        {
+            var idle = await rig.ReadAsync("diagnose", new { target = "guest/105", symptom });
+            var shutDown = await rig.ReadAsync("diagnose", new { target = "guest/101", symptom });
+
+            Assert.Equal("spare (105) is stopped. No cause found.", idle.GetProperty("summary").GetString());
+            Assert.EndsWith(
+                "requested the stop of dns (101).",
+                shutDown.GetProperty("summary").GetString(),
+                StringComparison.Ordinal
+            );
+        }
+    }
+
+    [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_healthy_cluster_has_no_cause_for_any_complaint_and_a_duplicate_address_is_measured()
     {

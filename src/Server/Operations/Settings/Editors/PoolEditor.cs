@@ -80,17 +80,16 @@ internal sealed class PoolEditor(ReferenceService references) : SettingEditor
             RequireEmpty(edit);
         }
 
-        if (
-            ListEarlierPools(edit).OfType<string>().FirstOrDefault() is { } other
-            && edit.Call.Values.Find(AllowMove) is not "1"
-        )
-        {
-            throw edit.Refuse($"a guest is in the pool {other}. To move it, set “{AllowMove}” to true.");
-        }
-
         foreach (var origin in ListEarlierPools(edit).OfType<string>().Distinct())
         {
             var leaving = edit.Call.Vmids.Where(vmid => edit.Cluster.Unfiltered.Guest(vmid)?.Pool == origin);
+            if (edit.Call.Values.Find(AllowMove) is not "1")
+            {
+                throw edit.Refuse(
+                    $"the pool {origin} has {edit.NameGuests(leaving)}. To move a guest, set “{AllowMove}” to true."
+                );
+            }
+
             edit.Warnings.Add($"This takes {edit.NameGuests(leaving)} out of the pool {origin}.");
         }
 
