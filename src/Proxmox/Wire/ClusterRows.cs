@@ -155,6 +155,10 @@ public sealed record ClusterTask
 
     public bool? Saved { get; init; }
 
+    /// <summary>The user, or the full ID of the API token that started the task.</summary>
+    [JsonIgnore]
+    public string? StartedBy => TokenId is { Length: > 0 } token ? $"{User}!{token}" : User;
+
     [JsonIgnore]
     public bool IsRunning =>
         EndTime is null && (Status is null || string.Equals(Status, "RUNNING", StringComparison.OrdinalIgnoreCase));

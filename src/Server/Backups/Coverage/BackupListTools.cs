@@ -19,8 +19,8 @@ internal sealed class BackupListTools(
     TimeProvider time
 )
 {
-    private const string Period =
-        "[{?@max_age_days=1} from the last 24 hours][{?@max_age_days>1} from the last {@max_age_days#day}]";
+    private const string Filters =
+        "[ on {@storage}][{?@max_age_days=1} from the last 24 hours][{?@max_age_days>1} from the last {@max_age_days#day}]";
 
     private static readonly TimeSpan MaxListingAge = TimeSpan.FromSeconds(10);
 
@@ -83,11 +83,11 @@ internal sealed class BackupListTools(
     [OfferedTo(Audiences.LargeChat)]
     [Headline(
         "{?@guest}{@guest} was last backed up {newest(name)(first).at}.",
-        "{?@guest}{?!unread}{?!unknown}{@guest} has no backup" + Period + ".",
+        "{?@guest}{?!unread}{?!unknown}{@guest} has no backup" + Filters + ".",
         "{?@guest}{@guest} has no backup that Jarvis can see.",
-        "{withoutBackup#guest has/guests have} no backup" + Period + "[, and {problems#has/have} a backup problem].",
+        "{withoutBackup#guest has/guests have} no backup" + Filters + "[, and {problems#has/have} a backup problem].",
         "{problems#guest has/guests have} a backup problem.",
-        "{?!unread}{?!unknown}{?!ignored}{?newest}Every guest has a backup" + Period + ".",
+        "{?!unread}{?!unknown}{?!ignored}{?newest}Every guest has a backup" + Filters + ".",
         "{newest(name)#guest has/guests have} a backup.",
         "{?unread}It is unknown whether there are backups.",
         "No backups found."

@@ -256,7 +256,7 @@ public sealed partial record TaskRow(
             Describe(target.Cluster, task.Upid, task.Type ?? "task", task.Id ?? ""),
             task.Type ?? "",
             task.Id ?? "",
-            task.TokenId is { Length: > 0 } token ? $"{task.User}!{token}" : task.User,
+            task.StartedBy,
             startedAt,
             endedAt,
             startedAt is { } from && endedAt is { } to ? (to - from).TotalSeconds : null,

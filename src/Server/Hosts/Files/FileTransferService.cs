@@ -611,7 +611,13 @@ internal sealed class FileTransferService(
             new(command) { Timeout = CommandTimeout, Purpose = SshPurpose.Changes },
             cancellationToken
         );
-        return result.ExitCode == 0 ? result : throw new WrongStateException($"{host.Node}: {result.Errors.Trim()}");
+        var errors = result.Errors.Trim();
+        var hint = RemotePathResolver.GetHint(errors);
+        return result.ExitCode == 0
+            ? result
+            : throw new WrongStateException(
+                hint.Length > 0 ? $"{host.Node}: {errors}.{hint}" : $"{host.Node}: {errors}"
+            );
     }
 
     private sealed class UploadProgress(long size, Action<double> progress) : IProgress<UploadFileProgressReport>

@@ -24,7 +24,7 @@ internal static class TaskEntries
             task.Node ?? node,
             task.Type ?? "task",
             task.Id ?? "",
-            task.TokenId is { Length: > 0 } token ? $"{task.User}!{token}" : task.User ?? "",
+            task.StartedBy ?? "",
             FromUnixTime(task.StartTime ?? 0),
             task.EndTime is { } end ? FromUnixTime(end) : null,
             GetState(task),

@@ -30,6 +30,18 @@ public sealed class HeadlineTests
     }
 
     [Fact]
+    public void A_missing_backup_on_one_storage_is_not_called_a_missing_backup()
+    {
+        var reply = ReadAnswer.Present(
+            "get_backups",
+            """{"newest":[],"withoutBackup":[{"vmid":100}]}""",
+            """{"storage":"pbs"}"""
+        );
+
+        Assert.Equal("1 guest has no backup on pbs.", reply.Views[0].Headline);
+    }
+
+    [Fact]
     public void A_problem_links_to_its_page()
     {
         var reply = ReadAnswer.Present("get_problems", """{"items":[{"id":"p1","summary":"db (101) stopped."}]}""");

@@ -60,10 +60,9 @@ public sealed class DiagnosisToolTests
             var shutDown = await rig.ReadAsync("diagnose", new { target = "guest/101", symptom });
 
             Assert.Equal("spare (105) is stopped. No cause found.", idle.GetProperty("summary").GetString());
-            Assert.EndsWith(
-                "requested the stop of dns (101).",
-                shutDown.GetProperty("summary").GetString(),
-                StringComparison.Ordinal
+            Assert.Matches(
+                @"^No fault was found: \S+!\S+ requested the stop of dns \(101\)\.$",
+                shutDown.GetProperty("summary").GetString()
             );
         }
     }

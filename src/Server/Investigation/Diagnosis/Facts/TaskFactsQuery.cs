@@ -132,7 +132,7 @@ internal sealed class TaskFactsQuery(FactReader reader, Symptom symptom, string?
             task.Type ?? "",
             task.Node ?? nodeName,
             ParseVmid(task.Type, task.Id),
-            task.User ?? "",
+            task.StartedBy ?? "",
             ToTime(task.StartTime) ?? until
         )
         {
