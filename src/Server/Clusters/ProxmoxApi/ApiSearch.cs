@@ -16,8 +16,13 @@ internal sealed class ApiSearch(IEnumerable<IApiWriteCatalog> writeCatalogs)
     private const int MaxTextLength = 200;
     private const int MaxChoices = 25;
 
-    /// <summary>The word for a guest's type in a path, and the words that users have for it.</summary>
-    private static readonly (string Part, string Words)[] PathWords = [("/qemu", "vm guest"), ("/lxc", "guest")];
+    /// <summary>Parts of a path that are about guests, and the words that users have for those.</summary>
+    private static readonly (string Part, string Words)[] PathWords =
+    [
+        ("/qemu", "vm guest"),
+        ("/lxc", "guest"),
+        ("/pools", "guest"),
+    ];
 
     /// <param name="schema">Without it, only the reviewed reads are searched.</param>
     /// <param name="query">Keywords, or a path with or without its values.</param>
@@ -58,7 +63,7 @@ internal sealed class ApiSearch(IEnumerable<IApiWriteCatalog> writeCatalogs)
             var catalog = writeCatalogs.FirstOrDefault(c => c.Find(operation.Method, operation.Template) is not null);
             var rule = catalog?.Find(operation.Method, operation.Template)
                 ?? new([], "This write is not listed. A dedicated tool may do it; otherwise the user can in Proxmox.");
-            var refusal = rule.Refusal ?? (role < Role.Admin ? "It needs the admin role." : null);
+            var refusal = rule.Refusal ?? (role < Role.Operator ? "It needs the operator role." : null);
             return new(operation.Method, operation.Template, operation, null, rule.Parameters, catalog?.Tool, refusal);
         }
     }

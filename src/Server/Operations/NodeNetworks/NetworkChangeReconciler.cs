@@ -27,18 +27,18 @@ internal sealed class NetworkChangeReconciler(INetworkProgram program, LiveClust
         var node = run.Targets.First(target => target.Kind is Kind.Node);
         _open[node] = run.At;
         if (
-            await TryReadAsync(node, run.AuditId, cancellationToken) is not { } state
-            || NetworkChangeRunner.DescribeEnd(node.Id, state) is not { } end
+            await TryReadAsync(node, run.AuditId, cancellationToken) is not { } status
+            || NetworkChangeRunner.DescribeEnd(node.Id, status) is not { } end
         )
         {
             return new(RunState.Unknown, $"{node.Id} has not reported the end of its network change.");
         }
 
         _open.TryRemove(node, out _);
-        return new(state is TimerState.Confirmed ? RunState.Completed : RunState.Failed, end);
+        return new(status.State is TimerState.Confirmed ? RunState.Completed : RunState.Failed, end);
     }
 
-    private async Task<TimerState?> TryReadAsync(Target node, string auditId, CancellationToken cancellationToken)
+    private async Task<TimerStatus?> TryReadAsync(Target node, string auditId, CancellationToken cancellationToken)
     {
         if (clusters.Find(node.Cluster) is not { } cluster)
         {
@@ -48,7 +48,7 @@ internal sealed class NetworkChangeReconciler(INetworkProgram program, LiveClust
         try
         {
             var request = new TimerRequest("status", TimerRequest.GetId(auditId));
-            return (await program.SendAsync(cluster, node.Id, request, cancellationToken)).State;
+            return await program.SendAsync(cluster, node.Id, request, cancellationToken);
         }
         catch (Exception e) when (NetworkChangeRunner.IsExpected(e))
         {

@@ -38,7 +38,16 @@ internal sealed class NetworkChangeRunner(
     private string Node => change.Node;
 
     /// <summary>Says what a node has after its timer has ended. Null while the change is open.</summary>
-    public static string? DescribeEnd(string node, TimerState state) =>
+    public static string? DescribeEnd(string node, TimerStatus status)
+    {
+        var end = DescribeState(node, status.State);
+        return end is null || status.DetachedGuests.Count == 0
+            ? end
+            : $"{end} Restart these guests, which are no longer on their bridge: "
+                + $"{PlanText.FormatList(status.DetachedGuests.Select(PlanText.FormatNumber))}.";
+    }
+
+    private static string? DescribeState(string node, TimerState state) =>
         state switch
         {
             TimerState.None => $"The network of {node} was not changed.",
@@ -176,6 +185,11 @@ internal sealed class NetworkChangeRunner(
             }
 
             var status = await SendAsync(new("status", _id), cancellationToken);
+            if (status.DetachedGuests.Count > 0)
+            {
+                throw new TaskFailedException("Reloading the network disconnected running guests.");
+            }
+
             return change.FindMissing(status.Links) is { } missing
                 ? throw new TaskFailedException($"The change did not take effect: {missing}.")
                 : null;
@@ -207,7 +221,7 @@ internal sealed class NetworkChangeRunner(
                 return;
             }
 
-            if (status is not null && DescribeEnd(Node, status.State) is { } end)
+            if (status is not null && DescribeEnd(Node, status) is { } end)
             {
                 var pending = status.Staged is null ? "" : " Proxmox lists pending network changes for it.";
                 throw new TaskFailedException($"{end}{pending} {reason}");

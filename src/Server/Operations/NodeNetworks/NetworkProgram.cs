@@ -45,7 +45,11 @@ internal enum TimerState
 }
 
 /// <summary>The state of one change on its node. <c>Staged</c> is the SHA-256 of the staged file, if there is one.</summary>
-internal sealed record TimerStatus(TimerState State, int SecondsLeft, string? Staged, IReadOnlyList<NodeLink> Links);
+internal sealed record TimerStatus(TimerState State, int SecondsLeft, string? Staged, IReadOnlyList<NodeLink> Links)
+{
+    /// <summary>The running guests that were on a bridge before the change, and no longer are.</summary>
+    public IReadOnlyList<int> DetachedGuests { get; init; } = [];
+}
 
 /// <summary>A request about the change of one run: arm, status, confirm or revert.</summary>
 internal sealed record TimerRequest(string Action, string Id, string? Digest = null, int? Seconds = null)

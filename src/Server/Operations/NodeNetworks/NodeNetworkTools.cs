@@ -86,7 +86,7 @@ internal sealed class NodeNetworkTools(
         await runner.RunAsync(inspection.Digest, cancellationToken);
         run.Report(
             Verification.Verified(
-                $"{view.Name} has the new configuration, accepts new connections, and has lost no storage or quorum"
+                $"{view.Name} has the new configuration, accepts new connections, and has lost no guest, storage or quorum"
             )
         );
         var record = new SettingChangeRecord($"{change.Verb.Done} {change.Subject}.", change.ListRows())

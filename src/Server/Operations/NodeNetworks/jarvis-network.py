@@ -170,6 +170,20 @@ def list_links():
     return links
 
 
+def list_guest_ports(is_attached):
+    """The devices of guests with or without a bridge. The index tells a device from a later one with its name."""
+    return {
+        f"{link['ifname']}:{link['ifindex']}"
+        for link in run_ip("link")
+        if GUEST_DEVICE.fullmatch(link.get("ifname", "")) and ("master" in link) == is_attached
+    }
+
+
+def list_detached_guests(change):
+    detached = list_guest_ports(is_attached=False) & set((read(change / "ports") or "").split())
+    return sorted({int(re.search(r"\d+", port)[0]) for port in detached})
+
+
 def predict_rewrite():
     """What Proxmox loses when it writes the file again. Returns line numbers, because a line can hold a secret."""
     lines, comments, addresses = [], [], []
@@ -220,6 +234,7 @@ def status(change):
         "secondsLeft": int(get_seconds_left()),
         "staged": digest(STAGED),
         "links": list_links(),
+        "detachedGuests": list_detached_guests(change),
     }
 
 
@@ -235,6 +250,7 @@ def arm(change, expected, seconds):
         sync_folder(CHANGES)
         for path in filter(Path.exists, FILES):
             write(change / path.name, path.read_bytes(), stat.S_IMODE(path.stat().st_mode))
+        write(change / "ports", "\n".join(list_guest_ports(is_attached=True)).encode())
         write(UNIT, UNIT_TEXT.encode())
         UNIT_LINK.parent.mkdir(exist_ok=True)
         UNIT_LINK.unlink(missing_ok=True)

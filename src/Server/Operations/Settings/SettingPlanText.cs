@@ -86,7 +86,7 @@ internal static class SettingPlanText
         {
             (_, null) => null,
             (ParameterFormat.Switch, _) => value is "0" ? "no" : "yes",
-            (ParameterFormat.Secret, _) => value is SettingParameter.AskUser ? "new" : "set",
+            (ParameterFormat.Secret, _) => value is SettingParameter.AskUser ? "typed at the approval" : "set",
             (ParameterFormat.List, _) => value.Replace(",", ", ", StringComparison.Ordinal),
             (ParameterFormat.Many, _) => string.Join("; ", values![key]),
             (ParameterFormat.Vmids, _) => string.Join(

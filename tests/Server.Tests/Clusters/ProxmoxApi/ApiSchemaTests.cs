@@ -110,14 +110,14 @@ public sealed class ApiSchemaTests
     {
         ApiSearch search = new([new WidgetCatalog()]);
 
-        var best = search.Find(Schema, "polish a widget", Role.Admin, seesWholeCluster: true)[0];
-        var byPath = search.Find(Schema, "PUT /widgets/w1", Role.Operator, seesWholeCluster: true);
+        var best = search.Find(Schema, "polish a widget", Role.Operator, seesWholeCluster: true)[0];
+        var byPath = search.Find(Schema, "PUT /widgets/w1", Role.Viewer, seesWholeCluster: true);
 
         Assert.Equal(("PUT", "proxmox_change", "count"), (best.Method, best.Tool, best.OtherParameters));
         Assert.Equal(["color (red|blue, required): ", "shiny (boolean): Polish the surface."], best.Parameters);
         Assert.Equal(["DELETE", "POST", "PUT"], byPath.Select(row => row.Method));
         Assert.All(byPath, row => Assert.Null(row.Tool));
-        Assert.Equal(("Use delete_widget.", "It needs the admin role."), (byPath[0].Refusal, byPath[2].Refusal));
+        Assert.Equal(("Use delete_widget.", "It needs the operator role."), (byPath[0].Refusal, byPath[2].Refusal));
     }
 
     [Fact]

@@ -15,6 +15,7 @@ internal sealed class FakeNetworkProgram : INetworkProgram
     public TimerState State { get; set; }
     public Func<Task>? OnArm { get; set; }
     public int SecondsLeft { get; set; } = 180;
+    public IReadOnlyList<int> DetachedGuests { get; set; } = [];
 
     /// <summary>The number of requests after which SSH fails.</summary>
     public int Answers { get; set; } = int.MaxValue;
@@ -56,6 +57,6 @@ internal sealed class FakeNetworkProgram : INetworkProgram
         var staged = State is TimerState.Armed ? "after" : null;
         return request.Action is "confirm" && LosesConfirmation
             ? throw new OutcomeUnknownException("Lost the connection.")
-            : new(State, SecondsLeft, staged, [new("vmbr1", true)]);
+            : new(State, SecondsLeft, staged, [new("vmbr1", true)]) { DetachedGuests = DetachedGuests };
     }
 }

@@ -40,6 +40,24 @@ public sealed class NetworkProgramTests
         Assert.True(await node.IsReachableAsync());
     }
 
+    [Fact]
+    public async Task A_guest_that_has_lost_its_bridge_is_reported_and_one_that_has_stopped_is_not()
+    {
+        using var node = await StartAsync();
+        await node.RunAsync(
+            """
+            for id in 100 101 102 103; do ip link add veth${id}i0 type veth peer name inner$id; done
+            for id in 100 101 102; do ip link set veth${id}i0 master vmbr0; done
+            """
+        );
+        await node.ArmAsync(Id, 600);
+        Assert.Empty((await node.GetStatusAsync(Id)).DetachedGuests);
+
+        await node.RunAsync("ip link set veth100i0 nomaster; ip link delete veth101i0");
+
+        Assert.Equal([100], (await node.GetStatusAsync(Id)).DetachedGuests);
+    }
+
     [Theory]
     [InlineData(CutOff)]
     [InlineData("s/192.0.2/198.51.100/")]

@@ -125,6 +125,19 @@ public sealed class NodeNetworkToolsTests
     }
 
     [Fact]
+    public async Task A_change_that_takes_guests_off_their_bridge_is_reverted_and_names_them()
+    {
+        await using var rig = await StartAsync();
+        _node.DetachedGuests = [100, 101];
+
+        var answer = await rig.WaitForRunAsync(await ApproveAsync(rig, AddBridge), TimeSpan.FromSeconds(3));
+
+        Assert.Equal("failed", answer.GetProperty("outcome").GetString());
+        Assert.Matches("was reverted.*no longer on their bridge: 100.*101", answer.ToString());
+        Assert.DoesNotContain("confirm", _node.Actions);
+    }
+
+    [Fact]
     public async Task A_node_that_stays_unreachable_is_unknown_until_it_reports_the_revert()
     {
         await using var rig = await StartAsync();

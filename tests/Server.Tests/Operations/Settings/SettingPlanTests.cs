@@ -139,6 +139,8 @@ public sealed class SettingPlanTests
             ("""POST /cluster/firewall/ipset {"name":"management"}""", "affects the firewall of a node"),
             ("DELETE /cluster/firewall/groups/hosts/0", "affects the firewall of a node"),
             ($$"""POST {{Vm}}/firewall/rules {"type":"group","action":"nosuch"}""", "no security group nosuch"),
+            ($$"""POST {{Vm}}/firewall/rules {"type":"in","action":"ALLOW"}""", "must be ACCEPT, DROP or REJECT"),
+            ($$"""POST {{Vm}}/firewall/rules {"type":"in","action":"DROP","dport":"80:99999"}""", "at most 65535"),
         ];
 
         foreach (var (line, reason) in refused)

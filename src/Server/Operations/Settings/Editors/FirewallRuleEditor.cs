@@ -43,6 +43,27 @@ internal sealed class FirewallRuleEditor : SettingEditor
             : throw edit.Forbid($"“{MoveTo}” cannot be combined with other parameters.");
     }
 
+    /// <summary>The schema allows any text here, so Proxmox would refuse the rule only after its approval.</summary>
+    public override Task CheckAsync(SettingEdit edit, CancellationToken cancellationToken)
+    {
+        if (edit.After is not { } rule || rule.Find("type") is "group")
+        {
+            return Task.CompletedTask;
+        }
+
+        if (rule.Find("action") is not (null or "ACCEPT" or "DROP" or "REJECT"))
+        {
+            throw edit.Forbid("“action” must be ACCEPT, DROP or REJECT.");
+        }
+
+        var ports = $"{rule.Find("dport")},{rule.Find("sport")}".Split(',', ':');
+        return ports.Any(port =>
+            long.TryParse(port, CultureInfo.InvariantCulture, out var number) && number > ushort.MaxValue
+        )
+            ? throw edit.Forbid("a port can be at most 65535.")
+            : Task.CompletedTask;
+    }
+
     public override string GetBoundState(SettingEdit edit) => string.Join("\n\n", edit.State.Rows.Select(Serialize));
 
     public override RequestParameters CreateRequest(SettingEdit edit, ApiOperation operation)
