@@ -143,6 +143,7 @@ internal static class EndpointCallSequence
             Post("/cluster/replication", ("id", "390-0"), ("type", "local"), ("target", "pve2")),
             Post("/nodes/pve1/replication/390-0/schedule_now"),
             Get("/cluster/replication/390-0"),
+            Put("/cluster/replication/390-0", ("delete", "remove_job")),
             Delete("/cluster/replication/390-0?force=1"),
             Delete("/nodes/pve1/qemu/390"),
             Post("/pools", ("poolid", "lab")),
