@@ -143,7 +143,7 @@ internal sealed class ApiReader(TargetResolver resolver, FanOutQuery fanOut, Tim
         }
         catch (ReadFailedException failure)
         {
-            return [$"It is unknown whether {cluster.Entry.Name} hides entries from the API token: {failure.Message}"];
+            return [$"It is unknown whether {cluster.Entry.Name} hides entries from Jarvis. {failure.Message}"];
         }
 
         var tokenId = resolver.GetTokenId(cluster);

@@ -37,7 +37,7 @@ internal sealed class SettingTools(TargetResolver resolver, SettingChanger chang
         "put {guest} in the pool {name}",
         "create a resource pool",
         "add a firewall rule to {guest}",
-        "turn on the firewall of {guest}",
+        "create an IP set or alias",
         "remove the nightly backup job",
         "delete the replication job of {guest}",
         "disable the storage {storage}",
@@ -49,7 +49,7 @@ internal sealed class SettingTools(TargetResolver resolver, SettingChanger chang
     [ReadBack("the changed object")]
     [Title("Change Proxmox setting")]
     [Phrase("{setting_change}", "change a Proxmox setting")]
-    [OfferedTo(Audiences.Chat)]
+    [OfferedTo(Audiences.LargeChat)]
     [Traits(
         ToolTraits.NotSchedulable
             | ToolTraits.NotInRunbooks

@@ -22,6 +22,7 @@ public sealed class ActionPhraseTests
         "one_setting",
         "own",
         "planned_guest",
+        "setting_change",
         "settings",
         "targets",
         "undo",

@@ -59,7 +59,7 @@ public sealed class HardwareToolsTests
         await rig.RunAsync("detach_disk", disk, confirmed: true);
         var config = await ReadAsync(rig, StoppedVm);
         Assert.Equal((Volume, "order=net0"), (config["unused0"], config["boot"]));
-        await rig.AssertRefusedAsync("detach_disk", new { guest = 105, disk = "unused0" }, "would destroy its data");
+        await rig.AssertRefusedAsync("detach_disk", new { guest = 105, disk = "unused0" }, "is already detached");
         await rig.AssertRefusedAsync("remove_device", new { guest = 105, device = "unused0" }, "no removable device");
 
         await RunAsync(rig, "attach_disk", """{"guest":105,"disk":"unused0"}""");

@@ -22,11 +22,11 @@ public sealed class DeniedActionFinderTests
         Assert.StartsWith("pveum role add JarvisHa ", denied[0].Commands[0], StringComparison.Ordinal);
         denied = [.. denied.Skip(ha.Length)];
         Assert.Equal(
-            ["delete_install_media", "download_image", "download_template", "upload_iso"],
+            ["change_node_network", "delete_install_media", "download_image", "download_template", "upload_iso"],
             denied.Select(d => d.Tool)
         );
-        Assert.Equal([new("Datastore.AllocateTemplate", "/storage")], denied[1].Missing);
-        Assert.StartsWith("pveum role add JarvisDownloads ", denied[1].Commands[0], StringComparison.Ordinal);
+        Assert.Equal([new("Datastore.AllocateTemplate", "/storage")], denied[2].Missing);
+        Assert.StartsWith("pveum role add JarvisDownloads ", denied[2].Commands[0], StringComparison.Ordinal);
     }
 
     [Fact]

@@ -118,6 +118,7 @@ public sealed class SettingRoundTripTests
     }
 
     [Fact]
+    [CoversTools("proxmox_change")]
     public async Task A_job_builds_on_its_earlier_steps_and_is_undone_as_a_whole()
     {
         await using var rig = await StartAsync();
