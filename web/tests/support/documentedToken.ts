@@ -14,11 +14,16 @@ export function documented(label: string): string {
 }
 
 /** Starts a simulator whose `pveumToken` is created by these blocks of the manual. */
-export async function startWithDocumentedToken(labels: string[], ...args: string[]): Promise<Simulator> {
+export function startWithDocumentedToken(labels: string[], ...args: string[]): Promise<Simulator> {
+  return startWithToken(labels.map(documented), ...args)
+}
+
+/** Starts a simulator whose `pveumToken` is created by these commands. */
+export async function startWithToken(commands: string[], ...args: string[]): Promise<Simulator> {
   const folder = mkdtempSync(join(tmpdir(), 'jarvis-pveum-'))
   try {
     const file = join(folder, 'commands')
-    writeFileSync(file, labels.map(documented).join('\n'))
+    writeFileSync(file, commands.join('\n'))
     return await Simulator.start(...args, '--pveum', file)
   } finally {
     rmSync(folder, { recursive: true, force: true })

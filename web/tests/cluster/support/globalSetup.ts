@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import type { TestProject } from 'vitest/node'
-import { startWithDocumentedToken } from '../../support/documentedToken.ts'
+import { documented, startWithToken } from '../../support/documentedToken.ts'
 import { admin, Server } from '../../support/stack.ts'
 import { JarvisApi, type JarvisConnection } from './jarvisApi.ts'
 import { removeOwnResources, requireNoForeignResources, type VmidRange } from './ownership.ts'
@@ -57,8 +57,13 @@ async function getTarget(cleanup: CleanupSteps): Promise<Target> {
   const version = env.SIMULATED_PVE ?? '8'
   const agentRole = Number(version) >= 9 ? 'JarvisGuestCommands' : 'JarvisAgent'
   const roles = [`manage ${version}`, agentRole, 'JarvisDownloads', 'JarvisHa', 'JarvisInstallMedia']
-  const simulator = await startWithDocumentedToken(
-    roles,
+  // The manual has no block for pools, because the settings page shows the commands of each family.
+  const pools = [
+    "pveum role add JarvisPools --privs 'Pool.Allocate,Pool.Audit'",
+    "pveum acl modify /pool --roles JarvisPools --users jarvis@pve --tokens 'jarvis@pve!jarvis'",
+  ]
+  const simulator = await startWithToken(
+    [...roles.map(documented), ...pools],
     '--scenario',
     'three-nodes',
     '--pve-version',
