@@ -77,6 +77,8 @@ public sealed record ProxmoxOptions
     /// <summary>Called for every completed request, on the thread that completed it.</summary>
     public Action<FinishedCall>? CallFinished { get; init; }
 
+    public IGuestConfigObserver? GuestConfigs { get; init; }
+
     /// <summary>Returns the message for the exception of an HTTP error response, or null to keep the default message.</summary>
     public Func<ProxmoxException, string?>? DescribeError { get; init; }
 }

@@ -85,6 +85,9 @@ public sealed partial class ProxmoxClient : IDisposable
     {
         var started = TimeoutClock.GetTimestamp();
         var failures = new List<ProxmoxException>();
+        var report = GuestConfigTraffic.FindReadGuest(path) is { } vmid
+            ? options.GuestConfigs?.BeginRead(vmid, time)
+            : null;
         foreach (var endpoint in endpoints.InFailoverOrder())
         {
             // A slow read gets no extra time for failover, because the storage is equally slow through every endpoint.
@@ -103,6 +106,11 @@ public sealed partial class ProxmoxClient : IDisposable
                 if (failures.Count == 0 || !path.IsNodePath)
                 {
                     endpoints.MarkSucceeded(endpoint);
+                }
+
+                if (report is not null && GuestConfigTraffic.ToConfig(envelope.Data) is { } config)
+                {
+                    report(config);
                 }
 
                 await RefreshFingerprintsAsync(path, failures, cancellationToken);
@@ -244,6 +252,10 @@ public sealed partial class ProxmoxClient : IDisposable
         finally
         {
             cache.Clear();
+            if (GuestConfigTraffic.FindWrittenGuest(path) is { } vmid)
+            {
+                options.GuestConfigs?.Invalidate(vmid);
+            }
         }
 
         throw CombineFailures(failures);

@@ -19,6 +19,8 @@ public sealed class GuestConfig
         "unused",
     ];
 
+    public GuestConfig(IReadOnlyDictionary<string, string> settings) => Settings = settings;
+
     internal GuestConfig(IReadOnlyDictionary<string, JsonElement> settings) =>
         Settings = settings.ToDictionary(setting => setting.Key, setting => ToText(setting.Value));
 

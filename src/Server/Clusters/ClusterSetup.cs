@@ -79,8 +79,6 @@ internal static class ClusterSetup
             .AddSingleton<MetricsReader>()
             .AddSingleton<LiveStateReader>()
             .AddSingleton<CheckPacing>()
-            .AddSingleton<GuestOptionCache>()
-            .AddSingleton<GuestConfigCache>()
             .AddSingleton<GuestFileSystems>()
             .AddSingleton(_ => LocalMachine.Read())
             .AddSingleton<SelfLocator>()

@@ -35,7 +35,7 @@ internal static class OperationsSetup
             .AddWorker<HaMaintenanceCleanupWorker>();
         builder.Services.AddSingleton<GuestPowerService>();
         builder.Services.AddSingleton<SettingWriter>();
-        builder.Services.AddSingleton<SettingChanger>().AddSingleton<SettingEditReader>().AddSingleton<GuestScanner>();
+        builder.Services.AddSingleton<SettingChanger>().AddSingleton<SettingEditReader>();
         builder.Services.AddSingleton<IApiWriteCatalog, SettingTable>();
         builder.Services.AddSingleton<NewGuestFinisher>().AddSingleton<DownloadUrlChecker>();
         builder.Services.AddSingleton<ProvisioningChoicesReader>();

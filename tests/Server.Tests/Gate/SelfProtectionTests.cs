@@ -129,6 +129,10 @@ public sealed class SelfProtectionTests
         {
             await rig.FaultAsync("node-off", "pve3");
             rig.Cluster.Server.Time.Advance(TimeSpan.FromSeconds(6));
+            foreach (var guest in cluster.Current.View.Guests)
+            {
+                cluster.Configs.Invalidate(guest.Vmid);
+            }
         }
 
         await rig.WithClockAsync(locator.FindAsync(cluster, ToolRig.Cancellation));

@@ -2,6 +2,7 @@ using Jarvis.Proxmox;
 using Jarvis.Server.Apps.Storage;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Identity;
+using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Tools;
 using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
@@ -70,10 +71,10 @@ internal sealed class AppRefresher(
         {
             if (NeedsConfig(cluster, guest, earlier))
             {
-                config = await handle.Client.GetGuestConfigNowAsync(
-                    guest.Node,
-                    handle.Type,
-                    guest.Vmid,
+                config = await handle.Cluster.Configs.GetAsync(
+                    handle.Client,
+                    guest,
+                    GuestOptions.MaxAge,
                     cancellationToken
                 );
             }

@@ -4,7 +4,6 @@ using Jarvis.Server.Apps.Catalog;
 using Jarvis.Server.Assistant.Intents;
 using Jarvis.Server.Assistant.Intents.Parsing;
 using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Assistant.Apps;
@@ -16,7 +15,7 @@ namespace Jarvis.Server.Assistant.Apps;
 internal sealed record PurposeMatch(string Phrase, string Label, string Message);
 
 /// <summary>Finds what "the ad blocker" means, from the catalog of apps and the purposes in the guests' notes.</summary>
-internal sealed partial class PurposeMatcher(AppNameSource source, GuestConfigCache configs, LiveClusters clusters)
+internal sealed partial class PurposeMatcher(AppNameSource source, LiveClusters clusters)
 {
     /// <summary>The words after an article. The lookahead lets the matches of two articles overlap.</summary>
     [GeneratedRegex(@"\b(?:the|my|our)(?=(?: (?<word>[\w-]+)){1,3})", RegexOptions.IgnoreCase)]
@@ -69,7 +68,7 @@ internal sealed partial class PurposeMatcher(AppNameSource source, GuestConfigCa
                     .SelectMany(host => host.Apps)
                     .Select(app => AppCatalog.Find(app.App))
                     .FirstOrDefault(HasPurpose);
-                var notes = configs.FindProfile(cluster, guest)?.Purpose ?? "";
+                var notes = cluster.Configs.FindPurpose(guest.Vmid) ?? "";
                 var isNoted = isSpecific && TokenizedText.Parse(notes).HasPhrase(string.Join(' ', words));
                 if (HasPurpose(AppCatalog.FindByName(guest.Name)) || (inside is null && isNoted))
                 {

@@ -4,7 +4,6 @@ using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Gate.Targets;
@@ -23,7 +22,6 @@ internal sealed class GuestPurposeTools(
     TargetResolver resolver,
     ConfigEditRunner edits,
     GuestSequence sequence,
-    GuestConfigCache configs,
     ProtectionReader protections,
     PrivilegeCheck privileges
 )
@@ -178,7 +176,6 @@ internal sealed class GuestPurposeTools(
         await run.RequireAsync(async token =>
         {
             var saved = await handle.ReadConfigAsync(token);
-            configs.Save(handle.Cluster, handle.Guest, saved);
             return GuestPurpose.IsWritten(saved.Description, purpose)
                 ? Verification.Verified($"the notes of {handle.Guest.DisplayName} have the purpose")
                 : Verification.Contradicted($"the notes of {handle.Guest.DisplayName} lack the purpose");

@@ -110,10 +110,13 @@ internal sealed class RollingUpdateChecks(LiveStateReader stateReader, CephReboo
     )
     {
         // HA keeps its own guests in their requested state.
-        var stopped = cluster.Current.View.Guests.Where(g =>
-            g is { Missing: false, Template: false, Status: GuestStatus.Stopped, HaState: null or "ignored" }
-            && nodes.Contains(g.Node)
-        );
+        var stopped = cluster
+            .Current.View.Guests.Where(g =>
+                g is { Missing: false, Template: false, Status: GuestStatus.Stopped, HaState: null or "ignored" }
+                && nodes.Contains(g.Node)
+            )
+            .ToList();
+        var maxAge = GuestConfigCache.GetOverviewAge(stopped.Count);
         var client = stateReader.GetClient(cluster);
         ConcurrentBag<GuestView> starting = [];
         var (_, error) = await OptionalPlanRead.TryAsync(
@@ -148,8 +151,7 @@ internal sealed class RollingUpdateChecks(LiveStateReader stateReader, CephReboo
 
         async ValueTask ReadAsync(GuestView guest, CancellationToken token)
         {
-            var type = LookupService.GetApiGuestType(guest);
-            if ((await client.GetGuestConfigNowAsync(guest.Node, type, guest.Vmid, token)).OnBoot)
+            if ((await cluster.Configs.GetAsync(client, guest, maxAge, token)).OnBoot)
             {
                 starting.Add(guest);
             }

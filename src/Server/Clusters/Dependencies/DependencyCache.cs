@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.State;
-using GuestConfig = Jarvis.Proxmox.GuestConfig;
 
 namespace Jarvis.Server.Clusters.Dependencies;
 
@@ -11,7 +10,6 @@ internal sealed class DependencyCache(TimeProvider time)
     [Limit("Time for which pages reuse the disks in a map of dependencies")]
     private static readonly TimeSpan MaxDiskAge = TimeSpan.FromMinutes(10);
 
-    private readonly ConcurrentDictionary<MapResource, (GuestConfig Config, Freshness Age)> _configs = [];
     private readonly ConcurrentDictionary<MapResource, IReadOnlyList<string>> _addresses = [];
     private readonly ConcurrentDictionary<string, (ILookup<string, string> Disks, Freshness Age)> _disks = [];
 
@@ -19,9 +17,8 @@ internal sealed class DependencyCache(TimeProvider time)
     public void RestoreAddresses(DependencyFacts facts)
     {
         var existing = facts.View.Guests.Where(guest => !guest.Missing).Select(MapResource.Guest).ToHashSet();
-        foreach (var removed in _configs.Keys.Concat(_addresses.Keys).Where(guest => !existing.Contains(guest)))
+        foreach (var removed in _addresses.Keys.Where(guest => !existing.Contains(guest)))
         {
-            _configs.TryRemove(removed, out _);
             _addresses.TryRemove(removed, out _);
         }
 
@@ -33,16 +30,6 @@ internal sealed class DependencyCache(TimeProvider time)
 
     public void SaveAddresses(GuestView guest, IReadOnlyList<string> addresses) =>
         _addresses[MapResource.Guest(guest)] = addresses;
-
-    public GuestConfig? FindConfig(GuestView guest, TimeSpan maxAge) =>
-        maxAge > TimeSpan.Zero
-        && _configs.TryGetValue(MapResource.Guest(guest), out var entry)
-        && entry.Age.IsWithin(maxAge)
-            ? entry.Config
-            : null;
-
-    public void SaveConfig(GuestView guest, GuestConfig config) =>
-        _configs[MapResource.Guest(guest)] = (config, Freshness.FromNow(time));
 
     public ILookup<string, string>? FindDisks(string node) =>
         _disks.TryGetValue(node, out var entry) && entry.Age.IsWithin(MaxDiskAge) ? entry.Disks : null;

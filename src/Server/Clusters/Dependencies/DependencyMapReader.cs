@@ -9,7 +9,6 @@ namespace Jarvis.Server.Clusters.Dependencies;
 internal sealed class DependencyMapReader(
     LiveStateReader liveState,
     GuestAddressCache addresses,
-    GuestConfigCache configs,
     IEnumerable<IDependencySource> sources,
     TimeProvider time
 )
@@ -74,7 +73,7 @@ internal sealed class DependencyMapReader(
         facts.NeededAddresses.UnionWith(guests.Where(guest => guest.Status is GuestStatus.Running));
         foreach (var guest in guests)
         {
-            if (configs.FindConfig(cluster, guest) is { } config)
+            if (cluster.Configs.FindLast(guest.Vmid) is { } config)
             {
                 facts.Configs[guest.Vmid] = config;
             }

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Jarvis.Proxmox;
 using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.Queries.Hardware;
 using Jarvis.Server.Clusters.State;
@@ -114,14 +113,7 @@ internal sealed class DependencyQuery(
     {
         try
         {
-            if (cache.FindConfig(guest, maxAge) is not { } config)
-            {
-                var type = LookupService.GetApiGuestType(guest);
-                config = await client.GetGuestConfigNowAsync(guest.Node, type, guest.Vmid, token);
-                cache.SaveConfig(guest, config);
-            }
-
-            facts.Configs[guest.Vmid] = config;
+            facts.Configs[guest.Vmid] = await cluster.Configs.GetAsync(client, guest, maxAge, token);
         }
         catch (ProxmoxException)
         {

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Jarvis.Proxmox;
+using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Clusters.Queries;
@@ -19,6 +20,7 @@ internal sealed record SelfLocation(string? Node, int? Guest, bool IsComplete)
 internal sealed class SelfLocator(LocalMachine machine, LookupService lookupService)
 {
     private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan MaxConfigAge = TimeSpan.FromHours(1);
 
     private readonly ConditionalWeakTable<LiveCluster, SelfLocation> _results = [];
 
@@ -39,10 +41,17 @@ internal sealed class SelfLocator(LocalMachine machine, LookupService lookupServ
 
     private async Task<SelfLocation> SearchAsync(LiveCluster cluster, CancellationToken cancellationToken)
     {
-        var rows = await QueryAsync(
+        var (rows, _) = await lookupService.RunInBackgroundAsync(
             cluster,
-            "own node",
-            client => client.GetClusterStatusAsync(cancellationToken),
+            () =>
+                lookupService.QueryAsync(
+                    cluster,
+                    "own node",
+                    CacheDuration,
+                    1,
+                    client => client.GetClusterStatusAsync(cancellationToken),
+                    cancellationToken
+                ),
             cancellationToken
         );
         if (rows?.FirstOrDefault(r => r is { Type: "node", Ip: { } ip } && machine.Addresses.Contains(ip)) is { } node)
@@ -62,16 +71,10 @@ internal sealed class SelfLocator(LocalMachine machine, LookupService lookupServ
             )
         )
         {
-            var config = await QueryAsync(
+            var (config, _) = await lookupService.GetConfigInBackgroundAsync(
                 cluster,
-                $"own guest {guest.Vmid}",
-                client =>
-                    client.GetGuestConfigAsync(
-                        guest.Node,
-                        LookupService.GetApiGuestType(guest),
-                        guest.Vmid,
-                        cancellationToken
-                    ),
+                guest,
+                MaxConfigAge,
                 cancellationToken
             );
             if (config is not null && MatchesLocalMachine(config))
@@ -92,21 +95,4 @@ internal sealed class SelfLocator(LocalMachine machine, LookupService lookupServ
         || machine.Uuid is not null
             && config["smbios1"] is { } smbios
             && machine.Uuid.Equals(PropertyString.Parse(smbios, "")["uuid"], StringComparison.OrdinalIgnoreCase);
-
-    /// <summary>Waits for capacity in the polling budget. Returns null if the query fails.</summary>
-    private async Task<T?> QueryAsync<T>(
-        LiveCluster cluster,
-        string cacheKey,
-        Func<ProxmoxClient, Task<T>> query,
-        CancellationToken cancellationToken
-    )
-        where T : class
-    {
-        var result = await lookupService.RunInBackgroundAsync(
-            cluster,
-            () => lookupService.QueryAsync(cluster, cacheKey, CacheDuration, 1, query, cancellationToken),
-            cancellationToken
-        );
-        return result.Value;
-    }
 }

@@ -37,7 +37,7 @@ internal sealed class ClusterClients(ClusterMeters meters, TimeProvider clock, O
     public ClusterConnection Open(LiveCluster cluster, ClusterOptions options)
     {
         var previous = Find(cluster);
-        var connection = Connect(options, previous?.Budget ?? new(clock));
+        var connection = Connect(cluster, options, previous?.Budget ?? new(clock));
         ImmutableInterlocked.Update(
             ref _connections,
             static (all, entry) => all.SetItem(entry.cluster, entry.connection),
@@ -63,7 +63,7 @@ internal sealed class ClusterClients(ClusterMeters meters, TimeProvider clock, O
         }
     }
 
-    private ClusterConnection Connect(ClusterOptions options, CallBudget budget) =>
+    private ClusterConnection Connect(LiveCluster cluster, ClusterOptions options, CallBudget budget) =>
         new(
             options,
             new(
@@ -80,6 +80,7 @@ internal sealed class ClusterClients(ClusterMeters meters, TimeProvider clock, O
                     Timeout = TimeSpan.FromSeconds(options.TimeoutSeconds),
                     Transport = transport.ForProxmox(),
                     DescribeError = failure => DescribeError(failure, options.TokenId),
+                    GuestConfigs = cluster.Configs,
                     CallFinished = call =>
                     {
                         budget.RecordCall();

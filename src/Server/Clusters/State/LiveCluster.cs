@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Jarvis.Server.Clusters.Identity;
 using Jarvis.Server.Clusters.Polling;
+using Jarvis.Server.Clusters.Queries.Guests;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 
 namespace Jarvis.Server.Clusters.State;
@@ -21,6 +22,7 @@ public sealed class LiveCluster
     {
         var (key, name, _, _) = _entry = entry;
         Key = key;
+        Configs = new(this);
         _current = new(
             0,
             new()
@@ -109,6 +111,8 @@ public sealed class LiveCluster
 
     internal GuestLedger Ledger { get; } = new();
 
+    internal GuestConfigCache Configs { get; }
+
     internal PlannedDowntime PlannedDowntime => Volatile.Read(ref _plannedDowntime);
 
     /// <summary>The change can be evaluated more than once.</summary>
@@ -146,6 +150,7 @@ public sealed class LiveCluster
         }
 
         var change = new ClusterChange(this, before, new(before.Sequence + 1, next), delta);
+        Configs.Observe(change);
         _current = change.After;
         foreach (var subscriber in _subscribers)
         {

@@ -3,7 +3,6 @@ using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Http;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
@@ -11,7 +10,7 @@ using GuestType = Jarvis.Server.Clusters.State.GuestType;
 namespace Jarvis.Server.Investigation.Changes;
 
 /// <summary>Reads configurations, task lists and the cluster log from Proxmox, with one call each.</summary>
-internal sealed class ChangeSourceReader(LookupService lookups, GuestConfigCache configs)
+internal sealed class ChangeSourceReader(LookupService lookups)
 {
     public const int MaxTasksPerNode = 500;
     private const int MaxLogRows = 200;
@@ -78,7 +77,7 @@ internal sealed class ChangeSourceReader(LookupService lookups, GuestConfigCache
     }
 
     /// <summary>Reads a configuration as part of an action, so outside the call budget. Null if it cannot be read.</summary>
-    public async Task<ConfigSettings?> ReadConfigNowAsync(
+    public static async Task<ConfigSettings?> ReadConfigNowAsync(
         LiveCluster cluster,
         ProxmoxClient client,
         ConfigSubject subject,
@@ -146,17 +145,12 @@ internal sealed class ChangeSourceReader(LookupService lookups, GuestConfigCache
         );
     }
 
-    /// <summary>These reads reach every guest in turn, so the ledger and the lab record need none of their own.</summary>
-    private ConfigSettings? Normalize(LiveCluster cluster, ConfigSubject subject, JsonElement config)
+    /// <summary>These reads reach every guest in turn, so the ledger needs none of its own.</summary>
+    private static ConfigSettings? Normalize(LiveCluster cluster, ConfigSubject subject, JsonElement config)
     {
         if (subject.Vmid is { } vmid && config.ValueKind is JsonValueKind.Object)
         {
-            var settings = config.EnumerateObject().DistinctBy(setting => setting.Name);
-            cluster.Ledger.Recognize(vmid, settings.ToDictionary(s => s.Name, s => s.Value.ToString()));
-            if (cluster.Unfiltered.Guest(vmid) is { } guest)
-            {
-                configs.Save(cluster, guest, Jarvis.Proxmox.GuestConfig.FromJson(config));
-            }
+            cluster.Ledger.Recognize(vmid, Jarvis.Proxmox.GuestConfig.FromJson(config).Settings);
         }
 
         return ConfigNormalizer.Normalize(subject.Kind, config);

@@ -9,7 +9,7 @@ namespace Jarvis.Server.Investigation.Changes;
 /// Chooses which configurations of a cluster to read next: first those with a sign of a change in the polled state or
 /// the cluster log, then those that have waited longest. Not thread-safe.
 /// </summary>
-internal sealed class ConfigReadScheduler
+internal sealed class ConfigReadScheduler(LiveCluster cluster)
 {
     [Limit("Time between two reads of a configuration that shows no sign of a change")]
     public static readonly TimeSpan ReadInterval = TimeSpan.FromMinutes(15);
@@ -31,9 +31,14 @@ internal sealed class ConfigReadScheduler
         _logReadAt = now;
         foreach (var row in log.OrderBy(row => row.Time))
         {
-            if (ChangeAttribution.GetUpdatedGuest(row) is { } vmid)
+            if (
+                ChangeAttribution.GetUpdatedGuest(row) is { } vmid
+                && cluster.Unfiltered.FindGuestByVmidText(vmid) is { } guest
+                && row.Time > _lastLoggedUpdates.GetValueOrDefault(vmid)
+            )
             {
-                _lastLoggedUpdates[vmid] = row.Time ?? 0;
+                _lastLoggedUpdates[vmid] = row.Time.Value;
+                cluster.Configs.Invalidate(guest.Vmid);
             }
         }
     }
@@ -64,31 +69,19 @@ internal sealed class ConfigReadScheduler
     /// <summary>Returns, for each configuration, a text that changes when the configuration has probably changed.</summary>
     private IEnumerable<(ConfigSubject Subject, string Activity)> GetActivity(ClusterView view)
     {
-        var tasks = view.Tasks.Where(task => !TaskNames.IsGuestConsole(task.Type)).ToLookup(task => task.Target);
+        var reloads = view.Tasks.Where(task => task.Target is "networking").ToLookup(task => task.Node);
         yield return (ConfigSubject.Storage, string.Join(' ', view.Storages.Select(s => $"{s.Id}:{s.Status}")));
         foreach (var node in view.Nodes)
         {
-            var reloadedAt = tasks["networking"].Where(task => task.Node == node.Name).Max(task => task.EndedAt);
+            var reloadedAt = reloads[node.Name].Max(task => task.EndedAt);
             yield return (new(ConfigKind.Network, node.Name), Join(node.StartedAt, reloadedAt));
             yield return (new(ConfigKind.Packages, node.Name), Join(node.StartedAt, node.Version));
         }
 
         foreach (var guest in view.Guests)
         {
-            var subject = ConfigSubject.ForGuest(guest.Vmid);
-            yield return (
-                subject,
-                Join(
-                    guest.Name,
-                    guest.Status,
-                    guest.MaxCpu,
-                    guest.MaxMemory,
-                    guest.DiskResizes,
-                    string.Join(';', guest.Tags),
-                    tasks[subject.Name].Max(task => task.EndedAt),
-                    _lastLoggedUpdates.GetValueOrDefault(subject.Name)
-                )
-            );
+            var revision = cluster.Configs.GetRevision(guest.Vmid);
+            yield return (ConfigSubject.ForGuest(guest.Vmid), Join(guest.Name, guest.VmidSince, revision));
         }
     }
 

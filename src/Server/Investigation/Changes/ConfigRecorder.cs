@@ -153,7 +153,7 @@ internal sealed class ConfigRecorder(ChangeSourceReader reader, ConfigVersionSto
         {
             await state.Lock.WaitAsync(cancellationToken);
             isLocked = true;
-            var settings = await reader.ReadConfigNowAsync(cluster, client, subject, cancellationToken);
+            var settings = await ChangeSourceReader.ReadConfigNowAsync(cluster, client, subject, cancellationToken);
             if (settings is not null)
             {
                 await SaveAsync(cluster, subject, settings, state, cancellationToken);

@@ -69,7 +69,7 @@ internal sealed class ConfigTrackingWorker(
             await reboots.RecordNextAsync(cluster, cancellationToken);
         }
 
-        var scheduler = _schedulers.GetOrCreateValue(cluster);
+        var scheduler = _schedulers.GetValue(cluster, _ => new(cluster));
         if (HasSpareCalls() && scheduler.IsLogDue(clock.GetUtcNow()))
         {
             scheduler.AddLog(await reader.ReadLogAsync(cluster, cancellationToken), clock.GetUtcNow());

@@ -16,7 +16,6 @@ namespace Jarvis.Server.Investigation.Lab;
 /// no cache has it yet.
 /// </summary>
 internal sealed class LabRecordReader(
-    GuestConfigCache configs,
     ChangeSourceReader configReader,
     GuestAddressCache addresses,
     AppReader apps,
@@ -101,7 +100,8 @@ internal sealed class LabRecordReader(
         var reported = known.Items.ToDictionary(item => item.Vmid, item => item.Addresses);
         return guests.ConvertAll(guest =>
         {
-            var profile = configs.FindProfile(cluster, guest);
+            var config = cluster.Configs.FindLast(guest.Vmid);
+            var profile = config is null ? null : GuestProfile.From(config, cluster.Configs.FindPurpose(guest.Vmid));
             var all = (reported.GetValueOrDefault(guest.Vmid) ?? []).Union(
                 profile?.StaticAddresses ?? [],
                 StringComparer.Ordinal
@@ -124,7 +124,7 @@ internal sealed class LabRecordReader(
         try
         {
             await Parallel.ForEachAsync(
-                guests.Where(guest => configs.FindProfile(cluster, guest) is null),
+                guests.Where(guest => cluster.Configs.FindLast(guest.Vmid) is null),
                 new ParallelOptions { MaxDegreeOfParallelism = MaxParallelReads, CancellationToken = limit.Token },
                 async (guest, token) =>
                     await configReader.ReadConfigAsync(cluster, ConfigSubject.ForGuest(guest.Vmid), token)

@@ -26,7 +26,6 @@ internal enum GuestAgentState
 internal sealed class GuestAgentTracker(
     LiveClusters clusters,
     LookupService lookupService,
-    GuestOptionCache options,
     WriteAccess writeAccess,
     TimeProvider time
 )
@@ -85,7 +84,7 @@ internal sealed class GuestAgentTracker(
             .ToList();
         foreach (var guest in due)
         {
-            if ((await options.GetAsync(cluster, guest, cancellationToken)).Options is { HasAgent: false })
+            if ((await lookupService.GetOptionsAsync(cluster, guest, cancellationToken)).Options is { HasAgent: false })
             {
                 _lastPings[(cluster.Key, guest.Vmid)] = new(Answered: false, IsDenied: false, now);
                 continue;

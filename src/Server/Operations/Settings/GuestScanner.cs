@@ -2,14 +2,13 @@ using System.Collections.Concurrent;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using GuestConfig = Jarvis.Proxmox.GuestConfig;
 
 namespace Jarvis.Server.Operations.Settings;
 
 /// <summary>Finds the guests that use a shared object. A guest that cannot be read never counts as not using it.</summary>
-internal sealed class GuestScanner(GuestConfigCache configs)
+internal static class GuestScanner
 {
     private const int MaxParallelReads = 8;
 
@@ -43,7 +42,7 @@ internal sealed class GuestScanner(GuestConfigCache configs)
     }
 
     /// <summary>Searches the configurations. For a guest of an offline node, that is the one that was last read.</summary>
-    public Task<List<GuestView>> FindByConfigAsync(
+    public static Task<List<GuestView>> FindByConfigAsync(
         SettingEdit edit,
         Func<GuestView, GuestConfig, bool> uses,
         CancellationToken cancellationToken
@@ -53,7 +52,7 @@ internal sealed class GuestScanner(GuestConfigCache configs)
             async (guest, token) =>
             {
                 var isOffline = edit.Cluster.Unfiltered.Node(guest.Node) is { Status: NodeStatus.Offline };
-                var config = isOffline ? configs.FindConfig(edit.Cluster, guest) : null;
+                var config = isOffline ? edit.Cluster.Configs.FindLast(guest.Vmid) : null;
                 var type = LookupService.GetApiGuestType(guest);
                 return uses(
                     guest,

@@ -6,7 +6,7 @@ using Jarvis.Server.Clusters.Rules;
 namespace Jarvis.Server.Operations.Settings;
 
 /// <summary>Checks a change of a resource mapping, which is also a change of every VM that uses it.</summary>
-internal sealed class MappingRules(GuestScanner guests) : ISettingRules
+internal sealed class MappingRules : ISettingRules
 {
     public async Task CheckAsync(SettingEdit edit, CancellationToken cancellationToken)
     {
@@ -34,7 +34,7 @@ internal sealed class MappingRules(GuestScanner guests) : ISettingRules
             "usb-mapping" => ("usb", "mapping"),
             _ => ("virtiofs", "dirid"),
         };
-        var users = await guests.FindByConfigAsync(
+        var users = await GuestScanner.FindByConfigAsync(
             edit,
             (_, config) =>
                 config.Settings.Any(setting =>

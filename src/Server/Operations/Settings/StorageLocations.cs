@@ -35,7 +35,7 @@ internal static class StorageLocations
 
     /// <summary>What was already exposed before the change does not refuse it.</summary>
     /// <exception cref="WrongStateException">The change exposes data.</exception>
-    public static async Task RequireOwnAsync(SettingEdit edit, GuestScanner guests, CancellationToken cancellationToken)
+    public static async Task RequireOwnAsync(SettingEdit edit, CancellationToken cancellationToken)
     {
         var storage = edit.After!;
         var folder = GetLocalFolder(storage);
@@ -66,7 +66,7 @@ internal static class StorageLocations
 
         var containers = folder is null
             ? []
-            : await guests.FindByConfigAsync(
+            : await GuestScanner.FindByConfigAsync(
                 edit,
                 (guest, config) =>
                     IsOn(storage, guest.Node)

@@ -6,7 +6,7 @@ using Jarvis.Server.Operations.Settings.Editors;
 namespace Jarvis.Server.Operations.Settings;
 
 /// <summary>Checks that a storage is valid, duplicates no other, and stays usable for the guests that are on it.</summary>
-internal sealed class StorageRules(GuestScanner guests) : ISettingRules
+internal sealed class StorageRules : ISettingRules
 {
     private const string FileContent = "images,rootdir,vztmpl,iso,backup,snippets,import";
 
@@ -35,7 +35,7 @@ internal sealed class StorageRules(GuestScanner guests) : ISettingRules
         if (edit is { After: { } storage, IsUndo: false })
         {
             RequireValid(edit, storage);
-            await StorageLocations.RequireOwnAsync(edit, guests, cancellationToken);
+            await StorageLocations.RequireOwnAsync(edit, cancellationToken);
         }
 
         if (edit.After is null)
@@ -43,7 +43,7 @@ internal sealed class StorageRules(GuestScanner guests) : ISettingRules
             RequireRemovable(edit, edit.Before!);
         }
 
-        await StorageUse.RequireUnusedAsync(edit, guests, cancellationToken);
+        await StorageUse.RequireUnusedAsync(edit, cancellationToken);
     }
 
     private static void RequireValid(SettingEdit edit, RequestParameters storage)

@@ -43,11 +43,7 @@ internal static class StorageUse
     }
 
     /// <exception cref="WrongStateException">A guest, its replication or another storage needs what the change removes.</exception>
-    public static async Task RequireUnusedAsync(
-        SettingEdit edit,
-        GuestScanner guests,
-        CancellationToken cancellationToken
-    )
+    public static async Task RequireUnusedAsync(SettingEdit edit, CancellationToken cancellationToken)
     {
         var dependent = edit.State.Rows.FirstOrDefault(other => Names(edit, other.Find("base")));
         if (dependent is not null && TakesAway(edit, null, null))
@@ -61,7 +57,7 @@ internal static class StorageUse
         }
 
         var replicas = (await edit.Client.GetReplicationJobsNowAsync(cancellationToken)).ToLookup(job => job.Guest);
-        var users = await guests.FindByConfigAsync(
+        var users = await GuestScanner.FindByConfigAsync(
             edit,
             (guest, config) =>
                 ListContent(edit, guest, config).Any(content => TakesAway(edit, guest.Node, content))

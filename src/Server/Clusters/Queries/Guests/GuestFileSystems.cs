@@ -17,13 +17,11 @@ namespace Jarvis.Server.Clusters.Queries.Guests;
 /// node. Proxmox itself does not know how full they are.
 /// </summary>
 /// <param name="lookupService">Queries the guest agents.</param>
-/// <param name="options">Says which guests have anything to read.</param>
 /// <param name="containerReaders">Empty in a watcher, which has no SSH.</param>
 /// <param name="uncheckedItems">Gets the guests that cannot be read.</param>
 /// <param name="clock">The clock.</param>
 internal sealed class GuestFileSystems(
     LookupService lookupService,
-    GuestOptionCache options,
     IEnumerable<IContainerMountReader> containerReaders,
     UncheckedItems uncheckedItems,
     TimeProvider clock
@@ -132,14 +130,13 @@ internal sealed class GuestFileSystems(
         CancellationToken cancellationToken
     )
     {
-        options.Save(cluster, guest, config);
         if (guest.Type is GuestType.Vm)
         {
             _entries.GetOrCreateValue(cluster)[guest.Vmid] = await ReadAsync(cluster, guest, cancellationToken);
         }
         else
         {
-            await ReadMountPointsAsync(cluster, [guest], cancellationToken);
+            await ReadMountPointsAsync(cluster, [guest], _ => GuestOptions.From(config), cancellationToken);
         }
     }
 
@@ -154,26 +151,27 @@ internal sealed class GuestFileSystems(
         var running = view
             .Guests.Where(g => g is { Type: GuestType.Container, Status: GuestStatus.Running, Lock: null })
             .ToList();
-        var unknown = running.Where(guest => options.Find(cluster, guest) is null);
+        var unknown = running.Where(guest => cluster.Configs.FindOptions(guest.Vmid) is null);
         foreach (var guest in unknown.Take(Math.Max(minGuests, view.Nodes.Count * VmsPerPassAndNode)))
         {
-            if ((await options.GetAsync(cluster, guest, cancellationToken)).Error is { } error)
+            if ((await lookupService.GetOptionsAsync(cluster, guest, cancellationToken)).Error is { } error)
             {
                 _entries.GetOrCreateValue(cluster)[guest.Vmid] = CreateFailure(cluster, guest, error.Detail, error);
             }
         }
 
-        await ReadMountPointsAsync(cluster, running, cancellationToken);
+        await ReadMountPointsAsync(cluster, running, cluster.Configs.FindOptions, cancellationToken);
     }
 
     private async Task ReadMountPointsAsync(
         LiveCluster cluster,
         List<GuestView> containers,
+        Func<int, GuestOptions?> findOptions,
         CancellationToken cancellationToken
     )
     {
         var entries = _entries.GetOrCreateValue(cluster);
-        var paths = containers.ToDictionary(guest => guest.Vmid, guest => options.Find(cluster, guest)?.MountPoints);
+        var paths = containers.ToDictionary(guest => guest.Vmid, guest => findOptions(guest.Vmid)?.MountPoints);
         foreach (var guest in containers.Where(guest => paths[guest.Vmid] is []))
         {
             entries[guest.Vmid] = CreateReading(cluster, guest, [], []);
@@ -238,11 +236,11 @@ internal sealed class GuestFileSystems(
 
     private bool IsKnownToLackAgent(LiveCluster cluster, GuestView vm) =>
         GetUsage(cluster, vm.Vmid) is { Mounts: [], IsStale: false }
-        && options.Find(cluster, vm) is { HasAgent: false };
+        && cluster.Configs.FindOptions(vm.Vmid) is { HasAgent: false };
 
     private async Task<Entry> ReadAsync(LiveCluster cluster, GuestView guest, CancellationToken cancellationToken)
     {
-        var (known, error) = await options.GetAsync(cluster, guest, cancellationToken);
+        var (known, error) = await lookupService.GetOptionsAsync(cluster, guest, cancellationToken);
         if (known is { HasAgent: true })
         {
             var result = await lookupService.RunInBackgroundAsync(
@@ -312,7 +310,7 @@ internal sealed class GuestFileSystems(
         var usage = new FileSystemUsage(mounts)
         {
             Unmeasured = unmeasured,
-            RootVolume = options.Find(cluster, guest)?.RootVolume,
+            RootVolume = cluster.Configs.FindOptions(guest.Vmid)?.RootVolume,
             // Series are numbered by size: the guest chooses the mount points, and could invent any number of them.
             Recorded =
             [
@@ -332,7 +330,7 @@ internal sealed class GuestFileSystems(
     {
         uncheckedItems.Add(cluster, guest.Ref, CheckName, reason, isError: false, error);
         var last = GetUsage(cluster, guest.Vmid)
-            ?? (options.Find(cluster, guest)?.RootVolume is { } root ? new([]) { RootVolume = root } : null);
+            ?? (cluster.Configs.FindOptions(guest.Vmid)?.RootVolume is { } root ? new([]) { RootVolume = root } : null);
         return new(last is null ? null : last with { IsStale = true }, clock.GetTimestamp(), RetryAfterFailure);
     }
 

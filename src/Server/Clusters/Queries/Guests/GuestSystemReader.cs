@@ -8,7 +8,7 @@ using GuestType = Jarvis.Server.Clusters.State.GuestType;
 namespace Jarvis.Server.Clusters.Queries.Guests;
 
 /// <summary>Reads addresses and file systems from inside a guest. A failure is returned as a reason.</summary>
-internal sealed class GuestSystemReader(GuestFileSystems monitored, GuestOptionCache options, TimeProvider clock)
+internal sealed class GuestSystemReader(GuestFileSystems monitored, TimeProvider clock)
 {
     private const string NoAgent = "The QEMU guest agent is not enabled for this VM.";
     private const int MaxItems = 40;
@@ -87,7 +87,7 @@ internal sealed class GuestSystemReader(GuestFileSystems monitored, GuestOptionC
             return ([], isUnknown ? "The guest's state is unknown." : "The guest is not running.");
         }
 
-        if (guest.Type is GuestType.Vm && options.Find(cluster, guest) is { HasAgent: false })
+        if (guest.Type is GuestType.Vm && cluster.Configs.FindOptions(guest.Vmid) is { HasAgent: false })
         {
             return ([], NoAgent);
         }

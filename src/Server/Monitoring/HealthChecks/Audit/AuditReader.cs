@@ -59,6 +59,12 @@ internal sealed class AuditReader(LiveCluster cluster, LookupService lookups, Ch
                 [guest.Node, guest.Vmid.ToString(CultureInfo.InvariantCulture)],
                 cancellationToken
             );
+
+            // The audit has filled the cache, so no other background read would show this guest to the ledger.
+            if (cluster.Configs.Find(guest.Vmid, 2 * Pause) is { } config)
+            {
+                cluster.Ledger.Recognize(guest.Vmid, config.Settings);
+            }
         }
 
         return facts with
