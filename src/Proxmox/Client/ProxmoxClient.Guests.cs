@@ -26,6 +26,10 @@ public sealed partial class ProxmoxClient
             cancellationToken
         );
 
+    /// <summary>Returns a node's containers, bypassing the cache.</summary>
+    public Task<IReadOnlyList<GuestStatus>> GetContainersNowAsync(string node, CancellationToken cancellationToken) =>
+        ReadUncachedAsync<IReadOnlyList<GuestStatus>>(ApiPath.Create("/nodes/{node}/lxc", node), cancellationToken);
+
     /// <summary>Returns the guest's live status. <c>disk</c> is 0 for a VM and for a stopped container.</summary>
     public Task<GuestStatus> GetGuestStatusAsync(
         string node,

@@ -15991,6 +15991,8 @@ export interface components {
             readonly maxSeconds: number;
             readonly wake: components["schemas"]["WakeAdvice"];
             readonly warnings: readonly string[];
+            /** @description Whether some guests are not read yet, so that their stages can be wrong. The next request reads more. */
+            readonly isPending: boolean;
         };
         /**
          * @description A shutdown and the start that undoes it. Each change is saved before it is made, so that any later run can continue

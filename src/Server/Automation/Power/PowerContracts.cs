@@ -57,6 +57,9 @@ public sealed record PowerReadiness
     public required int MaxSeconds { get; init; }
     public required WakeAdvice Wake { get; init; }
     public required IReadOnlyList<string> Warnings { get; init; }
+
+    /// <summary>Whether some guests are not read yet, so that their stages can be wrong. The next request reads more.</summary>
+    public bool IsPending { get; init; }
 }
 
 public sealed record PowerPlanModeRequest([property: JsonRequired] PowerPlanMode Mode);

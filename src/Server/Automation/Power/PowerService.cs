@@ -88,13 +88,7 @@ internal sealed class PowerService(
         await upses.LoadAsync(cancellationToken);
         var settings = await store.GetAsync(cluster.Key, cancellationToken);
         var nodes = ShutdownPlanner.GetRunningNodes(cluster);
-        var survey = await surveyor.ReadAsync(
-            cluster,
-            nodes,
-            isOnBattery: false,
-            OptionalPlanRead.Timeout,
-            cancellationToken
-        );
+        var survey = await surveyor.PreviewAsync(cluster, nodes, isOnBattery: false, cancellationToken);
         var (expected, max) = ShutdownOrder.Estimate(survey.Guests, ShutdownPlanner.HasHaGuests(cluster, nodes));
         var warnings = ShutdownPlanText.GetSetupWarnings(cluster, survey).ToList();
         if (settings.Plan?.GetArguments().Settings is { } plan)
@@ -119,6 +113,7 @@ internal sealed class PowerService(
             MaxSeconds = max,
             Wake = WakeAdvice.Create(survey),
             Warnings = warnings,
+            IsPending = survey.IsPending,
         };
     }
 

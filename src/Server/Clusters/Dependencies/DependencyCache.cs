@@ -10,6 +10,10 @@ internal sealed class DependencyCache(TimeProvider time)
     [Limit("Time for which pages reuse the disks in a map of dependencies")]
     private static readonly TimeSpan MaxDiskAge = TimeSpan.FromMinutes(10);
 
+    [Limit("Time for which the shutdown plan of many guests reuses a node's DNS servers")]
+    private static readonly TimeSpan MaxDnsAge = TimeSpan.FromMinutes(10);
+
+    private readonly ConcurrentDictionary<string, (IReadOnlyList<string> Servers, Freshness Age)> _dns = [];
     private readonly ConcurrentDictionary<MapResource, IReadOnlyList<string>> _addresses = [];
     private readonly ConcurrentDictionary<string, (ILookup<string, string> Disks, Freshness Age)> _disks = [];
 
@@ -30,6 +34,12 @@ internal sealed class DependencyCache(TimeProvider time)
 
     public void SaveAddresses(GuestView guest, IReadOnlyList<string> addresses) =>
         _addresses[MapResource.Guest(guest)] = addresses;
+
+    public IReadOnlyList<string>? FindDnsServers(string node) =>
+        _dns.TryGetValue(node, out var entry) && entry.Age.IsWithin(MaxDnsAge) ? entry.Servers : null;
+
+    public void SaveDnsServers(string node, IReadOnlyList<string> servers) =>
+        _dns[node] = (servers, Freshness.FromNow(time));
 
     public ILookup<string, string>? FindDisks(string node) =>
         _disks.TryGetValue(node, out var entry) && entry.Age.IsWithin(MaxDiskAge) ? entry.Disks : null;

@@ -46,6 +46,8 @@ internal sealed class DependencyFacts(ClusterView view)
     /// <summary>The guests whose addresses the map needs.</summary>
     public HashSet<GuestView> NeededAddresses { get; } = [];
 
+    public ConcurrentBag<GuestView> TimedOutGuests { get; } = [];
+
     /// <summary>The storages whose physical disks the map needs.</summary>
     public HashSet<MapResource> NeededHardware { get; } = [];
 }

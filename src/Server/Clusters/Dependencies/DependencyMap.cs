@@ -11,6 +11,7 @@ internal sealed class DependencyMap(IReadOnlyList<Dependency> dependencies, Depe
 {
     private readonly ILookup<MapResource, Dependency> _byProvider = dependencies.ToLookup(d => d.Provider);
     private readonly ILookup<MapResource, Dependency> _byDependent = dependencies.ToLookup(d => d.Dependent);
+    private readonly ILookup<string, StorageView> _storages = facts.View.Storages.ToLookup(storage => storage.Id);
 
     public MapGaps Gaps => gaps;
 
@@ -84,9 +85,12 @@ internal sealed class DependencyMap(IReadOnlyList<Dependency> dependencies, Depe
     private List<MapResource> ListDirectDependents(GuestView guest, DependencyKind kind) =>
         [.. _byProvider[MapResource.Guest(guest)].Where(d => d.Kind == kind).Select(d => d.Dependent)];
 
-    private List<StorageView> ToStorages(IEnumerable<MapResource> resources)
-    {
-        var ids = resources.Where(r => r.Type is MapResourceType.Storage).Select(r => r.Id).ToHashSet();
-        return [.. facts.View.Storages.Where(storage => ids.Contains(storage.Id))];
-    }
+    private List<StorageView> ToStorages(IEnumerable<MapResource> resources) =>
+        [
+            .. resources
+                .Where(resource => resource.Type is MapResourceType.Storage)
+                .Distinct()
+                .SelectMany(resource => _storages[resource.Id])
+                .OrderBy(storage => storage.Id, StringComparer.Ordinal),
+        ];
 }

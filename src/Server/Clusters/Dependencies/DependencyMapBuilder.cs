@@ -15,6 +15,11 @@ internal sealed class DependencyMapBuilder(DependencyFacts facts)
         .Features.SelectMany(feature => feature.Addresses)
         .ToLookup(entry => entry.Vmid, entry => entry.Address);
 
+    private ILookup<IPAddress, GuestView> GuestsByAddress =>
+        field ??= _guests
+            .SelectMany(guest => ListAddresses(guest).Distinct(), (guest, address) => (Guest: guest, Address: address))
+            .ToLookup(pair => pair.Address, pair => pair.Guest);
+
     public DependencyMap Build()
     {
         List<Dependency> dependencies =
@@ -28,10 +33,6 @@ internal sealed class DependencyMapBuilder(DependencyFacts facts)
         return new([.. dependencies.Distinct()], facts, FindGaps(dependencies));
     }
 
-    /// <summary>A volume can also be attached by its path, such as <c>/dev/zvol/tank/vm-100-disk-0</c>.</summary>
-    private static bool IsPathOf(string path, string volumeId) =>
-        $"{path}/".Contains($"/{volumeId.Split(':', '/')[^1]}/", StringComparison.Ordinal);
-
     private static bool IsBelow(string path, string? folder) =>
         folder is { Length: > 1 } && $"{path}/".StartsWith($"{folder.TrimEnd('/')}/", StringComparison.Ordinal);
 
@@ -39,14 +40,18 @@ internal sealed class DependencyMapBuilder(DependencyFacts facts)
 
     private IEnumerable<Dependency> ListVolumeUses()
     {
+        var storages = _storages.ToLookup(storage => (storage.Node, Name: (string?)storage.Name));
         var uses = (
             from guest in _guests
             let config = facts.Configs.GetValueOrDefault(guest.Vmid)
             where config is not null
             from volume in GuestVolume.From(config)
-            let storage = _storages.Find(s => s.Name == volume.Storage && s.StatusOn(guest.Node) is not null)
+            let storage = FindStorage(guest.Node, volume.Storage)
             select (Guest: guest, Volume: volume, Storage: storage)
         ).ToList();
+
+        // A volume can also be attached by its path, such as /dev/zvol/tank/vm-100-disk-0.
+        var byFileName = uses.Where(use => !use.Volume.IsCdrom).ToLookup(use => use.Volume.Source.Split(':', '/')[^1]);
         foreach (var (guest, volume, storage) in uses)
         {
             var user = MapResource.Guest(guest);
@@ -63,8 +68,8 @@ internal sealed class DependencyMapBuilder(DependencyFacts facts)
             }
             else if (volume.IsHostPath)
             {
-                var reachable = uses.Where(use => !use.Volume.IsCdrom && use.Storage?.StatusOn(guest.Node) is not null);
-                foreach (var use in reachable.Where(use => IsPathOf(volume.Source, use.Volume.Source)))
+                var named = volume.Source.Split('/').SelectMany(name => byFileName[name]);
+                foreach (var use in named.Where(use => use.Storage?.StatusOn(guest.Node) is not null))
                 {
                     yield return new(user, MapResource.Volume(use.Storage!, use.Volume.Source), kind);
                 }
@@ -75,6 +80,9 @@ internal sealed class DependencyMapBuilder(DependencyFacts facts)
                 }
             }
         }
+
+        StorageView? FindStorage(string node, string? name) =>
+            storages[(node, name)].Concat(storages[(null, name)]).FirstOrDefault(s => s.StatusOn(node) is not null);
     }
 
     private StorageView? FindMountedStorage(string node, string path) =>
@@ -125,15 +133,11 @@ internal sealed class DependencyMapBuilder(DependencyFacts facts)
     /// <summary>A stopped copy of a guest has the same address, so it counts only if no running guest matches.</summary>
     private List<GuestView> FindGuestsAt(string host)
     {
-        var address = IPAddress.TryParse(host, out var parsed) ? parsed : null;
-        var matches = _guests.FindAll(guest =>
-            !guest.Template
-            && (
-                address is null
-                    ? host.Split('.')[0].Equals(guest.Name.Split('.')[0], StringComparison.OrdinalIgnoreCase)
-                    : ListAddresses(guest).Contains(address)
-            )
-        );
+        var label = host.Split('.')[0];
+        var candidates = IPAddress.TryParse(host, out var address)
+            ? GuestsByAddress[address]
+            : _guests.Where(guest => label.Equals(guest.Name.Split('.')[0], StringComparison.OrdinalIgnoreCase));
+        var matches = candidates.Where(guest => !guest.Template).ToList();
         var running = matches.FindAll(guest => guest.MayBeRunning());
         return running.Count > 0 ? running : matches;
     }
@@ -157,6 +161,7 @@ internal sealed class DependencyMapBuilder(DependencyFacts facts)
         {
             AreStoragesUnread = facts.Storages is null,
             UnreadGuests = [.. facts.NeededConfigs.Where(g => !facts.Configs.ContainsKey(g.Vmid)).OrderBy(g => g.Vmid)],
+            TimedOutGuests = [.. facts.TimedOutGuests.DistinctBy(g => g.Vmid).OrderBy(g => g.Vmid)],
             StoragesWithoutServer = withoutServer,
             GuestsWithoutAddress =
                 withoutServer.Count == 0

@@ -17,8 +17,6 @@ internal sealed class DependencyMapReader(
     [Limit("Guests in a map of dependencies, besides its targets")]
     private const int MaxOtherGuests = 200;
 
-    private static readonly TimeSpan KnownMapTimeout = TimeSpan.FromSeconds(3);
-
     private readonly ConditionalWeakTable<LiveCluster, DependencyCache> _caches = [];
 
     /// <exception cref="InvalidOperationException">The cluster is paused or reconnecting.</exception>
@@ -37,13 +35,17 @@ internal sealed class DependencyMapReader(
             facts.Features.Add(await source.ListAsync(cluster, cancellationToken));
         }
 
-        var query = new DependencyQuery(cluster, client, facts, cache, addresses, request.Timeout, cancellationToken);
+        var query = new DependencyQuery(cluster, client, facts, cache, addresses, request, cancellationToken);
         await Task.WhenAll(
-            query.ReadConfigsAsync(request.Guests, request.Guests.Count, TimeSpan.Zero),
+            query.ReadConfigsAsync(request.Guests, request.Guests.Count, request.MaxTargetAge),
             ReadServersAsync(query, facts, request),
             request.Parts.HasFlag(MapParts.Dns) ? query.ReadDnsServersAsync() : Task.CompletedTask
         );
-        await ReadOtherGuestsAsync(query, facts, request);
+        if ((request.Parts & ~(MapParts.Dns | MapParts.Hardware)) != 0)
+        {
+            await ReadOtherGuestsAsync(query, facts, request);
+        }
+
         if (request.Parts.HasFlag(MapParts.Hardware))
         {
             await ReadHardwareAsync(query, facts, request);
@@ -84,7 +86,15 @@ internal sealed class DependencyMapReader(
             facts.Features.Add(await source.ListAsync(cluster, cancellationToken));
         }
 
-        var query = new DependencyQuery(cluster, client, facts, cache, addresses, KnownMapTimeout, cancellationToken);
+        var query = new DependencyQuery(
+            cluster,
+            client,
+            facts,
+            cache,
+            addresses,
+            new([], MapParts.Dns),
+            cancellationToken
+        );
         await Task.WhenAll(query.ReadStoragesAsync(), query.ReadDnsServersAsync());
         return new DependencyMapBuilder(facts).Build();
     }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text.Json;
 using Jarvis.Proxmox;
 using Jarvis.Server.Clusters.Actions;
@@ -15,11 +16,12 @@ internal sealed class DependencyQuery(
     DependencyFacts facts,
     DependencyCache cache,
     GuestAddressCache addresses,
-    TimeSpan timeout,
+    MapRequest request,
     CancellationToken cancellationToken
 )
 {
-    private const int MaxParallelReads = 8;
+    private const int MaxParallelReads = 16;
+    private const int MaxParallelReadsPerNode = 8;
 
     public Task ReadStoragesAsync() =>
         TryAsync(async token =>
@@ -33,29 +35,53 @@ internal sealed class DependencyQuery(
     {
         facts.NeededConfigs.UnionWith(guests);
         var readable = guests.Where(guest => cluster.Unfiltered.Node(guest.Node)?.Status is not NodeStatus.Offline);
-        return TryAsync(token =>
-            Parallel.ForEachAsync(
-                readable.Take(maxGuests),
-                new ParallelOptions { MaxDegreeOfParallelism = MaxParallelReads, CancellationToken = token },
-                (guest, guestToken) => ReadConfigAsync(guest, maxAge, guestToken)
-            )
-        );
+        var wanted = readable.Take(maxGuests).ToList();
+        return ReadGuestsAsync(wanted, (markDone, token) =>
+        {
+            // These must not wait for the others, whose time can run out.
+            foreach (var guest in wanted)
+            {
+                if (cluster.Configs.Find(guest.Vmid, maxAge) is { } config)
+                {
+                    facts.Configs[guest.Vmid] = config;
+                    markDone(guest);
+                }
+            }
+
+            return GuestFanOut.ForEachAsync(
+                wanted.Where(guest => !facts.Configs.ContainsKey(guest.Vmid)),
+                MaxParallelReads,
+                MaxParallelReadsPerNode,
+                async (guest, guestToken) =>
+                {
+                    await ReadConfigAsync(guest, guestToken);
+                    markDone(guest);
+                },
+                token
+            );
+        });
     }
 
     public Task ReadAddressesAsync(IReadOnlyList<GuestView> guests, int maxGuests)
     {
         var running = guests.Where(guest => guest.Status is GuestStatus.Running).ToList();
         facts.NeededAddresses.UnionWith(running);
-        return TryAsync(token => addresses.ReadNowAsync(cluster, running.Take(maxGuests), Record, token));
-
-        void Record(GuestView guest, IReadOnlyList<string> found)
-        {
-            if (found.Count > 0)
-            {
-                facts.Addresses[guest.Vmid] = found;
-                cache.SaveAddresses(guest, found);
-            }
-        }
+        var wanted = running.Take(maxGuests).ToList();
+        return ReadGuestsAsync(wanted, (markDone, token) => addresses.ReadNowAsync(
+                cluster,
+                wanted,
+                request.MaxAddressAge,
+                (guest, found) =>
+                {
+                    markDone(guest);
+                    if (found.Count > 0)
+                    {
+                        facts.Addresses[guest.Vmid] = found;
+                        cache.SaveAddresses(guest, found);
+                    }
+                },
+                token
+            ));
     }
 
     public Task ReadDnsServersAsync() =>
@@ -64,9 +90,15 @@ internal sealed class DependencyQuery(
             where node.Status is NodeStatus.Online
             select TryAsync(async token =>
             {
-                var dns = await client.GetJsonAsync("/nodes/{node}/dns", [node.Name], [], token);
-                string?[] servers = [GetText(dns, "dns1"), GetText(dns, "dns2"), GetText(dns, "dns3")];
-                facts.DnsServersByNode[node.Name] = [.. servers.OfType<string>()];
+                if (request.MaxTargetAge == TimeSpan.Zero || cache.FindDnsServers(node.Name) is not { } servers)
+                {
+                    var dns = await client.GetJsonAsync("/nodes/{node}/dns", [node.Name], [], token);
+                    string?[] entries = [GetText(dns, "dns1"), GetText(dns, "dns2"), GetText(dns, "dns3")];
+                    servers = [.. entries.OfType<string>()];
+                    cache.SaveDnsServers(node.Name, servers);
+                }
+
+                facts.DnsServersByNode[node.Name] = servers;
             })
         );
 
@@ -109,11 +141,19 @@ internal sealed class DependencyQuery(
     private static string? GetText(JsonElement item, string name) =>
         item.ValueKind is JsonValueKind.Object && item.TryGetProperty(name, out var value) ? value.ToString() : null;
 
-    private async ValueTask ReadConfigAsync(GuestView guest, TimeSpan maxAge, CancellationToken token)
+    /// <summary>Records the guests that <paramref name="read"/> has not marked as done when the time runs out.</summary>
+    private async Task ReadGuestsAsync(List<GuestView> guests, Func<Action<GuestView>, CancellationToken, Task> read)
+    {
+        ConcurrentDictionary<int, bool> done = [];
+        await TryAsync(token => read(guest => done[guest.Vmid] = true, token), request.GuestTimeout);
+        guests.FindAll(guest => !done.ContainsKey(guest.Vmid)).ForEach(facts.TimedOutGuests.Add);
+    }
+
+    private async Task ReadConfigAsync(GuestView guest, CancellationToken token)
     {
         try
         {
-            facts.Configs[guest.Vmid] = await cluster.Configs.GetAsync(client, guest, maxAge, token);
+            facts.Configs[guest.Vmid] = await cluster.Configs.GetAsync(client, guest, TimeSpan.Zero, token);
         }
         catch (ProxmoxException)
         {
@@ -121,14 +161,14 @@ internal sealed class DependencyQuery(
         }
     }
 
-    private async Task TryAsync(Func<CancellationToken, Task> read) =>
+    private async Task TryAsync(Func<CancellationToken, Task> read, TimeSpan? timeout = null) =>
         await OptionalPlanRead.TryAsync(
             async token =>
             {
                 await read(token);
                 return true;
             },
-            timeout,
+            timeout ?? request.Timeout,
             client.TimeoutClock,
             cancellationToken
         );

@@ -13,6 +13,9 @@ internal sealed record MapGaps
     /// <summary>The guests whose configuration was needed, but not read.</summary>
     public IReadOnlyList<GuestView> UnreadGuests { get; init; } = [];
 
+    /// <summary>The guests whose configuration or addresses were not read before the time ran out.</summary>
+    public IReadOnlyList<GuestView> TimedOutGuests { get; init; } = [];
+
     /// <summary>The running guests that may provide one of <see cref="StoragesWithoutServer"/>.</summary>
     public IReadOnlyList<GuestView> GuestsWithoutAddress { get; init; } = [];
 

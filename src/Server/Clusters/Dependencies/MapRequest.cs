@@ -28,7 +28,7 @@ internal enum MapParts
 }
 
 /// <summary>Selects what to read. Proxmox has one call per guest, so a map covers only the surroundings of its guests.</summary>
-/// <param name="Guests">Their configurations are always read, and their addresses if a storage has a server.</param>
+/// <param name="Guests">Their configurations are always needed, and their addresses if a storage has a server.</param>
 /// <param name="Parts">What else to read.</param>
 internal sealed record MapRequest(IReadOnlyList<GuestView> Guests, MapParts Parts)
 {
@@ -37,6 +37,15 @@ internal sealed record MapRequest(IReadOnlyList<GuestView> Guests, MapParts Part
 
     /// <summary>How old the configuration of another guest may be.</summary>
     public TimeSpan MaxAge { get; init; }
+
+    /// <summary>How old the configurations of <see cref="Guests"/> may be. Unless zero, the nodes' DNS servers are reused too.</summary>
+    public TimeSpan MaxTargetAge { get; init; }
+
+    /// <summary>How old the addresses of a guest may be, if it has not restarted. They are always reused for a few minutes.</summary>
+    public TimeSpan MaxAddressAge { get; init; }
+
+    /// <summary>Replaces <see cref="Timeout"/> for the calls that are made for each guest.</summary>
+    public TimeSpan? GuestTimeout { get; init; }
 
     /// <summary>Further nodes whose hardware is read.</summary>
     public IReadOnlyList<string> Nodes { get; init; } = [];

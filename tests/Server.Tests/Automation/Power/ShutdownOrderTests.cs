@@ -89,7 +89,9 @@ public sealed class ShutdownOrderTests
             null
         );
 
-        var changed = ordered.Where(guest => StartAtBootSteps.NeedsChange(guest, ordered, isWholeCluster: true));
+        var changed = ordered.Where(guest =>
+            StartAtBootSteps.NeedsChange(guest, ShutdownOrder.GetLastStage(ordered), isWholeCluster: true)
+        );
 
         Assert.Equal([100, 102, 101], changed.Select(guest => guest.Vmid));
     }

@@ -34,3 +34,14 @@ it('numbers the stages as the dialog does, also after a stage of stopped guests'
   fireEvent.click(screen.getByRole('button', { name: 'Edit order…' }))
   expect((await screen.findByLabelText<HTMLSelectElement>('db (101)')).value).toBe('2')
 })
+
+it('offers the shutdown, but no editing, while the order is incomplete', () => {
+  const readiness = { guests: [], nodes: [], warnings: [], settings: {}, isPending: true }
+  useSessionStore.setState({ role: 'admin' })
+  renderWithProviders(
+    <ShutdownOrderPanel cluster="lab" name="Lab" readiness={readiness as unknown as PowerReadiness} />,
+  )
+
+  expect(screen.getByRole<HTMLButtonElement>('button', { name: 'Edit order…' }).disabled).toBe(true)
+  expect(screen.getByRole<HTMLButtonElement>('button', { name: 'Shut down…' }).disabled).toBe(false)
+})

@@ -50,7 +50,13 @@ export function ShutdownOrderPanel({ cluster, name, readiness }: Props) {
   const actions = (
     <>
       {isAdmin && (
-        <button type="button" className="btn" onClick={() => setDialog('order')}>
+        // Saving an incomplete order would keep the unread guests in the first stage.
+        <button
+          type="button"
+          className="btn"
+          disabled={readiness.isPending}
+          onClick={() => setDialog('order')}
+        >
           Edit order…
         </button>
       )}

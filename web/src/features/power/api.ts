@@ -5,8 +5,9 @@ import { useHasRole, useIsScopedUser } from '../auth/store.ts'
 
 export const REFRESH_INTERVAL_MS = 3000
 
-/** The server reads every guest's configuration for this request. */
+/** The server can read every guest's configuration for this request. */
 const READINESS_TIMEOUT_MS = 30_000
+const PENDING_REFRESH_MS = 3_000
 
 export const powerOverviewQuery = (cluster: string) =>
   queryOptions({
@@ -30,6 +31,7 @@ export const usePowerReadiness = (cluster: string, planCreatedAt: string | undef
   useQuery({
     queryKey: ['power', cluster, 'readiness', planCreatedAt],
     queryFn: () => api.get('/api/power/readiness', { query: { cluster }, timeoutMs: READINESS_TIMEOUT_MS }),
+    refetchInterval: ({ state }) => (state.data?.isPending ? PENDING_REFRESH_MS : false),
     enabled,
   })
 

@@ -1,6 +1,5 @@
 using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Automation.RollingUpdates;
-using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Checks;
@@ -39,16 +38,16 @@ internal sealed class PowerPlanCheck(PowerSettingsStore store, ShutdownSurveyor 
             return null;
         }
 
-        var survey = await surveyor.ReadAsync(
+        var survey = await surveyor.PreviewAsync(
             cluster,
             RollingUpdateChecks.GetOnlineNodes(cluster),
             isOnBattery: true,
-            OptionalPlanRead.Timeout,
             cancellationToken
         );
         if (await readiness.FindProblemsAsync(cluster, plan, survey, cancellationToken) is not [var first, ..] problems)
         {
-            return [];
+            // Unread guests can make the shutdown longer than the battery lasts.
+            return survey.IsPending ? null : [];
         }
 
         return

@@ -79,13 +79,17 @@ internal static class ShutdownOrder
     public static List<List<SequenceGuest>> GetStages(IEnumerable<SequenceGuest> guests) =>
         [.. guests.GroupBy(guest => guest.Stage).OrderBy(stage => stage.Key).Select(stage => stage.ToList())];
 
+    /// <summary>Returns the last stage that has a running guest.</summary>
+    public static int GetLastStage(IEnumerable<SequenceGuest> guests) =>
+        guests.Where(guest => guest.WasRunning).Max(guest => (int?)guest.Stage) ?? 0;
+
     /// <summary>
     /// Whether other guests, or Jarvis itself, may need this guest. It keeps "Start at boot", and the message about the
     /// shutdown is sent while it still runs.
     /// </summary>
-    public static bool IsEssential(SequenceGuest guest, IReadOnlyList<SequenceGuest> all)
+    public static bool IsEssential(SequenceGuest guest, int lastStage)
     {
-        var isInLastStage = guest.Stage > 1 && !all.Any(other => other.WasRunning && other.Stage > guest.Stage);
+        var isInLastStage = guest.Stage > 1 && guest.Stage >= lastStage;
         return guest.WasRunning
             && (guest.StopsWithNode || guest.ServesDns || guest.ServedStorages.Count > 0 || isInLastStage);
     }

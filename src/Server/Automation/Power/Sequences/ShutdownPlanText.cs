@@ -59,8 +59,9 @@ internal static class ShutdownPlanText
             );
         }
 
+        var lastStage = ShutdownOrder.GetLastStage(survey.Guests);
         var held = survey.Guests.Count(g =>
-            !g.StopsWithNode && StartAtBootSteps.NeedsChange(g, survey.Guests, isWholeCluster)
+            !g.StopsWithNode && StartAtBootSteps.NeedsChange(g, lastStage, isWholeCluster)
         );
         if (held > 0)
         {

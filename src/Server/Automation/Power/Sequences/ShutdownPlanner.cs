@@ -82,7 +82,7 @@ internal sealed class ShutdownPlanner(
             };
         }
 
-        var survey = await surveyor.ReadAsync(cluster, nodes, isOnBattery, OptionalPlanRead.Timeout, cancellationToken);
+        var survey = await surveyor.PreviewAsync(cluster, nodes, isOnBattery, cancellationToken);
         if (await FindMissingPrivilegeAsync(cluster, survey, cancellationToken) is { } denial)
         {
             throw new WrongStateException(
@@ -126,13 +126,7 @@ internal sealed class ShutdownPlanner(
         CancellationToken cancellationToken
     )
     {
-        var (permissions, _) = await OptionalPlanRead.TryAsync(
-            resolver.GetClient(cluster).GetPermissionsAsync,
-            CheckTimeout,
-            resolver.GetClient(cluster).TimeoutClock,
-            cancellationToken
-        );
-        if (permissions is null)
+        if (survey.Permissions is not { } permissions)
         {
             return null;
         }

@@ -17,8 +17,6 @@ internal sealed class ShutdownRunner(
     ShutdownAbsence absence
 )
 {
-    private static readonly TimeSpan SurveyTimeout = TimeSpan.FromSeconds(15);
-
     /// <param name="session">The run, whose targets are the nodes.</param>
     /// <param name="included">The protected targets that the gate has accepted.</param>
     /// <param name="reason">Why the power plan shuts down, or null for a user's request.</param>
@@ -42,8 +40,9 @@ internal sealed class ShutdownRunner(
             survey = await RecordAsync(session, nodes, isOnBattery, cancellationToken);
         }
 
-        var all = session.Sequence.Guests;
-        var guests = all.Where(guest =>
+        var lastStage = ShutdownOrder.GetLastStage(session.Sequence.Guests);
+        var guests = session
+            .Sequence.Guests.Where(guest =>
                 nodes.Contains(guest.Node) && !untouchable.Contains(ResourceRef.Guest(guest.Vmid))
             )
             .ToList();
@@ -56,7 +55,9 @@ internal sealed class ShutdownRunner(
         );
 
         await session.BeginStepAsync(PowerSequenceStep.StopGuests, "Shutting down the guests.", cancellationToken);
-        var changed = guests.FindAll(guest => StartAtBootSteps.NeedsChange(guest, all, session.Sequence.Node is null));
+        var changed = guests.FindAll(guest =>
+            StartAtBootSteps.NeedsChange(guest, lastStage, session.Sequence.Node is null)
+        );
         await StartAtBootSteps.ChangeAsync(session, changed, cancellationToken);
         var running = survey.Guests.Where(guest => guest.WasRunning).Select(guest => guest.Vmid).ToHashSet();
         var stages = ShutdownOrder.GetStopStages(guests.Where(guest => running.Contains(guest.Vmid)));
@@ -64,7 +65,7 @@ internal sealed class ShutdownRunner(
         foreach (var stage in stages)
         {
             // The message can need the router or the DNS server.
-            if (stage.Exists(guest => ShutdownOrder.IsEssential(guest, all)))
+            if (stage.Exists(guest => ShutdownOrder.IsEssential(guest, lastStage)))
             {
                 await reporter.AnnounceAsync(session, reason, cancellationToken);
             }
@@ -100,11 +101,10 @@ internal sealed class ShutdownRunner(
         var cluster = session.Cluster;
         var vmids = GetTargetIds(session, Kind.Guest);
         await session.BeginStepAsync(PowerSequenceStep.Prepare, "Recording what is running.", cancellationToken);
-        var survey = await surveyor.ReadAsync(
+        var survey = await surveyor.ReadNowAsync(
             cluster,
             RollingUpdateChecks.GetOnlineNodes(cluster),
             isOnBattery: true,
-            SurveyTimeout,
             cancellationToken
         );
         var guests = survey
@@ -142,7 +142,7 @@ internal sealed class ShutdownRunner(
         CancellationToken cancellationToken
     )
     {
-        var survey = await surveyor.ReadAsync(session.Cluster, nodes, isOnBattery, SurveyTimeout, cancellationToken);
+        var survey = await surveyor.ReadNowAsync(session.Cluster, nodes, isOnBattery, cancellationToken);
         await session.SaveAsync(s => SequenceMerger.Merge(s, survey) with { IsEarlyStop = false });
         foreach (var gap in survey.Gaps)
         {

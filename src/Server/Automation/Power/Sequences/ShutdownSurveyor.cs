@@ -1,10 +1,10 @@
-using System.Collections.Concurrent;
 using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Dependencies;
 using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Nodes;
@@ -26,6 +26,12 @@ internal sealed record ShutdownSurvey(
 {
     /// <summary>Whether Jarvis may run in one of the guests without knowing it.</summary>
     public bool IsOwnLocationUnknown { get; init; }
+
+    /// <summary>Whether a preview ran out of time. The next one continues with the guests that are still unread.</summary>
+    public bool IsPending { get; init; }
+
+    /// <summary>The API token's privileges by path. Null outside a preview, or if they could not be read.</summary>
+    public IReadOnlyDictionary<string, IReadOnlyDictionary<string, bool>>? Permissions { get; init; }
 }
 
 /// <summary>Reads the state that a shutdown must record. A failed read leaves a gap, because a battery does not wait.</summary>
@@ -43,98 +49,57 @@ internal sealed class ShutdownSurveyor(
     [Limit("Minimum wait for a guest without its own timeout, in a shutdown that a user requests")]
     private const int ProxmoxTimeoutSeconds = 180;
 
+    [Limit("Time for which a shutdown plan of many guests reads those that Jarvis has not read yet")]
+    private static readonly TimeSpan PreviewTimeout = TimeSpan.FromSeconds(1);
+
+    [Limit("Time for which a shutdown reads its guests before it stops the first")]
+    private static readonly TimeSpan RunTimeout = TimeSpan.FromSeconds(15);
+
+    [Limit("Additional time for which a shutdown reads each 1,000 guests")]
+    private static readonly TimeSpan RunTimeoutPerThousand = TimeSpan.FromSeconds(10);
+
+    /// <summary>Describes a shutdown for a plan or a page. With many guests, it relies on the poll and the caches.</summary>
     /// <param name="cluster">The cluster.</param>
     /// <param name="nodes">The nodes to shut down.</param>
     /// <param name="isOnBattery">Whether the power plan shuts down, which may force guests off sooner than Proxmox.</param>
-    /// <param name="timeout">The time for all reads, which run in parallel.</param>
     /// <param name="cancellationToken">Cancels the reads.</param>
-    public async Task<ShutdownSurvey> ReadAsync(
+    public async Task<ShutdownSurvey> PreviewAsync(
         LiveCluster cluster,
         IReadOnlyList<string> nodes,
         bool isOnBattery,
-        TimeSpan timeout,
         CancellationToken cancellationToken
     )
     {
-        var client = resolver.GetClient(cluster);
-        var settings = (await settingsStore.GetAsync(cluster.Key, cancellationToken)).Shutdown;
-        if (!isOnBattery)
+        var request = CreateRequest(cluster, nodes) with { Timeout = OptionalPlanRead.Timeout };
+        var maxAge = GuestConfigCache.GetOverviewAge(request.Guests.Count);
+        if (maxAge > TimeSpan.Zero)
         {
-            settings = settings with { TimeoutSeconds = Math.Max(settings.TimeoutSeconds, ProxmoxTimeoutSeconds) };
+            request = request with { MaxTargetAge = maxAge, GuestTimeout = PreviewTimeout };
         }
 
-        var views = cluster
-            .Current.View.Guests.Where(g => !g.Missing && !g.Template && nodes.Contains(g.Node))
-            .ToList();
-        ConcurrentDictionary<int, bool> isRunning = [];
-
-        var mapRead = maps.ReadAsync(cluster, new(views, MapParts.Dns) { Timeout = timeout }, cancellationToken);
-        var cephRead = OptionalPlanRead.TryAsync(
-            token => ceph.ReadAsync(cluster, token),
-            timeout,
+        var client = resolver.GetClient(cluster);
+        var permissions = OptionalPlanRead.TryAsync(
+            client.GetPermissionsAsync,
+            request.Timeout,
             client.TimeoutClock,
             cancellationToken
         );
-        var macsRead = Task.WhenAll(
-            nodes.Select(node => ReadMacAsync(cluster, client, node, timeout, cancellationToken))
-        );
-        await OptionalPlanRead.TryAsync(
-            token => ReadStatusesAsync(client, views, isRunning, token),
-            timeout,
-            client.TimeoutClock,
-            cancellationToken
-        );
-        var map = await mapRead;
-        var (cephState, cephError) = await cephRead;
+        var survey = await ReadAsync(cluster, nodes, isOnBattery, request, cancellationToken);
+        return survey with { Permissions = (await permissions).Value };
+    }
 
-        var (ownNode, ownGuest) = FindJarvis(cluster, settings);
-        var guests = views.ConvertAll(view =>
-            CreateGuest(
-                cluster,
-                view,
-                map,
-                settings,
-                isRunning.GetValueOrDefault(view.Vmid, !view.WasLastSeenOff())
-            ) with
-            {
-                RunsJarvis = view.Vmid == ownGuest,
-            }
-        );
-        var ownStorages = guests.Find(guest => guest.RunsJarvis)?.Storages ?? [];
-        guests = guests.ConvertAll(g =>
-            g with
-            {
-                StopsWithNode = g.RunsJarvis || g.ServedStorages.Any(ownStorages.Contains),
-            }
-        );
-
-        var startOrders = views
-            .Select(view => (view.Vmid, Order: GuestStartup.GetOption(map.FindConfig(view), "order")))
-            .Where(entry => entry.Order is not null)
-            .ToDictionary(entry => entry.Vmid, entry => entry.Order!.Value);
-        var orderedNodes = nodes
-            .Zip(await macsRead, (name, mac) => new SequenceNode(name) { Mac = mac, RunsJarvis = name == ownNode })
-            .OrderBy(node => node.RunsJarvis)
-            .ThenBy(node => cephState?.Status.QuorumNames?.Contains(node.Name) is true);
-
-        var unread = map.Gaps.UnreadGuests.Select(view => view.DisplayName).ToList();
-        string?[] gaps =
-        [
-            unread.Count == 0
-                ? null
-                : $"Could not read {NameList.Format(unread, 5)}, so the start order in Proxmox is not considered.",
-            .. new MapGaps { AreStoragesUnread = map.Gaps.AreStoragesUnread }.Describe(cluster),
-            cephError is null ? null : $"Could not read Ceph ({cephError}), so its noout flag is not set.",
-        ];
-        return new(
-            [.. orderedNodes],
-            ShutdownOrder.Assign(guests, startOrders, settings.Stages),
-            cephState,
-            [.. gaps.OfType<string>()]
-        )
-        {
-            IsOwnLocationUnknown = ownNode is null && !settings.JarvisOutside && locator.MayRunUnnoticed(cluster),
-        };
+    /// <summary>Reads every status and configuration again, because the shutdown records them to restore them later.</summary>
+    /// <inheritdoc cref="PreviewAsync" path="/param"/>
+    public Task<ShutdownSurvey> ReadNowAsync(
+        LiveCluster cluster,
+        IReadOnlyList<string> nodes,
+        bool isOnBattery,
+        CancellationToken cancellationToken
+    )
+    {
+        var request = CreateRequest(cluster, nodes) with { Timeout = RunTimeout };
+        var guestTimeout = RunTimeout + (RunTimeoutPerThousand * (request.Guests.Count / 1000.0));
+        return ReadAsync(cluster, nodes, isOnBattery, request with { GuestTimeout = guestTimeout }, cancellationToken);
     }
 
     /// <summary>Returns the node that Jarvis runs on, and its guest if it runs in one. Both are null outside the cluster.</summary>
@@ -152,10 +117,111 @@ internal sealed class ShutdownSurveyor(
             : (null, null);
     }
 
+    private static MapRequest CreateRequest(LiveCluster cluster, IReadOnlyList<string> nodes)
+    {
+        var names = nodes.ToHashSet(StringComparer.Ordinal);
+        var guests = cluster
+            .Current.View.Guests.Where(g => !g.Missing && !g.Template && names.Contains(g.Node))
+            .ToList();
+        return new(guests, MapParts.Dns) { MaxAddressAge = GuestConfigCache.GetOverviewAge(guests.Count) };
+    }
+
+    private async Task<ShutdownSurvey> ReadAsync(
+        LiveCluster cluster,
+        IReadOnlyList<string> nodes,
+        bool isOnBattery,
+        MapRequest request,
+        CancellationToken cancellationToken
+    )
+    {
+        var client = resolver.GetClient(cluster);
+        var settings = (await settingsStore.GetAsync(cluster.Key, cancellationToken)).Shutdown;
+        if (!isOnBattery)
+        {
+            settings = settings with { TimeoutSeconds = Math.Max(settings.TimeoutSeconds, ProxmoxTimeoutSeconds) };
+        }
+
+        var (views, timeout) = (request.Guests, request.Timeout);
+        var usesCaches = request.MaxTargetAge > TimeSpan.Zero;
+        var statusRead = ReadStatusesAsync(client, usesCaches ? [] : views, timeout, cancellationToken);
+        var cephRead = OptionalPlanRead.TryAsync(
+            token => ceph.ReadAsync(cluster, token),
+            timeout,
+            client.TimeoutClock,
+            cancellationToken
+        );
+        var macsRead = Task.WhenAll(
+            nodes.Select(node => ReadMacAsync(cluster, client, node, timeout, cancellationToken))
+        );
+        var map = await maps.ReadAsync(cluster, request, cancellationToken);
+        var isRunning = await statusRead;
+        var (cephState, cephError) = await cephRead;
+
+        var (ownNode, ownGuest) = FindJarvis(cluster, settings);
+        Dictionary<int, int> startOrders = [];
+        List<SequenceGuest> guests = [];
+        foreach (var view in views)
+        {
+            // An earlier configuration gives a better order than none.
+            var startup = map.FindConfig(view) ?? cluster.Configs.FindLast(view.Vmid);
+            if (GuestStartup.GetOption(startup, "order") is { } order)
+            {
+                startOrders[view.Vmid] = order;
+            }
+
+            var wasRunning = isRunning.GetValueOrDefault(view.Vmid, !view.WasLastSeenOff());
+            var guest = CreateGuest(cluster, view, map, startup, settings, wasRunning);
+            guests.Add(guest with { RunsJarvis = view.Vmid == ownGuest });
+        }
+
+        var ownStorages = guests.Find(guest => guest.RunsJarvis)?.Storages ?? [];
+        guests = guests.ConvertAll(g =>
+            g with
+            {
+                StopsWithNode = g.RunsJarvis || g.ServedStorages.Any(ownStorages.Contains),
+            }
+        );
+
+        var orderedNodes = nodes
+            .Zip(await macsRead, (name, mac) => new SequenceNode(name) { Mac = mac, RunsJarvis = name == ownNode })
+            .OrderBy(node => node.RunsJarvis)
+            .ThenBy(node => cephState?.Status.QuorumNames?.Contains(node.Name) is true);
+
+        var pending = usesCaches ? map.Gaps.TimedOutGuests : [];
+        var unread = map
+            .Gaps.UnreadGuests.Union(map.Gaps.TimedOutGuests)
+            .Except(pending)
+            .Select(view => view.DisplayName)
+            .ToList();
+        string?[] gaps =
+        [
+            pending.Count == 0
+                ? null
+                : $"The order is incomplete, because Jarvis has not read {Plural.Format(pending.Count, "guest")} yet. "
+                    + "A shutdown reads all guests before it stops any.",
+            unread.Count == 0
+                ? null
+                : $"Could not read {NameList.Format(unread, 5)}, so the shutdown order may be wrong.",
+            .. new MapGaps { AreStoragesUnread = map.Gaps.AreStoragesUnread }.Describe(cluster),
+            cephError is null ? null : $"Could not read Ceph ({cephError}), so its noout flag is not set.",
+        ];
+        return new(
+            [.. orderedNodes],
+            ShutdownOrder.Assign(guests, startOrders, settings.Stages),
+            cephState,
+            [.. gaps.OfType<string>()]
+        )
+        {
+            IsOwnLocationUnknown = ownNode is null && !settings.JarvisOutside && locator.MayRunUnnoticed(cluster),
+            IsPending = pending.Count > 0,
+        };
+    }
+
     private static SequenceGuest CreateGuest(
         LiveCluster cluster,
         GuestView view,
         DependencyMap map,
+        Proxmox.GuestConfig? startup,
         ShutdownSettings settings,
         bool isRunning
     )
@@ -172,46 +238,42 @@ internal sealed class ShutdownSurveyor(
             ServesDns = map.ServesDns(view),
             ServedStorages = [.. map.ListServedStorages(view).Select(storage => storage.Name).Distinct()],
             Storages = [.. map.ListUsedStorages(view).Select(storage => storage.Name)],
-            TimeoutSeconds = GuestStartup.GetOption(config, "down") ?? settings.TimeoutSeconds,
-            StartDelaySeconds = GuestStartup.GetOption(config, "up") ?? 0,
+            TimeoutSeconds = GuestStartup.GetOption(startup, "down") ?? settings.TimeoutSeconds,
+            StartDelaySeconds = GuestStartup.GetOption(startup, "up") ?? 0,
             StartAtBoot = config?.OnBoot,
             Identity = config is null ? null : cluster.Ledger.GetIdentity(view.Vmid, config.Settings),
         };
     }
 
-    private static async Task<bool> ReadStatusesAsync(
+    /// <summary>Asks each node, because the cluster's list can be ten seconds old. That list decides for the guests left out.</summary>
+    private static async Task<Dictionary<int, bool>> ReadStatusesAsync(
         ProxmoxClient client,
-        List<GuestView> guests,
-        ConcurrentDictionary<int, bool> isRunning,
+        IReadOnlyList<GuestView> guests,
+        TimeSpan timeout,
         CancellationToken cancellationToken
     )
     {
-        await Parallel.ForEachAsync(
-            guests,
-            new ParallelOptions
-            {
-                MaxDegreeOfParallelism = ShutdownOrder.MaxParallelPerNode,
-                CancellationToken = cancellationToken,
-            },
-            async (guest, token) =>
-            {
-                try
-                {
-                    // The cluster's list of guests can be ten seconds old.
-                    var type = LookupService.GetApiGuestType(guest);
-                    var status = await client.GetGuestStatusNowAsync(guest.Node, type, guest.Vmid, token);
-
-                    // To back up a stopped VM, Proxmox starts QEMU without letting the guest boot.
-                    var isOnlyBackedUp = status is { QmpStatus: "prelaunch", Lock: "backup" };
-                    isRunning[guest.Vmid] = status.Status == "running" && !isOnlyBackedUp;
-                }
-                catch (ProxmoxException)
-                {
-                    // The cluster's list decides.
-                }
-            }
+        var lists = await Task.WhenAll(
+            from guest in guests.DistinctBy(guest => (guest.Node, guest.Type))
+            select OptionalPlanRead.TryAsync(
+                token =>
+                    guest.Type is Clusters.State.GuestType.Vm
+                        ? client.GetMachinesAsync(guest.Node, token)
+                        : client.GetContainersNowAsync(guest.Node, token),
+                timeout,
+                client.TimeoutClock,
+                cancellationToken
+            )
         );
-        return true;
+
+        // To back up a stopped VM, Proxmox starts QEMU without letting the guest boot.
+        return lists
+            .SelectMany(list => list.Value ?? [])
+            .DistinctBy(row => row.VmId)
+            .ToDictionary(
+                row => row.VmId,
+                row => row is { Status: "running" } and not { QmpStatus: "prelaunch", Lock: "backup" }
+            );
     }
 
     private async Task<string?> ReadMacAsync(

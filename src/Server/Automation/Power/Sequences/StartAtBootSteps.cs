@@ -12,14 +12,14 @@ internal static class StartAtBootSteps
     /// Whether the shutdown inverts the guest's option. The guest that runs Jarvis needs it turned on. A single node
     /// may start the guests that were running by itself, but not those that were stopped.
     /// </summary>
-    public static bool NeedsChange(SequenceGuest guest, IReadOnlyList<SequenceGuest> all, bool isWholeCluster)
+    public static bool NeedsChange(SequenceGuest guest, int lastStage, bool isWholeCluster)
     {
         if (guest.StopsWithNode)
         {
             return guest is { WasRunning: true, StartAtBoot: false };
         }
 
-        var mustWait = !guest.WasRunning || (isWholeCluster && !ShutdownOrder.IsEssential(guest, all));
+        var mustWait = !guest.WasRunning || (isWholeCluster && !ShutdownOrder.IsEssential(guest, lastStage));
         return mustWait && guest.StartAtBoot is true;
     }
 

@@ -18,12 +18,16 @@ internal sealed class GuestAddressCache(GuestSystemReader reader, ClusterClients
 
     /// <summary>A dead guest agent blocks one of a node's three pvedaemon workers for seconds.</summary>
     private const int MaxConcurrentReads = 2;
+    private const int MaxConcurrentReadsOnAllNodes = 8;
 
     private static readonly TimeSpan MinBatchInterval = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(1);
 
     [Limit("Time for which a guest's IP addresses are reused")]
     private static readonly TimeSpan CacheDuration = TimeSpan.FromMinutes(5);
+
+    [Limit("Time for which a shutdown of many guests does not ask a guest that reported no IP address again")]
+    private static readonly TimeSpan MaxEmptyAge = TimeSpan.FromHours(1);
     private static readonly TimeSpan BootTime = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan RetryWhileBooting = TimeSpan.FromSeconds(20);
 
@@ -77,9 +81,11 @@ internal sealed class GuestAddressCache(GuestSystemReader reader, ClusterClients
     }
 
     /// <summary>Reports the addresses of each running guest, and reads those that are due without waiting for a batch.</summary>
+    /// <remarks>Within <c>maxAge</c>, the addresses of a guest that has not restarted are reused even if they are due.</remarks>
     public Task ReadNowAsync(
         LiveCluster cluster,
         IEnumerable<GuestView> guests,
+        TimeSpan maxAge,
         Action<GuestView, IReadOnlyList<string>> report,
         CancellationToken cancellationToken
     )
@@ -90,19 +96,31 @@ internal sealed class GuestAddressCache(GuestSystemReader reader, ClusterClients
         }
 
         var cache = _caches.GetValue(connection, _ => new(cluster, new(clock)));
-        return Parallel.ForEachAsync(
-            guests.OrderBy(cache.IsDue),
-            new ParallelOptions { MaxDegreeOfParallelism = MaxConcurrentReads, CancellationToken = cancellationToken },
-            async (guest, token) =>
+        List<GuestView> due = [];
+        foreach (var guest in guests)
+        {
+            var entry = cache.Entries.GetValueOrDefault(guest.Vmid);
+            if (
+                entry is not null
+                && entry.StartedAt == guest.StartedAt
+                && (!cache.IsDue(guest) || entry.IsWithin(maxAge))
+            )
             {
-                var entry = cache.Entries.GetValueOrDefault(guest.Vmid);
-                if (entry is null || entry.StartedAt != guest.StartedAt || cache.IsDue(guest))
-                {
-                    entry = await ReadAsync(connection, cache, guest).WaitAsync(token);
-                }
-
                 report(guest, entry.Result.Addresses);
             }
+            else
+            {
+                due.Add(guest);
+            }
+        }
+
+        return GuestFanOut.ForEachAsync(
+            due.OrderBy(guest => cache.Entries.ContainsKey(guest.Vmid)),
+            MaxConcurrentReadsOnAllNodes,
+            MaxConcurrentReads,
+            async (guest, token) =>
+                report(guest, (await ReadAsync(connection, cache, guest).WaitAsync(token)).Result.Addresses),
+            cancellationToken
         );
     }
 
@@ -148,7 +166,13 @@ internal sealed class GuestAddressCache(GuestSystemReader reader, ClusterClients
         );
     }
 
-    private sealed record Entry(GuestAddresses Result, DateTimeOffset? StartedAt, Freshness Age, TimeSpan MaxAge);
+    private sealed record Entry(GuestAddresses Result, DateTimeOffset? StartedAt, Freshness Age, TimeSpan MaxAge)
+    {
+        public bool IsWithin(TimeSpan maxAge) =>
+            Age.IsWithin(maxAge)
+            && MaxAge != RetryWhileBooting
+            && (Result.Addresses.Count > 0 || Age.IsWithin(MaxEmptyAge));
+    }
 
     private sealed class ClusterCache(LiveCluster cluster, Freshness batchAge)
     {
