@@ -39,6 +39,7 @@ IReadOnlyList<Scenario> scenarios =
     .. ClusterStateBench.Scenarios,
     .. ResponsivenessBench.Scenarios,
     .. HealthAuditBench.Scenarios,
+    .. PowerBench.Scenarios,
     .. HostileInputBench.Scenarios,
     .. AlertLatencyBench.Scenarios,
     .. ServiceCheckBench.Scenarios,
