@@ -167,7 +167,9 @@ internal sealed class CertificateTrust
         if (
             certificate is not X509Certificate2 leaf
             || presented is null
-            || presented.ChainPolicy.ExtraStore.All(leaf.Equals)
+            || presented.ChainPolicy.ExtraStore.All(sent =>
+                sent.RawDataMemory.Span.SequenceEqual(leaf.RawDataMemory.Span)
+            )
         )
         {
             return null;

@@ -51,6 +51,7 @@ internal sealed partial class ClusterPoller(
     private readonly Dictionary<string, Freshness> _detailAges = new(StringComparer.Ordinal);
     private readonly NodeDetailScheduler _detailScheduler = new(clock);
     private readonly Freshness _pollAge = new(clock);
+    private readonly ReadQueue _scheduledReads = new(clock);
     private bool _isPolling;
 
     public async Task RunAsync(CancellationToken stoppingToken)
@@ -100,7 +101,7 @@ internal sealed partial class ClusterPoller(
                         {
                             foreach (var request in GetDueDetails())
                             {
-                                StartRead(ct => ReadDetailAsync(request, ct));
+                                StartRead(ct => _scheduledReads.RunAsync(token => ReadDetailAsync(request, token), ct));
                             }
                         }
                         else if (!readingLogs && cluster.HasTaskSubscribers && HasRunningTasks)
@@ -178,7 +179,8 @@ internal sealed partial class ClusterPoller(
         {
             activeRefreshes = pendingRefreshes;
             pendingRefreshes = [];
-            StartPoll(PollAsync);
+            var isAwaited = activeRefreshes.Count > 0 || cluster.Current.View.Header.ObservedAt is null;
+            StartPoll(ct => PollAsync(isAwaited, ct));
         }
 
         void StartPoll(Func<CancellationToken, Task<PollerMessage>> read)
@@ -202,8 +204,6 @@ internal sealed partial class ClusterPoller(
     {
         try
         {
-            // Jitter, so that several clusters or servers are not polled at the same moment.
-            await Task.Delay(_interval / 4 * Random.Shared.NextDouble(), clock, cancellationToken);
             using var timer = new PeriodicTimer(_interval / 2, clock);
             while (await timer.WaitForNextTickAsync(cancellationToken))
             {
@@ -237,31 +237,28 @@ internal sealed partial class ClusterPoller(
         }
     }
 
-    private async Task<PollerMessage> PollAsync(CancellationToken cancellationToken)
+    private async Task<PollerMessage> PollAsync(bool isAwaited, CancellationToken cancellationToken)
     {
         using var activity = Tracing.StartActivity("poll");
         activity?.SetTag("cluster", cluster.Key);
         await guests.LoadAsync(cluster, cancellationToken);
-        var poll = await ReadAllAsync(cancellationToken);
+        var poll = await ReadAllAsync(isAwaited, cancellationToken);
         // Use the response of a node without quorum only if no other node has quorum.
         return
             poll.Reading.Status is { } status
             && GetQuorate(status) is false
             && await _client.SeekQuorumAsync(cancellationToken)
-            ? await ReadAllAsync(cancellationToken)
+            ? await ReadAllAsync(isAwaited, cancellationToken)
             : poll;
     }
 
-    private async Task<PollerMessage.PollResult> ReadAllAsync(CancellationToken cancellationToken)
+    /// <summary>Reads in parallel only if someone is waiting for the result.</summary>
+    private async Task<PollerMessage.PollResult> ReadAllAsync(bool isAwaited, CancellationToken cancellationToken)
     {
         var requestedAt = clock.GetUtcNow();
-        var resources = TryReadAsync(
-            "resources",
-            ct => _client.GetResourcesAsync(TimeSpan.Zero, ct),
-            cancellationToken
-        );
-        var status = TryReadAsync("status", ct => _client.GetClusterStatusAsync(TimeSpan.Zero, ct), cancellationToken);
-        var tasks = TryReadAsync("tasks", ct => _client.GetClusterTasksAsync(TimeSpan.Zero, ct), cancellationToken);
+        var resources = ReadAsync("resources", ct => _client.GetResourcesAsync(TimeSpan.Zero, ct));
+        var status = ReadAsync("status", ct => _client.GetClusterStatusAsync(TimeSpan.Zero, ct));
+        var tasks = ReadAsync("tasks", ct => _client.GetClusterTasksAsync(TimeSpan.Zero, ct));
         var (rows, error) = await resources;
         var at = clock.GetUtcNow();
         cluster.NodeAddresses.Update((await status).Value ?? []);
@@ -273,6 +270,10 @@ internal sealed partial class ClusterPoller(
             },
             error
         );
+
+        Task<Result<T, ProxmoxException>> ReadAsync<T>(string subject, Func<CancellationToken, Task<T>> read)
+            where T : class =>
+            TryReadAsync(subject, isAwaited ? read : ct => _scheduledReads.RunAsync(read, ct), cancellationToken);
     }
 
     private async Task<PollerMessage> ReadResourcesAsync(CancellationToken cancellationToken)
