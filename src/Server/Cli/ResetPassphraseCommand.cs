@@ -7,7 +7,7 @@ namespace Jarvis.Server.Cli;
 /// </summary>
 internal static class ResetPassphraseCommand
 {
-    private static readonly TimeSpan ResetTimeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan ResetTimeout = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
     public static async Task<int> RunAsync(ParsedArguments args, CancellationToken cancellationToken)

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Jarvis.Server.Platform.Workers;
 using Jarvis.Simulator;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
@@ -15,7 +16,7 @@ internal static class DemoClock
         var demo = builder.Configuration.GetSection("Demo").Get<DemoOptions>() ?? new();
         if (demo.ClockSpeed is 1 && demo.ClockOrigin is null)
         {
-            builder.Services.TryAddSingleton(TimeProvider.System);
+            builder.Services.TryAddSingleton(AlignedClock.Instance);
         }
         else
         {

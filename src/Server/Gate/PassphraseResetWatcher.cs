@@ -17,12 +17,12 @@ internal sealed partial class PassphraseResetWatcher(
 {
     internal const string SignalFileName = "keyword-reset";
 
-    protected override TimeSpan Period => TimeSpan.FromSeconds(1);
+    protected override TimeSpan Period => TimeSpan.FromSeconds(5);
 
     protected override TimeSpan FirstDelay => TimeSpan.Zero;
 
     // Not the demo clock, because the user who ran the command waits in real time.
-    protected override TimeProvider Clock => TimeProvider.System;
+    protected override TimeProvider Clock => AlignedClock.Instance;
 
     protected override Task TickAsync(CancellationToken cancellationToken)
     {

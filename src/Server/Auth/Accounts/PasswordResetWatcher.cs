@@ -18,10 +18,10 @@ internal sealed partial class PasswordResetWatcher(
     WorkerSupervisor supervisor
 ) : PeriodicWorker(supervisor, "password resets")
 {
-    protected override TimeSpan Period => TimeSpan.FromSeconds(1);
+    protected override TimeSpan Period => TimeSpan.FromSeconds(5);
 
     // Not the demo clock, because the user who ran the command waits in real time.
-    protected override TimeProvider Clock => TimeProvider.System;
+    protected override TimeProvider Clock => AlignedClock.Instance;
 
     protected override Task TickAsync(CancellationToken cancellationToken) => ProcessSignalFileAsync(cancellationToken);
 

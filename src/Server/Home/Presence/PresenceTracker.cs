@@ -41,7 +41,10 @@ internal sealed class PresenceTracker(
 
     protected override TimeSpan FirstDelay => TimeSpan.Zero;
 
-    protected override bool IsIdle => !store.Settings.Presence.On && _people.Length == 0 && _statuses is { Count: 0 };
+    protected override bool IsIdle =>
+        store.Settings.Presence is { On: false } or { People.Count: 0 }
+        && _people.Length == 0
+        && _statuses is { Count: 0 };
 
     public override Task StartAsync(CancellationToken cancellationToken)
     {

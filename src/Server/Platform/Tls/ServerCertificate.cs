@@ -150,7 +150,7 @@ internal sealed partial class ServerCertificate : PeriodicWorker
 
     protected override TimeSpan Period => _localAuthority is null ? FileCheckInterval : RenewalCheckInterval;
 
-    protected override TimeProvider Clock => TimeProvider.System;
+    protected override TimeProvider Clock => AlignedClock.Instance;
 
     protected override Task WorkAsync(CancellationToken stoppingToken)
     {
