@@ -65,8 +65,8 @@ internal sealed class RemediationRuleStore(AppDb db, EventLog events, TimeProvid
     /// <summary>Returns the active, scheduled and recently ended windows, newest first.</summary>
     /// <exception cref="DbException">The database cannot be read.</exception>
     public Task<IReadOnlyList<MaintenanceWindow>> GetWindowsAsync(CancellationToken cancellationToken) =>
-        db.ReadAsync<IReadOnlyList<MaintenanceWindow>>(
-            context =>
+        db.ReadCachedAsync<IReadOnlyList<MaintenanceWindow>>(
+            static context =>
                 ReadWindows(context).OrderByDescending(w => w.From).ThenBy(w => w.Id, StringComparer.Ordinal).ToList(),
             cancellationToken
         );

@@ -31,10 +31,10 @@ public sealed record LastDeliveryAttempt(DateTimeOffset At, bool Accepted, strin
 internal sealed class ChannelStore(AppDb db, TimeProvider time)
 {
     public Task<IReadOnlyList<StoredChannel>> ReadAsync(CancellationToken cancellationToken) =>
-        db.ReadAsync(ReadChannels, cancellationToken);
+        db.ReadCachedAsync(ReadChannels, cancellationToken);
 
     public Task<NotificationSettings> ReadSettingsAsync(CancellationToken cancellationToken) =>
-        db.ReadAsync(ReadSettings, cancellationToken);
+        db.ReadCachedAsync(ReadSettings, cancellationToken);
 
     /// <summary>Returns the channels, oldest first.</summary>
     public static IReadOnlyList<StoredChannel> ReadChannels(AppDbContext context) =>

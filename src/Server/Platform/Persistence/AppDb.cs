@@ -72,6 +72,14 @@ public sealed partial class AppDb(
         }
     }
 
+    /// <summary>
+    /// For a read that a worker repeats: runs it again only after a write. Pass a static function, whose result is small and
+    /// depends only on the database. Callers share that result, and must not change it.
+    /// </summary>
+    /// <exception cref="DbException">The file cannot be read.</exception>
+    public Task<T> ReadCachedAsync<T>(Func<AppDbContext, T> read, CancellationToken cancellationToken) =>
+        ReadAsync(context => context.ReadIfChanged(read), cancellationToken);
+
     /// <summary>Runs a write in a transaction, one caller at a time. An exception rolls it back.</summary>
     /// <exception cref="DbException">The file cannot be written, or a row violates a constraint.</exception>
     public async Task<T> WriteAsync<T>(Func<AppDbContext, T> write, CancellationToken cancellationToken)

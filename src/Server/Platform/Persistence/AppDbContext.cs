@@ -24,6 +24,9 @@ public sealed class AppDbContext : DbContext
         Task.Factory.StartNew(WarmUp, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default)
     );
 
+    private readonly Dictionary<Delegate, object?> _results = [];
+    private long _resultsVersion;
+
     /// <summary>Creates a context on a connection that the caller disposes, unless the context owns it.</summary>
     internal AppDbContext(SqliteConnection connection, bool ownsConnection = false, Assembly? migrations = null)
         : base(
@@ -82,6 +85,20 @@ public sealed class AppDbContext : DbContext
         {
             ChangeTracker.Clear();
         }
+    }
+
+    /// <summary>Returns the previous result of a read, unless another connection has written since.</summary>
+    internal T ReadIfChanged<T>(Func<AppDbContext, T> read)
+    {
+        using var command = ((SqliteConnection)Database.GetDbConnection()).Command("PRAGMA data_version");
+        var version = (long)command.ExecuteScalar()!;
+        if (version != _resultsVersion)
+        {
+            _results.Clear();
+            _resultsVersion = version;
+        }
+
+        return (T)(_results.TryGetValue(read, out var result) ? result : _results[read] = read(this))!;
     }
 
     /// <summary>Whether a table exists. Commands may open a database that has not been migrated.</summary>

@@ -33,6 +33,31 @@ public sealed class AppDbTests : IDisposable
     }
 
     [Fact]
+    public async Task A_cached_read_runs_again_only_after_a_write_by_any_connection()
+    {
+        using var host = await StartHostAsync();
+        var db = Db(host);
+        Func<AppDbContext, List<string>> read = static context =>
+            [.. context.Set<PseudonymEntity>().Select(p => p.Name)];
+
+        var first = await db.ReadCachedAsync(read, Cancellation);
+        Assert.Same(first, await db.ReadCachedAsync(read, Cancellation));
+
+        await db.WriteAsync(InsertAlias("Rex"), Cancellation);
+        Assert.Equal(["Rex"], await db.ReadCachedAsync(read, Cancellation));
+
+        using (var other = new SqliteConnection($"Data Source={Path.Combine(_folder.Path, AppDb.Name)};Pooling=false"))
+        {
+            other.Open();
+            using var rename = other.Command("UPDATE pseudonyms SET name = 'Max'");
+            rename.ExecuteNonQuery();
+        }
+
+        Assert.Equal(["Max"], await db.ReadCachedAsync(read, Cancellation));
+        await host.StopAsync(Cancellation);
+    }
+
+    [Fact]
     public async Task Closing_the_database_waits_for_a_write_in_progress()
     {
         using (var host = await StartHostAsync())
