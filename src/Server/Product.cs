@@ -2,7 +2,6 @@ using Jarvis.Server.Apps;
 using Jarvis.Server.Apps.Suggestions;
 using Jarvis.Server.Assistant;
 using Jarvis.Server.Assistant.Hubs;
-using Jarvis.Server.Assistant.Matching;
 using Jarvis.Server.Assistant.Memory;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Hubs;
@@ -81,11 +80,7 @@ internal static class Product
     )
     {
         AppDbContext.StartWarmUp();
-        var app = await BuildAsync(HostingSetup.CreateBuilder(args), output, configure);
-        app?.Lifetime.ApplicationStarted.Register(() =>
-            app.Services.GetRequiredService<CapabilityMatcher>().StartWarmUp()
-        );
-        return app;
+        return await BuildAsync(HostingSetup.CreateBuilder(args), output, configure);
     }
 
     /// <summary>Builds the application from a builder whose configuration sources are already set up.</summary>

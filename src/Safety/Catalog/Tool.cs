@@ -11,7 +11,7 @@ public sealed class Tool
     private readonly ToolMethod? _escalate;
     private readonly ToolMethod? _outline;
     private readonly Lazy<JsonElement?> _resultSchema;
-    private object? _toolset;
+    private Func<object>? _getToolset;
 
     internal Tool(
         string name,
@@ -172,22 +172,23 @@ public sealed class Tool
             )
             .OfType<ReadBackDeclaration>();
 
-    /// <summary>Returns a copy that runs on this instance of <see cref="Toolset"/>, and shares everything else.</summary>
-    internal Tool BindTo(object toolset)
+    /// <summary>Returns a copy that runs on an instance of <see cref="Toolset"/>, and shares everything else.</summary>
+    internal Tool BindTo(Func<object> getToolset)
     {
         var bound = (Tool)MemberwiseClone();
-        bound._toolset = toolset;
+        bound._getToolset = getToolset;
         return bound;
     }
 
     internal ValueTask<object?> InvokeAsync(object?[] values, ToolRun run, CancellationToken cancellationToken) =>
-        _body.InvokeAsync(_toolset, values, run, cancellationToken);
+        _body.InvokeAsync(_getToolset?.Invoke(), values, run, cancellationToken);
 
     internal async ValueTask<Plan?> PlanAsync(
         object?[] values,
         CallOrigin origin,
         CancellationToken cancellationToken
-    ) => _plan is null ? null : (Plan?)await _plan.InvokeAsync(_toolset, values, origin, cancellationToken);
+    ) =>
+        _plan is null ? null : (Plan?)await _plan.InvokeAsync(_getToolset?.Invoke(), values, origin, cancellationToken);
 
     internal Raised? GetEscalation(object?[] values) =>
         (Raised?)_escalate?.Invoke(null, values, null, CancellationToken.None);

@@ -39,23 +39,24 @@ public sealed class ToolCatalogue
     /// <exception cref="ToolCatalogueException">
     /// A tool declaration is invalid. The exception lists all problems.
     /// </exception>
-    public static ToolCatalogue Of(params IEnumerable<object> toolsets) => Of(PathPolicy.Usual, toolsets);
+    public static ToolCatalogue Of(params IEnumerable<object> toolsets) =>
+        Of(PathPolicy.Usual, toolsets.Select(toolset => (toolset.GetType(), (Func<object>)(() => toolset))));
 
     /// <param name="files">The policy that validates the tools' path arguments.</param>
-    /// <param name="toolsets">The objects that declare the tool methods.</param>
+    /// <param name="toolsets">The classes that declare the tool methods, each with a function that a call uses to get its instance.</param>
     /// <exception cref="ToolCatalogueException">
     /// A tool declaration is invalid. The exception lists all problems.
     /// </exception>
-    public static ToolCatalogue Of(PathPolicy files, IEnumerable<object> toolsets)
+    public static ToolCatalogue Of(PathPolicy files, IEnumerable<(Type Class, Func<object> GetInstance)> toolsets)
     {
         var problems = new List<string>();
         var tools = new List<Tool>();
         var byClass = ByPolicy.GetOrAdd(files, _ => []);
         foreach (var toolset in toolsets)
         {
-            var declarations = byClass.GetOrAdd(toolset.GetType(), ReadDeclarations, files);
+            var declarations = byClass.GetOrAdd(toolset.Class, ReadDeclarations, files);
             problems.AddRange(declarations.Problems);
-            tools.AddRange(declarations.Tools.Select(tool => tool.BindTo(toolset)));
+            tools.AddRange(declarations.Tools.Select(tool => tool.BindTo(toolset.GetInstance)));
         }
 
         problems.AddRange(

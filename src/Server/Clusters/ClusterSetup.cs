@@ -66,7 +66,8 @@ internal static class ClusterSetup
             .AddSingleton<ClusterStateHistory>()
             .AddClusterData<ChangeRecorder>()
             .AddClusterData<VmidRecordStore>()
-            // Lazy, because some of these services need the safety gate, which is built from the tools.
+            // Lazy, so that a feature's services are not constructed until data has to be deleted.
+            .AddSingleton(services => new Lazy<IEnumerable<IClusterData>>(services.GetServices<IClusterData>))
             .AddSingleton(services => new Lazy<IEnumerable<IGuestData>>(services.GetServices<IGuestData>))
             .AddSingleton<GuestDataCleaner>()
             .AddWorker<GuestTracker>()

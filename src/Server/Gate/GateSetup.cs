@@ -52,8 +52,14 @@ internal static class GateSetup
             builder.Services.AddSingleton(toolClass);
         }
 
-        builder.Services.AddSingleton(s =>
-            ToolCatalogue.Of(s.GetRequiredService<PathPolicy>(), ToolDiscovery.ToolClasses.Select(s.GetRequiredService))
+        // A tool class and its services are constructed for its first call.
+        builder.Services.AddSingleton(services =>
+            ToolCatalogue.Of(
+                services.GetRequiredService<PathPolicy>(),
+                ToolDiscovery.ToolClasses.Select(type =>
+                    (type, (Func<object>)(() => services.GetRequiredService(type)))
+                )
+            )
         );
         builder.Services.AddSingleton(services =>
             SafetyOptionsMapper.Map(services.GetRequiredService<IOptions<GateOptions>>().Value)

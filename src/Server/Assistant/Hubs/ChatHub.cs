@@ -1,4 +1,5 @@
 using Jarvis.Server.Assistant.Chat;
+using Jarvis.Server.Assistant.Matching;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Realtime;
 using Microsoft.AspNetCore.Authorization;
@@ -10,13 +11,16 @@ namespace Jarvis.Server.Assistant.Hubs;
 /// <c>/hubs/chat</c>: live conversations. Answers run on the server, so they survive a lost connection.
 /// </summary>
 [Authorize("viewer"), AllowScoped]
-internal sealed class ChatHub(ChatRequestHandler handler, ChatBroadcaster broadcaster) : Hub<IChatClient>, IChatHub
+internal sealed class ChatHub(ChatRequestHandler handler, ChatBroadcaster broadcaster, CapabilityMatcher matcher)
+    : Hub<IChatClient>,
+        IChatHub
 {
     private const string RateLimitMessage = "Too many requests. The limit is ten at once, then two per second.";
 
     public override async Task OnConnectedAsync()
     {
         HubRateLimit.Attach(Context, burst: 10, perSecond: 2);
+        matcher.StartWarmUp();
         if (handler.GetUserName(Context.User) is not { } userName || !broadcaster.TryAdd(Context, userName))
         {
             await FailAsync(

@@ -27,13 +27,15 @@ internal sealed class CapabilityMatcher(
     /// <summary>A match is used without asking if it reaches one of these scores with that lead over its rival.</summary>
     private static readonly (double Score, double Lead)[] ConfidenceLevels = [(0.5, 0.025), (0.42, 0.08)];
 
+    private Task? _warmUp;
+
     private CandidateRanker Ranker => field ??= new(index, catalog);
 
     private EnglishDetector English => field ??= new(index.Capabilities);
 
-    /// <summary>Matches a question in the background, so that the first message does not wait for the index or the JIT.</summary>
+    /// <summary>Matches a question once, while the user types, so that the first message does not wait for the index.</summary>
     public void StartWarmUp() =>
-        _ = Task.Run(() =>
+        _warmUp ??= Task.Run(() =>
         {
             var message = new Utterance("which guests were not running last night?", []);
             var intent = IntentParser.Parse(message, DialogueContext.Empty, time.GetUtcNow());

@@ -18,7 +18,11 @@ public sealed record ClusterRemoval(
 public sealed record RemovalOption(string Id, string Description);
 
 /// <summary>Deletes the data that the features hold about a cluster.</summary>
-internal sealed partial class ClusterCleanup(IEnumerable<IClusterData> data, AppDb db, ILogger<ClusterCleanup> log)
+internal sealed partial class ClusterCleanup(
+    Lazy<IEnumerable<IClusterData>> data,
+    AppDb db,
+    ILogger<ClusterCleanup> log
+)
 {
     private static readonly string[] Kept = ["Events, alerts, incidents, recommendations and the audit log"];
 
@@ -26,7 +30,8 @@ internal sealed partial class ClusterCleanup(IEnumerable<IClusterData> data, App
         new(
             ["Stored API token", .. Select([]).Select(item => item.Description).OfType<string>()],
             [
-                .. data.Where(item => item.Option is not null)
+                .. data
+                    .Value.Where(item => item.Option is not null)
                     .Select(item => new RemovalOption(item.Option!, item.Description!)),
             ],
             Kept
@@ -35,7 +40,7 @@ internal sealed partial class ClusterCleanup(IEnumerable<IClusterData> data, App
     /// <summary>Returns the error for an unknown option, or null.</summary>
     public ApiError? Validate(IReadOnlyList<string> options)
     {
-        var known = data.Select(item => item.Option).OfType<string>().ToList();
+        var known = data.Value.Select(item => item.Option).OfType<string>().ToList();
         return options.All(known.Contains)
             ? null
             : ApiError.BadRequest(
@@ -46,13 +51,14 @@ internal sealed partial class ClusterCleanup(IEnumerable<IClusterData> data, App
 
     /// <summary>Returns the data that a removal with these options deletes.</summary>
     public IReadOnlyList<IClusterData> Select(IReadOnlyList<string> options) =>
-        [.. data.Where(item => item.Option is null || options.Contains(item.Option))];
+        [.. data.Value.Where(item => item.Option is null || options.Contains(item.Option))];
 
     /// <summary>Deletes what an earlier cluster with this key may have left behind.</summary>
-    public Task PrepareForAddAsync(string key) => DeleteAsync(key, [.. data.Where(item => item.IsDeletedOnAdd)]);
+    public Task PrepareForAddAsync(string key) => DeleteAsync(key, [.. data.Value.Where(item => item.IsDeletedOnAdd)]);
 
     /// <summary>Deletes what describes the demo's previous simulator.</summary>
-    public Task ResetDemoAsync(string key) => DeleteAsync(key, [.. data.Where(item => item.IsDeletedOnDemoStart)]);
+    public Task ResetDemoAsync(string key) =>
+        DeleteAsync(key, [.. data.Value.Where(item => item.IsDeletedOnDemoStart)]);
 
     /// <summary>
     /// Deletes the data of a cluster that is not monitored. After a removal, this includes the rows that were written

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.ComponentModel.DataAnnotations;
 using System.Reflection;
 using Jarvis.Server.Platform.Hosting;
@@ -10,10 +11,17 @@ namespace Jarvis.Server.Platform.Configuration;
 /// </summary>
 internal sealed record SettingsClass(Type Type, string Section, bool Many)
 {
+    private static readonly ConcurrentDictionary<Assembly, SettingsClass[]> ByAssembly = [];
+
     public static IReadOnlyList<SettingsClass> Discover(IEnumerable<Assembly> assemblies) =>
+        [.. assemblies.SelectMany(assembly => ByAssembly.GetOrAdd(assembly, Read)).OrderBy(found => found.Section)];
+
+    public static IEnumerable<PropertyInfo> GetSettings(Type type) =>
+        type.GetProperties(BindingFlags.Public | BindingFlags.Instance).Where(p => p.CanWrite);
+
+    private static SettingsClass[] Read(Assembly assembly) =>
         [
-            .. from assembly in assemblies
-            from type in assembly.GetExportedTypes() // GetTypes() would also load the assemblies that internal types reference, including the simulator.
+            .. from type in assembly.GetExportedTypes() // GetTypes() would also load the assemblies that internal types reference, including the simulator.
             where
                 type is { IsClass: true, IsAbstract: false, IsNested: false }
                 && type.Name.EndsWith("Options", StringComparison.Ordinal)
@@ -21,12 +29,8 @@ internal sealed record SettingsClass(Type Type, string Section, bool Many)
                 ?.GetRawConstantValue() as string
                 ?? type.Name[..^"Options".Length]
             let isList = section.EndsWith(":*", StringComparison.Ordinal)
-            orderby section
             select new SettingsClass(type, isList ? section[..^2] : section, isList),
         ];
-
-    public static IEnumerable<PropertyInfo> GetSettings(Type type) =>
-        type.GetProperties(BindingFlags.Public | BindingFlags.Instance).Where(p => p.CanWrite);
 }
 
 /// <summary>Inspects the types of settings and describes the values that they allow.</summary>
