@@ -31,12 +31,14 @@ internal sealed class ProcessLoad : IAsyncDisposable
 
     public static TimeSpan GetCpuTime(int processId) => TimeSpan.FromSeconds(Ticks(processId) / TicksPerSecond);
 
-    public static (double Private, double Resident) Megabytes(int processId)
+    /// <summary>Private memory is the heaps, and the compiled code and type data, which the runtime keeps in a memory file.</summary>
+    public static (double Heaps, double Private, double Resident) Megabytes(int processId)
     {
         var fields = File.ReadLines($"/proc/{processId}/status")
             .Select(l => l.Split(':', 2))
             .ToDictionary(p => p[0], p => p[1]);
-        return (Kilobytes(fields["RssAnon"]) / 1000, Kilobytes(fields["VmRSS"]) / 1000);
+        var heaps = Kilobytes(fields["RssAnon"]) / 1000;
+        return (heaps, heaps + (Kilobytes(fields["RssShmem"]) / 1000), Kilobytes(fields["VmRSS"]) / 1000);
     }
 
     public async ValueTask DisposeAsync()
@@ -51,8 +53,8 @@ internal sealed class ProcessLoad : IAsyncDisposable
         using var timer = new PeriodicTimer(SampleInterval, TimeProvider.System);
         do
         {
-            var (anonymous, resident) = Megabytes(_processId);
-            PeakPrivateMegabytes = Math.Max(PeakPrivateMegabytes, anonymous);
+            var (_, own, resident) = Megabytes(_processId);
+            PeakPrivateMegabytes = Math.Max(PeakPrivateMegabytes, own);
             PeakResidentMegabytes = Math.Max(PeakResidentMegabytes, resident);
         } while (await timer.WaitForNextTickAsync(_cancellation.Token));
     }

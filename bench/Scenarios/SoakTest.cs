@@ -68,7 +68,7 @@ internal static partial class SoakTest
             string.Create(
                 CultureInfo.InvariantCulture,
                 $"soak of {duration.TotalMinutes:0.#} min at speed {speed}: "
-                    + $"{result.Faults} faults, {state.Rows().Count} rows equal, private memory "
+                    + $"{result.Faults} faults, {state.Rows().Count} rows equal, heap memory "
                     + $"{result.Samples[0].Megabytes:0} → {result.Samples[^1].Megabytes:0} MB, {failures.Count} failed"
             )
         );
@@ -114,7 +114,7 @@ internal static partial class SoakTest
                 }
             }
 
-            samples.Add(new(progress, ProcessLoad.Megabytes(server.Id).Private));
+            samples.Add(new(progress, ProcessLoad.Megabytes(server.Id).Heaps));
             await Rig.PauseAsync(PollInterval, cancellationToken);
         }
 
@@ -183,7 +183,7 @@ internal static partial class SoakTest
         {
             yield return string.Create(
                 CultureInfo.InvariantCulture,
-                $"private memory grew from {early:0.0} to {late:0.0} MB in {duration.TotalMinutes:0.#} min"
+                $"heap memory grew from {early:0.0} to {late:0.0} MB in {duration.TotalMinutes:0.#} min"
             );
         }
     }
