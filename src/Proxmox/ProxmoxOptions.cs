@@ -58,7 +58,7 @@ public sealed record ProxmoxOptions
     public long MaxAnswerBytes { get; init; } = 64L * 1024 * 1024;
 
     /// <summary>The maximum number of concurrent requests.</summary>
-    public int MaxParallelCalls { get; init; } = 16;
+    public int MaxParallelCalls { get; init; } = 32;
 
     /// <summary>The default maximum cache age of node, guest and cluster status responses.</summary>
     public TimeSpan StatusAge { get; init; } = TimeSpan.FromSeconds(5);

@@ -38,6 +38,9 @@ public sealed record HostDelegates
     /// </summary>
     public Func<string, bool> StaysInSimulator { get; init; } = static _ => false;
 
+    /// <summary>Lets the checks of one call or job share what they read from now on, until the result is disposed.</summary>
+    public Func<IDisposable?> ShareReads { get; init; } = static () => null;
+
     /// <summary>Predicts the side effects of a call, such as loss of quorum.</summary>
     public Func<Intended, CancellationToken, ValueTask<IReadOnlyList<Consequence>>> Foresee { get; init; } =
         static (_, _) => ValueTask.FromResult<IReadOnlyList<Consequence>>([]);

@@ -97,7 +97,11 @@ public sealed partial class ProxmoxClient
     {
         ObjectDisposedException.ThrowIf(disposed.IsCancellationRequested, this);
         var path = GuestPath("/status/current", node, type, vmid);
-        return guestStatuses.GetAsync(path.Value, () => FetchGuestStatusAsync(path, node, vmid), cancellationToken);
+        return ShareAsync(
+            path,
+            token => guestStatuses.GetAsync(path.Value, () => FetchGuestStatusAsync(path, node, vmid), token),
+            cancellationToken
+        );
     }
 
     /// <summary>Returns the guest's settings with the pending values that apply at the next start.</summary>
@@ -309,7 +313,7 @@ public sealed partial class ProxmoxClient
         guestStatuses.ClearTimeout(path.Value);
         try
         {
-            return await ReadUncachedAsync<GuestStatus>(path, disposed.Token);
+            return (await FetchAsync<GuestStatus>(path, disposed.Token)).Data!;
         }
         catch (ProxmoxException failure) when (failure.Kind is ProxmoxFailure.Timeout)
         {

@@ -60,16 +60,19 @@ public sealed partial class ProxmoxClient : IDisposable
     }
 
     /// <summary>Clears the response cache, for example after a task has changed the cluster.</summary>
-    public void Forget() => cache.Clear();
+    public void Forget()
+    {
+        cache.Clear();
+        sharedResponses.Clear();
+    }
 
     private async Task<T> ReadAsync<T>(ApiPath path, TimeSpan maxAge, CancellationToken cancellationToken)
     {
         ObjectDisposedException.ThrowIf(disposed.IsCancellationRequested, this);
         cancellationToken.ThrowIfCancellationRequested();
-        var envelope = await cache
-            .GetAsync(path.Value, maxAge, () => FetchAsync<T>(path, disposed.Token))
-            .WaitAsync(cancellationToken);
-        return envelope.Data!;
+        var response = FindShared<Envelope<T>>(path)
+            ?? cache.GetAsync(path.Value, maxAge, () => FetchAsync<T>(path, disposed.Token));
+        return (await response.WaitAsync(cancellationToken)).Data!;
     }
 
     /// <summary>
@@ -78,7 +81,7 @@ public sealed partial class ProxmoxClient : IDisposable
     private async Task<T> ReadUncachedAsync<T>(ApiPath path, CancellationToken cancellationToken)
     {
         ObjectDisposedException.ThrowIf(disposed.IsCancellationRequested, this);
-        return (await FetchAsync<T>(path, cancellationToken)).Data!;
+        return (await ShareAsync(path, token => FetchAsync<T>(path, token), cancellationToken)).Data!;
     }
 
     private async Task<Envelope<T>> FetchAsync<T>(ApiPath path, CancellationToken cancellationToken)
@@ -195,7 +198,7 @@ public sealed partial class ProxmoxClient : IDisposable
         var target = isQuery ? path.WithQuery(form) : path;
         var started = TimeoutClock.GetTimestamp();
         var failures = new List<ProxmoxException>();
-        cache.Clear();
+        Forget();
         try
         {
             foreach (var endpoint in endpoints.InFailoverOrder())
@@ -251,7 +254,7 @@ public sealed partial class ProxmoxClient : IDisposable
         }
         finally
         {
-            cache.Clear();
+            Forget();
             if (GuestConfigTraffic.FindWrittenGuest(path) is { } vmid)
             {
                 options.GuestConfigs?.Invalidate(vmid);

@@ -52,6 +52,7 @@ internal sealed class ToolCallPreparer(
         CancellationToken cancellationToken
     )
     {
+        using var reads = host.ShareReads();
         try
         {
             var call = await PrepareWithStepsAsync(tool, json, cancellationToken);

@@ -87,6 +87,7 @@ internal static class GateSetup
                     StaysInSimulator = tool => ToolFacts.Get(tool).Has(ToolTraits.StaysInSimulator),
                     Foresee = services.GetRequiredService<ImpactAnalyzer>().AnalyzeAsync,
                     Survey = services.GetRequiredService<PlanSurveyor>().SurveyAsync,
+                    ShareReads = Jarvis.Proxmox.ReadScope.Begin,
                     Snapshot = targets.SnapshotAsync,
                     Reconcile = (run, cancellationToken) =>
                         services.GetServices<IRunReconciler>().FirstOrDefault(r => r.Handles(run.Tool)) is { } owner
