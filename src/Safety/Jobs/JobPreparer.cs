@@ -38,6 +38,8 @@ internal sealed class JobPreparer(
 
         var cluster = request.Values.OfType<ClusterKey>().Select(key => key.Value).FirstOrDefault();
         var planner = new StepPlanner(host, preparer, calls, cluster);
+        var validCalls = calls.TakeWhile(call => FindToolProblem(call.Tool) is null);
+        await planner.PlanAheadAsync(validCalls.Select(call => FindStepTool(call.Tool)), linked.Token);
         foreach (var (index, call) in calls.Index())
         {
             try
@@ -84,10 +86,13 @@ internal sealed class JobPreparer(
     private static int GetStepsIndex(PreparedToolCall request) =>
         Array.FindIndex(request.Values, value => value is IReadOnlyList<JobStepCall>);
 
-    private Tool FindStepTool(string name)
+    private Tool FindStepTool(string name) =>
+        FindToolProblem(name) is { } problem ? throw new InvalidArgumentsException(problem) : catalog.Find(name)!;
+
+    private string? FindToolProblem(string name)
     {
         var tool = catalog.Find(name);
-        var problem = tool switch
+        return tool switch
         {
             null => $"There is no tool named {PlainText.Shown(name, 60)}.",
             // A general read puts the state between two changes into the job's report.
@@ -97,7 +102,6 @@ internal sealed class JobPreparer(
                 "A step cannot be a job or create a schedule.",
             _ => null,
         };
-        return problem is null ? tool! : throw new InvalidArgumentsException(problem);
     }
 
     private void RequireStorable(PreparedStep step)

@@ -18,6 +18,9 @@ internal sealed class StepPlanner(
     /// <summary>The argument in which a tool that creates a guest takes its VMID.</summary>
     private const string NewVmidArgument = "new_vmid";
 
+    private const int MaxParallelSteps = 10;
+
+    private readonly List<Task<PreparedToolCall>> _plannedAhead = [];
     private readonly List<PreparedStep> _steps = [];
     private readonly HashSet<Target> _changed = [];
     private readonly HashSet<int> _reservedVmids = [.. calls.Select(ReadRequestedVmid).OfType<int>()];
@@ -28,10 +31,33 @@ internal sealed class StepPlanner(
 
     private IEnumerable<string> ChangedVmids => _changed.Where(t => t.Kind is Kind.Guest).Select(t => t.Id);
 
+    /// <summary>
+    /// Plans the first steps concurrently. A step's own plan depends on earlier steps only through the guests that they
+    /// create. Failures are left for <see cref="AddAsync"/>, so that the first one in the job's order is reported.
+    /// </summary>
+    public async Task PlanAheadAsync(IEnumerable<Tool> tools, CancellationToken cancellationToken)
+    {
+        // ORANGE plans can run commands on their targets, and those for many guests read concurrently by themselves.
+        var independent = tools.TakeWhile(tool =>
+            tool.Tier is not Tier.Orange && !tool.PlansManyGuests && !CreatesGuest(tool)
+        );
+        foreach (var batch in independent.Zip(calls).Chunk(MaxParallelSteps))
+        {
+            _plannedAhead.AddRange(batch.Select(step => PrepareAsync(step.First, step.Second.Args, cancellationToken)));
+            Task all = Task.WhenAll(_plannedAhead);
+            await all.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (!all.IsCompletedSuccessfully)
+            {
+                return;
+            }
+        }
+    }
+
     /// <exception cref="InvalidArgumentsException">The step is invalid.</exception>
     public async Task<PreparedStep> AddAsync(Tool tool, ToolArguments args, CancellationToken cancellationToken)
     {
-        var call = await PrepareAsync(tool, args, cancellationToken);
+        var plannedAhead = _plannedAhead.ElementAtOrDefault(_steps.Count);
+        var call = await (plannedAhead ?? PrepareAsync(tool, args, cancellationToken));
         SecretRules.RequireNone(call, "job");
         var newGuest = GetNewGuest(call);
         List<Touched> targets = [];
@@ -71,6 +97,8 @@ internal sealed class StepPlanner(
         return step;
     }
 
+    private static bool CreatesGuest(Tool tool) => tool.Parameters.Members.Any(m => m.Name == NewVmidArgument);
+
     private static int? ReadRequestedVmid(JobStepCall call) =>
         JsonNode.Parse(call.Args.Json)![NewVmidArgument] is JsonValue value && value.TryGetValue(out int vmid)
             ? vmid
@@ -95,7 +123,7 @@ internal sealed class StepPlanner(
             Encoding.UTF8.GetBytes(arguments.ToJsonString()),
             cancellationToken
         );
-        if (!members.Any(m => m.Name == NewVmidArgument) || arguments[NewVmidArgument] is not null)
+        if (!CreatesGuest(tool) || arguments[NewVmidArgument] is not null)
         {
             return call;
         }
