@@ -120,7 +120,7 @@ public sealed partial class SecretRedactor(IReadOnlyList<string> known)
             return text;
         }
 
-        text = NamedSecret().Replace(text, hide);
+        text = SecretWord().IsMatch(text) ? NamedSecret().Replace(text, hide) : text;
         text = Authorization().Replace(text, hide);
         text = UserInfo().Replace(text, hide);
         return KnownTokenFormat().Replace(text, Blank);
@@ -168,8 +168,14 @@ public sealed partial class SecretRedactor(IReadOnlyList<string> known)
     /// Applies <paramref name="clean"/> to every string and redacts it. Values of properties with secret names are
     /// redacted entirely.
     /// </summary>
-    public JsonNode? Redact(JsonNode? node, Func<string, string> clean) =>
-        RedactNode(node, text => Redact(clean(text)));
+    public JsonNode? Redact(JsonNode? node, Func<string, string> clean)
+    {
+        // The rows of a list repeat all their keys and most of their values.
+        Dictionary<string, string> seen = new(StringComparer.Ordinal);
+        return RedactNode(node, text =>
+            seen.TryGetValue(text, out var redacted) ? redacted : seen[text] = Redact(clean(text))
+        );
+    }
 
     private static JsonNode? RedactNode(JsonNode? node, Func<string, string> redact) =>
         node switch
@@ -205,6 +211,10 @@ public sealed partial class SecretRedactor(IReadOnlyList<string> known)
             + @"|credentials?|cookie|ticket|csrf\w*|authorization)\z|(?i)(?:password|secret|token|apikey)\z"
     )]
     private static partial Regex SecretName();
+
+    /// <summary>Rules out most texts much faster than <see cref="NamedSecret"/>, which backtracks in every word.</summary>
+    [GeneratedRegex("(?i)" + SecretWords)]
+    private static partial Regex SecretWord();
 
     [GeneratedRegex(
         @"(?i)(?<name>\b[a-z0-9_\-.]{0,40}" + SecretWords + NameEnd + """\s{0,3}["']?)(?!\[redacted\])[^\s"'&,;]+"""
