@@ -34,6 +34,17 @@ internal static class SearchApi
 {
     private const int DefaultLimit = 10;
 
+    /// <summary>The manual is part of the program, and the list parses every page.</summary>
+    private static readonly Lazy<ManualEntryView[]> ManualEntries = new(() =>
+        [
+            .. ManualReader
+                .ReadAll()
+                .Where(page => page.IsIndexed)
+                .Select(page => new ManualEntryView(page.Id, page.Title))
+                .OrderBy(entry => entry.Title, StringComparer.OrdinalIgnoreCase),
+        ]
+    );
+
     public static void MapSearch(this IEndpointRouteBuilder app)
     {
         var api = app.MapGroup("/api").WithTags("Search").RequireAuthorization("viewer");
@@ -71,15 +82,7 @@ internal static class SearchApi
         return new(kind, id, title, summary, link, Math.Round(match.Score, 3));
     }
 
-    private static Ok<ManualEntryView[]> ListManualPages() =>
-        TypedResults.Ok(
-            ManualReader
-                .ReadAll()
-                .Where(page => page.IsIndexed)
-                .Select(page => new ManualEntryView(page.Id, page.Title))
-                .OrderBy(entry => entry.Title, StringComparer.OrdinalIgnoreCase)
-                .ToArray()
-        );
+    private static Ok<ManualEntryView[]> ListManualPages() => TypedResults.Ok(ManualEntries.Value);
 
     private static Results<Ok<ManualPageView>, ProblemHttpResult> GetManualPage(string page) =>
         ManualReader.Find(page) is { } found
