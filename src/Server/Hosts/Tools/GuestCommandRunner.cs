@@ -34,7 +34,8 @@ internal sealed class GuestCommandRunner(NodeShellService shellService, TimeProv
     public const string NoAgent =
         "The QEMU guest agent is not enabled. Enable it in the VM's options, and install qemu-guest-agent in the VM.";
 
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(300);
+    private const int MaxPollSteps = 6;
+    private static readonly TimeSpan PollStep = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan PingInterval = TimeSpan.FromSeconds(3);
 
     // Every Windows OS type starts with a w (wxp, w2k8, win11), and no other type does.
@@ -192,8 +193,9 @@ internal sealed class GuestCommandRunner(NodeShellService shellService, TimeProv
     private static bool Mentions(ProxmoxException failure, string text) =>
         failure.Reason?.Contains(text, StringComparison.OrdinalIgnoreCase) is true;
 
+    /// <summary>Most commands end at once, so the first waits are shorter.</summary>
     private Task WaitBrieflyAsync(int polls, CancellationToken cancellationToken) =>
-        polls == 0 ? Task.CompletedTask : Task.Delay(PollInterval, time, cancellationToken);
+        Task.Delay(PollStep * Math.Min(polls, MaxPollSteps), time, cancellationToken);
 
     /// <summary>Returns null if the node or a busy guest agent did not respond in time. The command keeps running.</summary>
     private static async Task<AgentExecution?> TryGetExecutionAsync(
