@@ -1,4 +1,6 @@
+using System.Collections.Concurrent;
 using Jarvis.Proxmox;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.Rules;
@@ -123,15 +125,17 @@ internal sealed class SurroundingsQuery(FactReader reader, GuestAddressCache add
                 : guest;
     }
 
-    /// <summary>Reads one guest at a time, so that it takes only one of the connection's request slots.</summary>
-    private static async Task<Dictionary<int, GuestConfig>> ReadConfigsAsync(
+    private static async Task<IReadOnlyDictionary<int, GuestConfig>> ReadConfigsAsync(
         ProxmoxClient client,
         List<GuestView> guests
     )
     {
-        Dictionary<int, GuestConfig> configs = [];
+        ConcurrentDictionary<int, GuestConfig> configs = [];
         using var timeout = new CancellationTokenSource(FactReader.SourceTimeout / 2, client.TimeoutClock);
-        foreach (var guest in guests.TakeWhile(_ => !timeout.IsCancellationRequested))
+        await ParallelReads.ForEachAsync(guests, ReadAsync, CancellationToken.None);
+        return configs;
+
+        async ValueTask ReadAsync(GuestView guest, CancellationToken _)
         {
             try
             {
@@ -143,7 +147,5 @@ internal sealed class SurroundingsQuery(FactReader reader, GuestAddressCache add
                 // The source reports how many guests were read.
             }
         }
-
-        return configs;
     }
 }
