@@ -87,12 +87,14 @@ internal sealed class CapacityTools(
                 nodes.Add(new(live.Key, live.Key, null) { Problems = ["the cluster has not been polled yet"] });
             }
 
-            var inMaintenance = await GetNodesInMaintenanceAsync(live, cancellationToken);
-            foreach (var node in view.Nodes.Where(n => !n.Missing))
-            {
-                var headroom = await GetHeadroomAsync(live, node, cancellationToken);
-                nodes.Add(PlacementCalculator.Check(view, node, headroom, size, inMaintenance.Contains(node.Name)));
-            }
+            var maintenance = GetNodesInMaintenanceAsync(live, cancellationToken);
+            var headrooms = await GetHeadroomsAsync(live, view.Nodes, cancellationToken);
+            var inMaintenance = await maintenance;
+            nodes.AddRange(
+                headrooms.Select(row =>
+                    PlacementCalculator.Check(view, row.Node, row.Headroom, size, inMaintenance.Contains(row.Node.Name))
+                )
+            );
         }
 
         return new([.. nodes.OrderByDescending(n => n.Fits).ThenByDescending(n => n.AvailableMemoryBytes)]);
@@ -178,21 +180,20 @@ internal sealed class CapacityTools(
         var live = GetObservedCluster(cluster);
         var view = live.Current.View;
         var usage = new UsageHistoryReader(history, metricsReader, live, time.GetUtcNow());
-        List<NodeAllocation> nodes = [];
-        foreach (var node in view.Nodes.Where(n => !n.Missing))
-        {
-            var headroom = await GetHeadroomAsync(live, node, cancellationToken);
-            var samples = await usage.ReadAsync(node.Ref, cancellationToken);
-            nodes.Add(NodeAllocation.Create(view, node, headroom, samples));
-        }
-
+        var headrooms = GetHeadroomsAsync(live, view.Nodes, cancellationToken);
+        var samples = usage.ReadAsync([.. view.Nodes.Where(n => !n.Missing).Select(n => n.Ref)], cancellationToken);
         var outlooks = (await storageOutlook.GetAsync(live, cancellationToken)).Items.ToDictionary(o => o.Id);
         var storages = view
             .Storages.Where(s => !s.Missing)
             .Select(s =>
                 StorageAllocation.ReadAsync(lookups, live, s, outlooks.GetValueOrDefault(s.Id), cancellationToken)
             );
-        return new(live.Key, nodes, await Task.WhenAll(storages));
+        var allocations = await Task.WhenAll(storages);
+        var byNode = await samples;
+        var nodes = (await headrooms).Select(row =>
+            NodeAllocation.Create(view, row.Node, row.Headroom, byNode[row.Node.Ref])
+        );
+        return new(live.Key, [.. nodes], allocations);
     }
 
     [
@@ -256,14 +257,10 @@ internal sealed class CapacityTools(
         var usage = new UsageHistoryReader(history, metricsReader, live, time.GetUtcNow());
         var running = live
             .Current.View.Guests.Where(g => g is { Missing: false, Status: GuestStatus.Running })
-            .OrderByDescending(g => g.MaxMemory);
-        List<(GuestView, UsageSamples?)> guests = [];
-        foreach (var guest in running)
-        {
-            guests.Add((guest, await usage.ReadAsync(guest.Ref, cancellationToken)));
-        }
-
-        return RightsizingCalculator.CreateReport(live.Key, guests);
+            .OrderByDescending(g => g.MaxMemory)
+            .ToList();
+        var samples = await usage.ReadAsync(running.ConvertAll(guest => guest.Ref), cancellationToken);
+        return RightsizingCalculator.CreateReport(live.Key, running.ConvertAll(guest => (guest, samples[guest.Ref])));
     }
 
     [
@@ -329,17 +326,13 @@ internal sealed class CapacityTools(
             onlyVmid: null,
             cancellationToken
         );
-        Dictionary<string, MemoryHeadroom> memory = [];
         var needed = input.View.Guests.Where(g => input.Configs.ContainsKey(g.Vmid)).Sum(g => g.MaxMemory);
-        foreach (var other in input.View.Nodes.Where(n => !n.Missing && n.Name != lost.Name))
-        {
-            // Only a node that is short of memory without its ZFS cache is worth a call.
-            if (MemoryHeadroom.FromPolledArc(other).IsTooSmallFor(needed))
-            {
-                memory[other.Name] = await GetHeadroomAsync(live, other, cancellationToken);
-            }
-        }
-
+        // Only a node that is short of memory without its ZFS cache is worth a call.
+        var others = input.View.Nodes.Where(n =>
+            n.Name != lost.Name && MemoryHeadroom.FromPolledArc(n).IsTooSmallFor(needed)
+        );
+        var headrooms = await GetHeadroomsAsync(live, others, cancellationToken);
+        var memory = headrooms.ToDictionary(row => row.Node.Name, row => row.Headroom);
         return NodeLossPredictor.Predict(input with { Memory = memory });
     }
 
@@ -357,6 +350,17 @@ internal sealed class CapacityTools(
         RequireObserved(cluster);
         return cluster;
     }
+
+    private Task<(NodeView Node, MemoryHeadroom Headroom)[]> GetHeadroomsAsync(
+        LiveCluster cluster,
+        IEnumerable<NodeView> nodes,
+        CancellationToken cancellationToken
+    ) =>
+        ParallelReads.SelectAsync(
+            nodes.Where(node => !node.Missing),
+            async (node, token) => (node, await GetHeadroomAsync(cluster, node, token)),
+            cancellationToken
+        );
 
     private async Task<MemoryHeadroom> GetHeadroomAsync(
         LiveCluster cluster,

@@ -69,7 +69,6 @@ internal static class NodeLossReader
 
     [Limit("Nodes whose bridges, CPU and files the prediction of a node failure reads")]
     private const int MaxCheckedNodes = 32;
-    private const int MaxParallelReads = 4;
     private const int HaCalls = 5;
     private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(5);
 
@@ -85,46 +84,42 @@ internal static class NodeLossReader
     )
     {
         var view = cluster.Current.View;
+        var votes = ReadVotesAsync(resolver, cluster, node, cancellationToken);
         var ha = await ReadHaAsync(resolver, cluster, cancellationToken);
-        var votes = await ReadVotesAsync(resolver, cluster, node, cancellationToken);
         var managed = ha.Resources.Select(r => r.Sid).ToHashSet();
-        Dictionary<int, IReadOnlyDictionary<string, string>> configs = [];
-        foreach (
-            var guest in view
-                .Guests.Where(g => !g.Missing && g.Node == node && managed.Contains(HaScheduler.GetSid(g)))
-                .Where(g => onlyVmid is null || g.Vmid == onlyVmid)
-                .Take(MaxConfigs)
-        )
-        {
-            var type = LookupService.GetApiGuestType(guest);
-            if (
-                await TryAsync(
-                    resolver.QueryAsync(
-                        cluster,
-                        $"recovery config {guest.Vmid}",
-                        client => client.GetGuestConfigAsync(node, type, guest.Vmid, CancellationToken.None),
-                        cancellationToken
-                    )
-                ) is
-                { } config
-            )
-            {
-                configs[guest.Vmid] = config.Settings;
-            }
-        }
-
+        var guests = view
+            .Guests.Where(g => !g.Missing && g.Node == node && managed.Contains(HaScheduler.GetSid(g)))
+            .Where(g => onlyVmid is null || g.Vmid == onlyVmid)
+            .Take(MaxConfigs);
+        var configs = new ConcurrentDictionary<int, IReadOnlyDictionary<string, string>>();
+        await ParallelReads.ForEachAsync(guests, ReadConfigAsync, cancellationToken);
         var replication =
-            configs.Count == 0 && onlyVmid is null
+            configs.IsEmpty && onlyVmid is null
                 ? []
                 : await TryAsync(ReadReplicationAsync(resolver, cluster, node, cancellationToken));
         var served = view.Storages.Any(storage => storage is { Shared: true, Type: not ("rbd" or "cephfs" or "pbs") })
             ? (await dependencies.ListServedStoragesAsync(cluster, node, cancellationToken)).Value
             : [];
-        var input = new NodeLossInput(view, node, votes, ha, configs, replication) { ServedStorages = served };
+        var input = new NodeLossInput(view, node, await votes, ha, configs, replication) { ServedStorages = served };
         var reader = new NodeFactsReader(cluster, resolver.GetClient(cluster));
         return onlyVmid is { } vmid
             ? await AddTargetFactsAsync(input, vmid, reader, cancellationToken)
             : await AddNodeFactsAsync(input, reader, cancellationToken);
+
+        async ValueTask ReadConfigAsync(GuestView guest, CancellationToken token)
+        {
+            var type = LookupService.GetApiGuestType(guest);
+            var query = resolver.QueryAsync(
+                cluster,
+                $"recovery config {guest.Vmid}",
+                client => client.GetGuestConfigAsync(node, type, guest.Vmid, CancellationToken.None),
+                token
+            );
+            if (await TryAsync(query) is { } config)
+            {
+                configs[guest.Vmid] = config.Settings;
+            }
+        }
 
         static async Task<T?> TryAsync<T>(Task<T> query)
             where T : class
@@ -160,10 +155,10 @@ internal static class NodeLossReader
             .OfType<string>();
         string[] nodes = [input.Node, .. targets, .. input.View.Nodes.Where(n => !n.Missing).Select(n => n.Name)];
         var facts = new ConcurrentDictionary<string, NodeFacts>(StringComparer.Ordinal);
-        await Parallel.ForEachAsync(
+        await ParallelReads.ForEachAsync(
             nodes.Distinct().Take(MaxCheckedNodes),
-            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelReads, CancellationToken = cancellationToken },
-            async (node, token) => facts[node] = await reader.ReadAsync(node, guests, token)
+            async (node, token) => facts[node] = await reader.ReadAsync(node, guests, token),
+            cancellationToken
         );
         return input with { Facts = facts };
     }
@@ -266,13 +261,11 @@ internal static class NodeLossReader
 
         // Version 9 reports groups until the whole cluster is upgraded and the groups have become rules.
         var usesGroups = resources.Any(r => r.Group is { Length: > 0 });
-        return new(
-            resources,
-            await client.GetHaStatusAsync(CancellationToken.None),
-            usesGroups ? await client.GetHaGroupsAsync(MaxAge, CancellationToken.None) : [],
-            await ReadRulesAsync(client),
-            await ReadSchedulerAsync(client)
-        );
+        var status = client.GetHaStatusAsync(CancellationToken.None);
+        var rules = ReadRulesAsync(client);
+        var scheduler = ReadSchedulerAsync(client);
+        var groups = usesGroups ? await client.GetHaGroupsAsync(MaxAge, CancellationToken.None) : [];
+        return new(resources, await status, groups, await rules, await scheduler);
     }
 
     private static async Task<string> ReadSchedulerAsync(ProxmoxClient client)

@@ -1,3 +1,4 @@
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
@@ -15,8 +16,7 @@ internal sealed record UsageSamples(
 );
 
 /// <summary>
-/// Reads usage from the metric history, or from Proxmox's weekly graphs while the history is too short. Use one instance
-/// per report, because it counts the requests to Proxmox.
+/// Reads usage from the metric history, or from Proxmox's weekly graphs while the history is too short.
 /// </summary>
 internal sealed class UsageHistoryReader(
     MetricHistory history,
@@ -30,17 +30,32 @@ internal sealed class UsageHistoryReader(
     [Limit("Nodes or guests whose graphs are read from Proxmox while Jarvis has too little history")]
     private const int MaxGraphRequests = 30;
 
-    private int _graphRequests;
+    /// <summary>Returns the samples by target, with null where neither source has enough.</summary>
+    public async Task<Dictionary<ResourceRef, UsageSamples?>> ReadAsync(
+        IReadOnlyList<ResourceRef> targets,
+        CancellationToken cancellationToken
+    )
+    {
+        Dictionary<ResourceRef, UsageSamples?> samples = [];
+        foreach (var target in targets)
+        {
+            samples[target] = IfSufficient(await ReadHistoryAsync(target, cancellationToken));
+        }
 
-    /// <summary>Returns null if neither source has enough samples.</summary>
-    public async Task<UsageSamples?> ReadAsync(string target, CancellationToken cancellationToken) =>
-        IfSufficient(await ReadHistoryAsync(target, cancellationToken))
-        ?? IfSufficient(await ReadGraphAsync(target, cancellationToken));
+        var missing = targets.Where(target => samples[target] is null).Take(MaxGraphRequests).ToList();
+        var graphs = await ParallelReads.SelectAsync(missing, ReadGraphAsync, cancellationToken);
+        foreach (var (target, graph) in missing.Zip(graphs))
+        {
+            samples[target] = IfSufficient(graph);
+        }
+
+        return samples;
+    }
 
     private static UsageSamples? IfSufficient(UsageSamples? samples) =>
         samples is not null && Forecast.HasEnoughSamples(samples.Times, samples.Memory) ? samples : null;
 
-    private async Task<UsageSamples?> ReadHistoryAsync(string target, CancellationToken cancellationToken)
+    private async Task<UsageSamples?> ReadHistoryAsync(ResourceRef target, CancellationToken cancellationToken)
     {
         try
         {
@@ -61,12 +76,9 @@ internal sealed class UsageHistoryReader(
         }
     }
 
-    private async Task<UsageSamples?> ReadGraphAsync(string target, CancellationToken cancellationToken)
+    private async Task<UsageSamples?> ReadGraphAsync(ResourceRef target, CancellationToken cancellationToken)
     {
-        if (
-            ++_graphRequests > MaxGraphRequests
-            || (await metricsReader.ReadAsync(cluster, target, "week", cancellationToken)).Value is not { } graph
-        )
+        if ((await metricsReader.ReadAsync(cluster, target, "week", cancellationToken)).Value is not { } graph)
         {
             return null;
         }

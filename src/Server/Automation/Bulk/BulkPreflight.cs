@@ -26,8 +26,6 @@ internal sealed record BulkCheck(GuestView Guest)
 /// <summary>Applies the checks of the single-guest tools to each guest of a bulk action.</summary>
 internal static class BulkPreflight
 {
-    private const int MaxParallelChecks = 4;
-
     /// <summary>Returns one result for each guest, in order. A guest that cannot be checked in time gets a warning.</summary>
     public static async Task<IReadOnlyList<BulkCheck>> CheckAsync(
         BulkAction action,
@@ -42,10 +40,8 @@ internal static class BulkPreflight
 
         var checks = guests.Select(handle => new BulkCheck(handle.Guest)).ToList();
         using var limit = new TimeoutSource(OptionalPlanRead.Timeout, guests[0].Client.TimeoutClock, cancellationToken);
-        await Parallel.ForAsync(
-            0,
-            guests.Count,
-            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelChecks, CancellationToken = cancellationToken },
+        await ParallelReads.ForEachAsync(
+            Enumerable.Range(0, guests.Count),
             async (i, token) =>
             {
                 var handle = guests[i];
@@ -68,7 +64,8 @@ internal static class BulkPreflight
                 {
                     check.Warnings.Add($"Could not check {handle.Guest.DisplayName} in time.");
                 }
-            }
+            },
+            cancellationToken
         );
         return checks;
     }

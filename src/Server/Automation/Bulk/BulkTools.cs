@@ -49,7 +49,6 @@ internal sealed class BulkTools(
 {
     [Limit("Guests in one bulk action")]
     private const int MaxGuests = 100;
-    private const int MaxParallelReads = 4;
     private const int SixHours = 21_600;
     private static readonly TimeSpan ShutdownTimeout = GuestPowerService.ShutdownTimeout;
 
@@ -340,9 +339,8 @@ internal sealed class BulkTools(
     {
         ConcurrentBag<GuestView> paused = [];
         var vms = guests.Where(g => g.Type is GuestType.Vm).Take(MaxGuests);
-        await Parallel.ForEachAsync(
+        await ParallelReads.ForEachAsync(
             vms,
-            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelReads, CancellationToken = cancellationToken },
             async (guest, token) =>
             {
                 try
@@ -366,7 +364,8 @@ internal sealed class BulkTools(
                 {
                     // The guest's own shutdown will report the error.
                 }
-            }
+            },
+            cancellationToken
         );
         return paused;
     }

@@ -26,7 +26,6 @@ internal sealed class OldSnapshotTools(
     TimeProvider time
 )
 {
-    private const int MaxParallelReads = 4;
     private const int TwelveHours = 43_200;
 
     [
@@ -207,13 +206,11 @@ internal sealed class OldSnapshotTools(
     )
     {
         var cutoff = time.GetUtcNow().AddDays(-olderThanDays).ToUnixTimeSeconds();
-        var found = new OldSnapshots[guests.Count];
-        await Parallel.ForEachAsync(
-            Enumerable.Range(0, guests.Count),
-            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelReads, CancellationToken = cancellationToken },
-            async (index, token) => found[index] = await ReadAsync(live, guests[index], cutoff, token)
+        return await ParallelReads.SelectAsync(
+            guests,
+            (guest, token) => ReadAsync(live, guest, cutoff, token),
+            cancellationToken
         );
-        return found;
     }
 
     private async Task<OldSnapshots> ReadAsync(

@@ -26,7 +26,6 @@ internal sealed class GuestTrimmer(
     TimeProvider time
 )
 {
-    private const int MaxParallelReads = 4;
     private const int PartlyTrimmed = 64;
     private const string NotAllTrimmed = "Some file systems were not trimmed";
 
@@ -51,24 +50,23 @@ internal sealed class GuestTrimmer(
             && (owners.Count == 0 || owners.Contains(guest.Vmid))
         );
         ConcurrentBag<TrimCandidate> found = [];
-        var options = new ParallelOptions
-        {
-            MaxDegreeOfParallelism = MaxParallelReads,
-            CancellationToken = cancellationToken,
-        };
-        await Parallel.ForEachAsync(guests, options, async (guest, token) =>
-        {
-            var candidate = await CheckAsync(resolver.CreateHandle(cluster, guest), storage, token);
-            if (candidate is { Obstacle: null, Guest.Type: GuestType.Container })
+        await ParallelReads.ForEachAsync(
+            guests,
+            async (guest, token) =>
             {
-                candidate = CheckNode(cluster, guest);
-            }
+                var candidate = await CheckAsync(resolver.CreateHandle(cluster, guest), storage, token);
+                if (candidate is { Obstacle: null, Guest.Type: GuestType.Container })
+                {
+                    candidate = CheckNode(cluster, guest);
+                }
 
-            if (candidate is not null)
-            {
-                found.Add(candidate);
-            }
-        });
+                if (candidate is not null)
+                {
+                    found.Add(candidate);
+                }
+            },
+            cancellationToken
+        );
         return [.. found.OrderBy(candidate => candidate.Guest.Vmid)];
     }
 

@@ -12,8 +12,6 @@ namespace Jarvis.Server.Automation.RollingUpdates;
 /// <summary>The checks that a rolling update makes in its plan, and again when it reaches each node.</summary>
 internal sealed class RollingUpdateChecks(LiveStateReader stateReader, CephRebootGuard ceph, TargetAssigner assigner)
 {
-    private const int MaxParallelReads = 4;
-
     /// <summary>Returns the warnings about Ceph.</summary>
     /// <exception cref="WrongStateException">Rebooting the node is not safe for quorum or for Ceph.</exception>
     public async Task<IReadOnlyList<PlanWarning>> RequireSafeToRebootAsync(
@@ -122,11 +120,7 @@ internal sealed class RollingUpdateChecks(LiveStateReader stateReader, CephReboo
         var (_, error) = await OptionalPlanRead.TryAsync(
             async token =>
             {
-                await Parallel.ForEachAsync(
-                    stopped,
-                    new ParallelOptions { MaxDegreeOfParallelism = MaxParallelReads, CancellationToken = token },
-                    ReadAsync
-                );
+                await ParallelReads.ForEachAsync(stopped, ReadAsync, token);
                 return true;
             },
             OptionalPlanRead.Timeout,

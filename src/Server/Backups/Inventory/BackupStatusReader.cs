@@ -223,6 +223,9 @@ internal sealed class BackupStatusReader(
                 ]
             );
 
+        // A new backup can have a new encryption key, so the settings must be as recent as the listing.
+        var storages = configReader.GetStoragesAsync(cluster, TimeSpan.MinValue, cancellationToken);
+
         // The jobs are read even if no storage is readable, because a backup server may list the backups instead.
         // Without them, each guest's schedule is inferred from its backups.
         _latest.TryGetValue(connection, out var earlier);
@@ -234,8 +237,7 @@ internal sealed class BackupStatusReader(
             Error = result.Error?.Detail,
             ListedAt = listedAt,
             AreJobsKnown = jobs is not null,
-            // A new backup can have a new encryption key, so the settings must be as recent as the listing.
-            Storages = await configReader.GetStoragesAsync(cluster, TimeSpan.MinValue, cancellationToken),
+            Storages = await storages,
             Config = await configReader.GetAsync(cluster, jobs ?? [], cancellationToken),
         };
         lock (_lock)

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
@@ -69,17 +70,23 @@ internal sealed class BackupTaskHistory(
     public async Task RefreshAsync(LiveCluster cluster, CancellationToken cancellationToken)
     {
         var nodes = Observe(cluster);
-        foreach (var node in nodes)
-        {
-            await RefreshAsync(cluster, node, node.MayHaveGap, cancellationToken);
-        }
+        var isBursting = pacing.IsBursting(cluster);
+        var maxParallel = isBursting ? ParallelReads.Max : 1;
+        await ParallelReads.ForEachAsync(
+            nodes,
+            maxParallel,
+            async (node, token) => await RefreshAsync(cluster, node, node.MayHaveGap, token),
+            cancellationToken
+        );
 
         var due = nodes.Where(node => HasElapsed(node.ReadAt, ReadInterval)).OrderBy(node => node.ReadAt);
-        var limit = pacing.IsBursting(cluster) ? nodes.Count : 1 + (nodes.Count / NodesPerRegularRead);
-        foreach (var node in due.Take(limit).ToList())
-        {
-            await RefreshAsync(cluster, node, readTasks: true, cancellationToken);
-        }
+        var limit = isBursting ? nodes.Count : 1 + (nodes.Count / NodesPerRegularRead);
+        await ParallelReads.ForEachAsync(
+            due.Take(limit).ToList(),
+            maxParallel,
+            async (node, token) => await RefreshAsync(cluster, node, readTasks: true, token),
+            cancellationToken
+        );
     }
 
     /// <summary>Takes over the cluster's task list, and returns the nodes that can be queried.</summary>

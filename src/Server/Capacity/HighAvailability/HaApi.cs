@@ -93,12 +93,13 @@ internal static class HaApi
     private static async Task<GuestHaChoices> ReadChoicesAsync(ProxmoxClient client, ClusterView view, GuestView guest)
     {
         var type = LookupService.GetApiGuestType(guest);
-        var config = await client.GetGuestConfigNowAsync(guest.Node, type, guest.Vmid, CancellationToken.None);
-        var volumes = GuestVolume.From(config);
-        var jobs = await client.GetReplicationJobsNowAsync(CancellationToken.None);
-        var groups = await NodeLossReader.ReadGroupsAsync(client, CancellationToken.None);
+        var config = client.GetGuestConfigNowAsync(guest.Node, type, guest.Vmid, CancellationToken.None);
+        var replication = client.GetReplicationJobsNowAsync(CancellationToken.None);
+        var groups = NodeLossReader.ReadGroupsAsync(client, CancellationToken.None);
+        var volumes = GuestVolume.From(await config);
+        var jobs = await replication;
         return new(
-            [.. (groups ?? []).Select(group => group.Group).Order(StringComparer.Ordinal)],
+            [.. (await groups ?? []).Select(group => group.Group).Order(StringComparer.Ordinal)],
             ReplicationRules.FindObstacle(view, guest, volumes),
             [
                 .. from node in view.Nodes

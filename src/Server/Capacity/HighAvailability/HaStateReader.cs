@@ -16,9 +16,9 @@ internal sealed class HaStateReader(TargetResolver resolver, DependencyService d
         var jobs = TryAsync(() => ReadJobsAsync(cluster, vmid: null, cancellationToken));
         var (ha, haError) = await TryAsync(async () =>
         {
+            var quorumRisk = FindQuorumRiskAsync(cluster, cancellationToken);
             var configuration = await NodeLossReader.ReadHaAsync(resolver, cluster, cancellationToken);
-            var quorumRisk = await FindQuorumRiskAsync(cluster, cancellationToken);
-            return new HaStateEvaluator(cluster.Current, configuration).Evaluate(quorumRisk);
+            return new HaStateEvaluator(cluster.Current, configuration).Evaluate(await quorumRisk);
         });
         var (replication, replicationError) = await jobs;
         return new(ha, haError, replication, replicationError);

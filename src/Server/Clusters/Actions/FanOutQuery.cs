@@ -21,8 +21,6 @@ internal sealed class FanOutQuery(TargetResolver resolver)
     /// <summary>The number of rows that fits into one tool result for a model.</summary>
     public const int MaxRows = 200;
 
-    private const int MaxParallelReads = 4;
-
     /// <summary>Queries one node, or all nodes, and returns the most urgent rows first.</summary>
     public Task<Rows<T>> QueryNodesAsync<T>(
         NodeName? node,
@@ -53,6 +51,7 @@ internal sealed class FanOutQuery(TargetResolver resolver)
             sortKey,
             target => $"{target.Key}/{target.Node}",
             maxRows,
+            ParallelReads.Max,
             cancellationToken
         );
 
@@ -73,6 +72,7 @@ internal sealed class FanOutQuery(TargetResolver resolver)
             sortKey,
             target => target.Key,
             MaxRows,
+            ParallelReads.Max,
             cancellationToken
         );
 
@@ -80,6 +80,7 @@ internal sealed class FanOutQuery(TargetResolver resolver)
     public Task<Rows<T>> QueryTargetsAsync<T>(
         IReadOnlyList<FanOutTarget> targets,
         string cacheKey,
+        int maxParallel,
         Func<ProxmoxClient, FanOutTarget, Task<IReadOnlyList<T>>> query,
         CancellationToken cancellationToken
     ) =>
@@ -91,6 +92,7 @@ internal sealed class FanOutQuery(TargetResolver resolver)
             _ => 0,
             target => $"{target.Key}/{target.Guest?.DisplayName ?? target.Node}".TrimEnd('/'),
             int.MaxValue,
+            maxParallel,
             cancellationToken
         );
 
@@ -141,13 +143,14 @@ internal sealed class FanOutQuery(TargetResolver resolver)
         Func<T, int> sortKey,
         Func<FanOutTarget, string> getLabel,
         int maxRows,
+        int maxParallel,
         CancellationToken cancellationToken
     )
     {
         var results = new (IReadOnlyList<T>? Rows, ReadFailedException? Error)[targets.Count];
-        await Parallel.ForEachAsync(
+        await ParallelReads.ForEachAsync(
             Enumerable.Range(0, targets.Count),
-            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelReads, CancellationToken = cancellationToken },
+            maxParallel,
             async (i, token) =>
             {
                 var target = targets[i];
@@ -170,7 +173,8 @@ internal sealed class FanOutQuery(TargetResolver resolver)
                 {
                     results[i] = (null, e);
                 }
-            }
+            },
+            cancellationToken
         );
         var unread = targets
             .Zip(results)

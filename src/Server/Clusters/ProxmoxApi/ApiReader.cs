@@ -17,6 +17,9 @@ internal sealed class ApiReader(TargetResolver resolver, FanOutQuery fanOut, Tim
 
     private const int MinBytesPerAnswer = 8 * 1024;
 
+    /// <summary>A dead guest agent blocks one of a node's three pvedaemon workers for seconds.</summary>
+    private const int MaxParallelAgentReads = 4;
+
     [Limit("Unread nodes or guests that one read of the Proxmox API lists with their errors")]
     private const int MaxUnread = 15;
 
@@ -78,7 +81,10 @@ internal sealed class ApiReader(TargetResolver resolver, FanOutQuery fanOut, Tim
         var started = time.GetTimestamp();
         var maxBytes = Math.Max(MinBytesPerAnswer, (MaxBytes / targets.Count) - 200);
         var cacheKey = JsonSerializer.Serialize<object[]>([$"{request.Match}", request.Parameters, fields, maxBytes]);
-        return fanOut.QueryTargetsAsync<ApiAnswer>(targets, cacheKey, ReadTargetAsync, cancellationToken);
+        var maxParallel = request.Rule.Path.Text.Contains("/agent", StringComparison.Ordinal)
+            ? MaxParallelAgentReads
+            : ParallelReads.Max;
+        return fanOut.QueryTargetsAsync<ApiAnswer>(targets, cacheKey, maxParallel, ReadTargetAsync, cancellationToken);
 
         async Task<IReadOnlyList<ApiAnswer>> ReadTargetAsync(ProxmoxClient client, FanOutTarget target)
         {

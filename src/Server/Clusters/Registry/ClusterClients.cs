@@ -12,11 +12,14 @@ namespace Jarvis.Server.Clusters.Registry;
 internal sealed record ClusterConnection(ClusterOptions Options, ProxmoxClient Client, CallBudget Budget)
 {
     /// <summary>Further requests queue, so that a burst of page loads cannot take every connection from the poller.</summary>
-    public const int MaxConcurrentUserRequests = 4;
+    public const int MaxConcurrentUserRequests = Actions.ParallelReads.Max;
+
+    /// <summary>A storage that hangs blocks one of a node's few API workers with each listing.</summary>
+    private const int MaxConcurrentStorageListings = 4;
 
     public SemaphoreSlim UserRequestSlots { get; } = new(MaxConcurrentUserRequests);
 
-    public SemaphoreSlim StorageListingSlots { get; } = new(MaxConcurrentUserRequests);
+    public SemaphoreSlim StorageListingSlots { get; } = new(MaxConcurrentStorageListings);
 }
 
 /// <summary>

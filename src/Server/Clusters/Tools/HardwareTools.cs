@@ -372,8 +372,9 @@ internal sealed class HardwareTools(FanOutQuery fanOut, TimeProvider time)
 
     private static async Task<IReadOnlyList<DiskInfo>> ReadDisksAsync(ProxmoxClient client, FanOutTarget target)
     {
+        var layoutRead = TryReadAsync(() => StorageLayout.ReadAsync(client, target.Node, CancellationToken.None));
         var disks = await client.GetDisksAsync(target.Node, withSmart: true, CancellationToken.None);
-        var layout = await TryReadAsync(() => StorageLayout.ReadAsync(client, target.Node, CancellationToken.None));
+        var layout = await layoutRead;
         var losses = layout is null
             ? null
             : await TryReadAsync(() => DiskLossQuery.ReadAsync(client, target.Node, layout, target.Cluster.Current));

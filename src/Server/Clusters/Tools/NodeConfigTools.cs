@@ -49,12 +49,15 @@ internal sealed class NodeConfigTools(FanOutQuery fanOut)
 
     private static async Task<NodeSettings> ReadAsync(ProxmoxClient client, FanOutTarget target)
     {
-        var notes = (await client.GetNodeConfigAsync(target.Node, CancellationToken.None)).Description;
-        var subscription = await client.GetSubscriptionAsync(target.Node, CancellationToken.None);
-        var repositories = await NodeRepositories.ReadAsync(client, target.Node, CancellationToken.None);
-        var dns = await client.GetNodeDnsAsync(target.Node, CancellationToken.None);
-        var packages = await client.GetPackageVersionsAsync(target.Node, CancellationToken.None);
-        var kernels = KernelVersions.Parse(packages.Select(p => (p.Package, p.CurrentState, p.RunningKernel)));
+        var configRead = client.GetNodeConfigAsync(target.Node, CancellationToken.None);
+        var subscriptionRead = client.GetSubscriptionAsync(target.Node, CancellationToken.None);
+        var repositories = NodeRepositories.ReadAsync(client, target.Node, CancellationToken.None);
+        var dnsRead = client.GetNodeDnsAsync(target.Node, CancellationToken.None);
+        var packages = client.GetPackageVersionsAsync(target.Node, CancellationToken.None);
+        var notes = (await configRead).Description;
+        var subscription = await subscriptionRead;
+        var dns = await dnsRead;
+        var kernels = KernelVersions.Parse((await packages).Select(p => (p.Package, p.CurrentState, p.RunningKernel)));
         return new(
             target.Key,
             target.Node,
@@ -64,7 +67,7 @@ internal sealed class NodeConfigTools(FanOutQuery fanOut)
             subscription.NextDueDate
         )
         {
-            Repositories = [.. repositories.EnabledHandles],
+            Repositories = [.. (await repositories).EnabledHandles],
             DnsServers = [.. new[] { dns.Dns1, dns.Dns2, dns.Dns3 }.OfType<string>()],
             NeedsReboot = kernels?.NeedsReboot,
         };

@@ -14,6 +14,7 @@ internal static partial class NodeUpdateQuery
 
     public static async Task<NodeUpdates> ReadAsync(ProxmoxClient client, FanOutTarget target)
     {
+        var lastRefresh = FindLastRefreshAsync(client, target.Node);
         var rows = (await client.GetUpdatesAsync(target.Node, CancellationToken.None))
             .Select(p => new UpdateRow(
                 p.Package,
@@ -35,7 +36,7 @@ internal static partial class NodeUpdateQuery
             Math.Max(0, rows.Count - FanOutQuery.MaxRows)
         )
         {
-            CheckedAt = await FindLastRefreshAsync(client, target.Node),
+            CheckedAt = await lastRefresh,
             UnknownBecause =
                 rows.Count == 0
                     ? await NodeRepositories.FindProblemAsync(client, target.Node, CancellationToken.None)

@@ -45,8 +45,6 @@ internal sealed record Assignment(IReadOnlyList<PreparedMigration> Migrations, I
 /// <summary>Finds a node for each of several guests, so that they fit together.</summary>
 internal sealed class TargetAssigner(TargetResolver resolver)
 {
-    private const int MaxParallelChecks = 4;
-
     /// <summary>Returns the guests on a node, largest first. Templates stay: their linked clones may need them there.</summary>
     public static List<GuestView> GetGuests(LiveCluster cluster, string node) =>
         [
@@ -131,15 +129,11 @@ internal sealed class TargetAssigner(TargetResolver resolver)
         while (ReserveTargets() is { Count: > 0 } choices)
         {
             var results = new ConcurrentDictionary<GuestView, Result<PreparedMigration, UnmovableGuest>>();
-            await Parallel.ForEachAsync(
+            await ParallelReads.ForEachAsync(
                 choices,
-                new ParallelOptions
-                {
-                    MaxDegreeOfParallelism = MaxParallelChecks,
-                    CancellationToken = cancellationToken,
-                },
                 async (choice, token) =>
-                    results[choice.Guest] = await TryPrepareAsync(request, choice.Guest, choice.Target, facts, token)
+                    results[choice.Guest] = await TryPrepareAsync(request, choice.Guest, choice.Target, facts, token),
+                cancellationToken
             );
             foreach (var (guest, target) in choices)
             {
@@ -233,11 +227,11 @@ internal sealed class TargetAssigner(TargetResolver resolver)
             .Guests.Concat(request.Planned.Select(m => m.Handle.Guest))
             .Sum(TargetCapacity.GetMaxMemory);
         var headroom = new ConcurrentDictionary<string, MemoryHeadroom>(StringComparer.Ordinal);
-        await Parallel.ForEachAsync(
+        await ParallelReads.ForEachAsync(
             request.Targets,
-            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelChecks, CancellationToken = cancellationToken },
             async (node, token) =>
-                headroom[node.Name] = await MemoryHeadroom.GetAsync(request.Cluster, client, node, needed, token)
+                headroom[node.Name] = await MemoryHeadroom.GetAsync(request.Cluster, client, node, needed, token),
+            cancellationToken
         );
         var capacity = new TargetCapacity(headroom);
         foreach (var migration in request.Planned)

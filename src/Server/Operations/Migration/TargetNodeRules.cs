@@ -38,9 +38,11 @@ internal sealed class TargetNodeRules(GuestHandle handle, string target, NodeFac
             guest = guest.With([new("machine", machine)]);
         }
 
+        var releaseWarnings = WarnOfReleaseAsync(cancellationToken);
+        var liveObstacles = isLive ? FindLiveObstaclesAsync(guest, cancellationToken) : null;
         var unmet = await nodes.CheckAsync(guest, target, cancellationToken);
-        var blocking = isLive
-            ? await FindLiveObstaclesAsync(guest, cancellationToken)
+        var blocking = liveObstacles is not null
+            ? await liveObstacles
             : unmet.Where(item => item.IsCertain && (isRunning || GuestVolume.IsSlot(item.Key))).ToList();
         if (blocking.Find(item => isRunning || item.Requirement is Requirement.Storage) is { } obstacle)
         {
@@ -51,7 +53,7 @@ internal sealed class TargetNodeRules(GuestHandle handle, string target, NodeFac
         }
 
         List<PlanWarning> warnings = [.. unmet.Select(item => item.Describe(Name, target))];
-        warnings.AddRange(await WarnOfReleaseAsync(cancellationToken));
+        warnings.AddRange(await releaseWarnings);
         if (isLive && guest.CpuType is "host" or "max")
         {
             warnings.AddRange(await WarnOfOtherCpuAsync(guest.CpuType, cancellationToken));
@@ -80,8 +82,9 @@ internal sealed class TargetNodeRules(GuestHandle handle, string target, NodeFac
 
     private async Task<IReadOnlyList<PlanWarning>> WarnOfReleaseAsync(CancellationToken cancellationToken)
     {
-        var sourceRelease = await nodes.ReadReleaseAsync(handle.Guest.Node, cancellationToken);
+        var source = nodes.ReadReleaseAsync(handle.Guest.Node, cancellationToken);
         var targetRelease = await nodes.ReadReleaseAsync(target, cancellationToken);
+        var sourceRelease = await source;
         return targetRelease?.Major < sourceRelease?.Major
             ?
             [

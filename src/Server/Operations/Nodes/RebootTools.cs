@@ -28,7 +28,6 @@ internal sealed class RebootTools(
     /// <summary>The assumed time from the request until the node's guests run again.</summary>
     internal static readonly TimeSpan TypicalDuration = TimeSpan.FromMinutes(5);
 
-    private const int MaxParallelReads = 4;
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan NodeOnlineTimeout = TimeSpan.FromMinutes(30);
     private static readonly TimeSpan GuestStartTimeout = TimeSpan.FromMinutes(10);
@@ -412,13 +411,13 @@ internal sealed class RebootTools(
     )
     {
         var result = new ConcurrentDictionary<GuestView, BootBehavior>();
-        await Parallel.ForEachAsync(
+        await ParallelReads.ForEachAsync(
             guests,
-            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelReads, CancellationToken = cancellationToken },
             async (guest, token) =>
                 result[guest] = guest.HaState is not (null or "ignored")
                     ? BootBehavior.HaManaged
-                    : await ReadBootBehaviorAsync(client, guest, token)
+                    : await ReadBootBehaviorAsync(client, guest, token),
+            cancellationToken
         );
         return guests.ToDictionary(g => g, g => result[g]);
     }

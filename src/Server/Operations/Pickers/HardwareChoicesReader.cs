@@ -18,10 +18,12 @@ internal static class HardwareChoicesReader
         CancellationToken cancellationToken
     )
     {
+        var usb = ListAsync(PassthroughType.Usb, "usb");
+        var pci = ListAsync(PassthroughType.Pci, "pci");
         var models = await client.GetCpuModelsAsync(node, cancellationToken);
         return new(
             [.. models.Select(model => model.Name).Order(StringComparer.OrdinalIgnoreCase)],
-            [.. await ListAsync(PassthroughType.Usb, "usb"), .. await ListAsync(PassthroughType.Pci, "pci")]
+            [.. await usb, .. await pci]
         );
 
         async Task<IEnumerable<MappingOption>> ListAsync(PassthroughType type, string name) =>

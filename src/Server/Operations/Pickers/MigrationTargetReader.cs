@@ -14,7 +14,6 @@ internal static class MigrationTargetReader
     /// <summary>Each check takes several API calls, so only the nodes with the most free memory are checked.</summary>
     [Limit("Online nodes with the most free memory that are checked as migration targets")]
     private const int MaxCheckedNodes = 16;
-    private const int MaxParallelChecks = 4;
 
     public static async Task<MigrationTargets> ReadAsync(
         GuestHandle handle,
@@ -29,15 +28,14 @@ internal static class MigrationTargetReader
             .OrderByDescending(n => n.Status is NodeStatus.Online)
             .ThenByDescending(n => n.AvailableMemory())
             .ToList();
-        var targets = new MigrationTarget[nodes.Count];
-        await Parallel.ForAsync(
-            0,
-            nodes.Count,
-            new ParallelOptions { MaxDegreeOfParallelism = MaxParallelChecks, CancellationToken = cancellationToken },
-            async (index, token) =>
-                targets[index] = await CheckAsync(handle, nodes[index], index < MaxCheckedNodes, policy, facts, token)
+        using var reads = Jarvis.Proxmox.ReadScope.Begin();
+        var maintenance = facts.ReadNodesInMaintenanceAsync(cancellationToken);
+        var targets = await ParallelReads.SelectAsync(
+            nodes.Index(),
+            (node, token) => CheckAsync(handle, node.Item, node.Index < MaxCheckedNodes, policy, facts, token),
+            cancellationToken
         );
-        var inMaintenance = await facts.ReadNodesInMaintenanceAsync(cancellationToken);
+        var inMaintenance = await maintenance;
         var sorted = targets
             .OrderByDescending(t => t.Available)
             .ThenBy(t => inMaintenance.Contains(t.Node))
