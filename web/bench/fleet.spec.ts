@@ -3,10 +3,10 @@ import type { HealthPage } from '../src/contract/rest.gen.ts'
 import { liveIndicator, signIn } from '../tests/support/pageHelpers.ts'
 import { Server, Simulator } from '../tests/support/stack.ts'
 import { type MainThreadStats, traceMainThread } from '../tests/support/trace.ts'
-import { reportFigure } from './figures.ts'
+import { formatMs, percentile, reportFigure, reportP95 } from './figures.ts'
 
 const GUESTS = 5_000
-/** The only bound in this folder. The other figures vary more between runs than a user would notice. */
+/** The only bound in this file. The other figures vary more between runs than a user would notice. */
 const MAX_PAGE_OPEN_MS = 1_000
 /** Live updates arrive every 10 s, so each pass includes at least one. */
 const UPDATE_WINDOW_MS = 11_000
@@ -41,17 +41,6 @@ test.afterAll(async () => {
   await server?.stop()
   await fleet?.stop()
 })
-
-const formatMs = (value: number) => `${value.toFixed(value < 10 ? 1 : 0)} ms`
-
-const percentile = (values: readonly number[], fraction: number) =>
-  [...values].sort((left, right) => left - right)[Math.ceil(values.length * fraction) - 1] ?? Number.NaN
-
-function reportP95(name: string, durations: readonly number[], bound?: string): number {
-  const p95 = percentile(durations, 0.95)
-  reportFigure(`${name}: p95 (slowest)`, `${formatMs(p95)} (${formatMs(Math.max(...durations))})`, bound)
-  return p95
-}
 
 // CSS selectors, because a role query builds the accessibility tree in a task longer than any of the dashboard's.
 const TABLE = 'table[aria-label="Guests"]'
