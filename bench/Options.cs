@@ -15,6 +15,11 @@ internal sealed record Options
     /// <summary>Uses the build output of this configuration instead of the published programs.</summary>
     public string? Built { get; private init; }
 
+    /// <summary>The path of another server program to measure.</summary>
+    public string? Server { get; private init; }
+
+    public int Seed { get; private init; } = 1;
+
     public bool Soak { get; private init; }
 
     public double Minutes { get; private init; } = 10;
@@ -52,6 +57,18 @@ internal sealed record Options
                     options = options with { Minutes = minutes };
                     i++;
                     break;
+                case "--server" when File.Exists(value):
+                    options = options with { Server = Path.GetFullPath(value) };
+                    i++;
+                    break;
+                case "--seed" when int.TryParse(value, out var seed):
+                    options = options with { Seed = seed };
+                    i++;
+                    break;
+                case "--server":
+                    return (null, "--server needs the path of a server program");
+                case "--seed":
+                    return (null, "--seed needs a whole number");
                 case "--only":
                     return (null, "--only needs a name; see --list");
                 case "--minutes":
@@ -69,6 +86,7 @@ internal sealed record Options
                 null,
                 "--check measures the published programs and cannot be combined with --quick, --only or --built"
             ),
+            { Check: true, Server: not null } => (null, "--check cannot be combined with --server"),
             { Soak: true, Check: true } or { Soak: true, Only: not null } => (
                 null,
                 "--soak cannot be combined with --check or --only"

@@ -6,13 +6,17 @@ namespace Jarvis.Bench;
 /// <param name="quick">Uses shorter windows and fewer repetitions.</param>
 /// <param name="configuration">A build configuration whose output is used instead of the published programs.</param>
 /// <param name="progress">Receives progress messages.</param>
-internal sealed class Rig(bool quick, string? configuration, TextWriter progress)
+/// <param name="server">Another server program to measure, such as that of an earlier release.</param>
+internal sealed class Rig(bool quick, string? configuration, TextWriter progress, string? server = null)
 {
     public static string Root { get; } = Path.GetFullPath(Path.Combine(GetSourceFolder(), ".."));
 
-    public string Server { get; } = GetProgramPath("Server", configuration);
+    public string Server { get; } = server ?? GetProgramPath("Server", configuration);
 
     public string Simulator { get; } = GetProgramPath("Simulator", configuration);
+
+    /// <summary>Another seed gives another simulated cluster of the same shape.</summary>
+    public int Seed { get; init; } = 1;
 
     public string WebRoot { get; } = Path.Combine(Root, "web", "dist");
 

@@ -90,6 +90,13 @@ internal sealed class ChildProcess : IAsyncDisposable
         _process.Dispose();
     }
 
+    /// <summary>Returns the exit code.</summary>
+    public async Task<int> WaitForExitAsync(CancellationToken cancellationToken)
+    {
+        await _process.WaitForExitAsync(cancellationToken);
+        return _process.ExitCode;
+    }
+
     public string Tail(int lines) => string.Join('\n', _lines.TakeLast(lines).Select(l => l.Text));
 
     private void RecordLine(string? line, bool error = false)

@@ -30,6 +30,9 @@ internal sealed class ServerProcess : IAsyncDisposable
 
     public DirectoryInfo Data { get; }
 
+    /// <summary>The server's settings, for a command that must see the same clusters.</summary>
+    public required IReadOnlyDictionary<string, string> Environment { get; init; }
+
     /// <summary>The cookie that authenticates hub connections. Set by signing in.</summary>
     public string? Cookie { get; private set; }
 
@@ -162,7 +165,7 @@ internal sealed class ServerProcess : IAsyncDisposable
             ["--Server:Port", $"{address.Port}", "--Data:Folder", data.FullName],
             environment
         );
-        var server = new ServerProcess(childProcess, data, existingData is null, address);
+        var server = new ServerProcess(childProcess, data, existingData is null, address) { Environment = environment };
         try
         {
             await server.WaitUntilReadyAsync(cancellationToken);

@@ -79,7 +79,7 @@ internal sealed class SimulatorProcess : IAsyncDisposable
     {
         var childProcess = ChildProcess.Start(
             rig.Simulator,
-            [.. arguments, "--listen", "127.0.0.1:0", "--admin-port", "0", "--token", Token],
+            ["--seed", $"{rig.Seed}", .. arguments, "--listen", "127.0.0.1:0", "--admin-port", "0", "--token", Token],
             new Dictionary<string, string>()
         );
         try
