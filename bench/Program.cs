@@ -2,6 +2,7 @@ using System.Runtime.InteropServices;
 using Jarvis.Bench;
 using Jarvis.Bench.Reporting;
 using Jarvis.Bench.Scenarios;
+using Jarvis.Bench.Scenarios.Reads;
 using Jarvis.Bench.Voice;
 
 if (await CrashTests.RunAsync(args, CancellationToken.None) is { } exitCode)
@@ -27,7 +28,7 @@ using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, s =>
     s.Cancel = true;
     cancellation.Cancel();
 });
-var rig = new Rig(options.Quick, options.Built, Console.Error);
+var rig = new Rig(options.Quick, options.Built, Console.Error, options.Server) { Seed = options.Seed };
 if (options.Soak)
 {
     return await SoakTest.RunAsync(rig, TimeSpan.FromMinutes(options.Minutes), cancellation.Token);
@@ -38,6 +39,7 @@ IReadOnlyList<Scenario> scenarios =
     .. StartupBench.Scenarios,
     .. ClusterStateBench.Scenarios,
     .. ResponsivenessBench.Scenarios,
+    .. ReadsBench.Scenarios,
     .. HealthAuditBench.Scenarios,
     .. PowerBench.Scenarios,
     .. HostileInputBench.Scenarios,
