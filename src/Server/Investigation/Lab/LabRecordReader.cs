@@ -100,8 +100,7 @@ internal sealed class LabRecordReader(
         var reported = known.Items.ToDictionary(item => item.Vmid, item => item.Addresses);
         return guests.ConvertAll(guest =>
         {
-            var config = cluster.Configs.FindLast(guest.Vmid);
-            var profile = config is null ? null : GuestProfile.From(config, cluster.Configs.FindPurpose(guest.Vmid));
+            var profile = cluster.Configs.FindProfile(guest.Vmid);
             var all = (reported.GetValueOrDefault(guest.Vmid) ?? []).Union(
                 profile?.StaticAddresses ?? [],
                 StringComparer.Ordinal
@@ -124,7 +123,7 @@ internal sealed class LabRecordReader(
         try
         {
             await Parallel.ForEachAsync(
-                guests.Where(guest => cluster.Configs.FindLast(guest.Vmid) is null),
+                guests.Where(guest => !cluster.Configs.Contains(guest.Vmid)),
                 new ParallelOptions { MaxDegreeOfParallelism = MaxParallelReads, CancellationToken = limit.Token },
                 async (guest, token) =>
                     await configReader.ReadConfigAsync(cluster, ConfigSubject.ForGuest(guest.Vmid), token)

@@ -44,6 +44,12 @@ internal sealed class GuestConfigCache(LiveCluster cluster) : IGuestConfigObserv
     /// <summary>Returns the purpose in the notes of <see cref="FindLast"/>, which is untrusted text.</summary>
     public string? FindPurpose(int vmid) => _slots.GetValueOrDefault(vmid)?.Entry?.Purpose?.Value;
 
+    public GuestProfile? FindProfile(int vmid) =>
+        FindLast(vmid) is { } config ? GuestProfile.From(config, FindPurpose(vmid)) : null;
+
+    /// <summary>Whether <see cref="FindLast"/> has a configuration.</summary>
+    public bool Contains(int vmid) => _slots.GetValueOrDefault(vmid)?.Entry is not null;
+
     /// <summary>Like <see cref="Find"/>, but parses once, for work that asks in every pass.</summary>
     public GuestOptions? FindOptions(int vmid) => FindCurrent(vmid, GuestOptions.MaxAge)?.Options;
 
