@@ -222,11 +222,12 @@ public sealed partial class SecretRedactor(IReadOnlyList<string> known)
     private static partial Regex NamedSecret();
 
     /// <summary>Matches a value in quotes, a value with punctuation in it, a table cell, and an option's value.</summary>
+    /// <remarks>The source generator falls back to the interpreter for a backreference that ignores case.</remarks>
     [GeneratedRegex(
         "(?i)(?<name>"
             + SecretWords
             + NameEnd
-            + """ {0,3}(?<quote>["']))(?![\s,;)])(?:(?!\k<quote>)[^\r\n]){1,200}(?=\k<quote>)"""
+            + """ {0,3}(?<quote>["']))(?![\s,;)])(?:(?!(?-i:\k<quote>))[^\r\n]){1,200}(?=(?-i:\k<quote>))"""
             + "|(?<name>"
             + SecretWords
             + NameEnd
@@ -251,7 +252,7 @@ public sealed partial class SecretRedactor(IReadOnlyList<string> known)
             + SecretWords
             + """["']?[ \t]{0,40}=>|\b(?:define|env)\( ?["']\w{0,40}"""
             + SecretWords
-            + """["'] ?,)[ \t]{0,40}(?<quote>["']))(?:\\.|(?!\k<quote>)[^\r\n])+"""
+            + """["'] ?,)[ \t]{0,40}(?<quote>["']))(?:\\.|(?!(?-i:\k<quote>))[^\r\n])+"""
             + @"|(?<name><[\w.\-]{0,40}"
             + SecretWords
             + @">)[^<\r\n]+(?=</)"
