@@ -10,6 +10,7 @@ internal sealed class CallGraph
 {
     private readonly Dictionary<string, MethodDefinition> _methods = [];
     private readonly Dictionary<MethodDefinition, HashSet<MethodDefinition>> _callers = [];
+    private readonly Dictionary<MethodReference, MethodDefinition?> _resolved = [];
 
     public CallGraph(params ModuleDefinition[] modules)
     {
@@ -139,11 +140,13 @@ internal sealed class CallGraph
         var steps = (stateMachine?.ConstructorArguments[0].Value as TypeReference)
             ?.Resolve()
             .Methods.Where(m => m.Name == "MoveNext");
-        return GetReferences(method)
-            .Select(reference => _methods.GetValueOrDefault(GetKey(reference)))
-            .OfType<MethodDefinition>()
-            .Concat(steps ?? []);
+        return GetReferences(method).Select(Resolve).OfType<MethodDefinition>().Concat(steps ?? []);
     }
+
+    private MethodDefinition? Resolve(MethodReference reference) =>
+        _resolved.TryGetValue(reference, out var method)
+            ? method
+            : _resolved[reference] = _methods.GetValueOrDefault(GetKey(reference));
 
     private void AddCall(MethodDefinition caller, MethodDefinition callee)
     {

@@ -20,7 +20,7 @@ internal static class CodeGraph
             .. (
                 from type in module.GetTypes()
                 let source = Outermost(type)
-                from target in ReferencedTypes(type).SelectMany(Flatten)
+                from target in ReferencedTypes(type).Distinct().SelectMany(Flatten)
                 where target != source
                 select new Dependency(source, target)
             ).Distinct(),
@@ -51,15 +51,19 @@ internal static class CodeGraph
         [
             .. body.Variables.Select(v => v.VariableType),
             .. body.ExceptionHandlers.Select(h => h.CatchType),
-            .. body.Instructions.SelectMany(i =>
-                i.Operand switch
-                {
-                    TypeReference type => [type],
-                    FieldReference field => [field.DeclaringType, field.FieldType],
-                    MethodReference method => Signature(method).Append(method.DeclaringType),
-                    _ => Enumerable.Empty<TypeReference?>(),
-                }
-            ),
+            .. body
+                .Instructions.Select(i => i.Operand)
+                .OfType<MemberReference>()
+                .Distinct()
+                .SelectMany(member =>
+                    member switch
+                    {
+                        TypeReference type => [type],
+                        FieldReference field => [field.DeclaringType, field.FieldType],
+                        MethodReference method => Signature(method).Append(method.DeclaringType),
+                        _ => Enumerable.Empty<TypeReference?>(),
+                    }
+                ),
         ];
 
     private static IEnumerable<TypeReference?> Signature(MethodReference method) =>

@@ -121,6 +121,7 @@ public sealed class WriteRuleTests
 
     private static List<string> FindViolations(string[] exemptions, string entryPrefix)
     {
+        var exemptPrefixes = exemptions.Select(name => $"{Root}{name}.").ToList();
         var writes = Graph.FindEntryPoints(Writes, IsExempt).Where(chain => GetTier(chain[0]) is null or Tier.Green);
         var commands = Graph
             .FindEntryPoints(Commands, IsExempt)
@@ -135,7 +136,10 @@ public sealed class WriteRuleTests
             ),
         ];
 
-        bool IsExempt(MethodDefinition method) =>
-            exemptions.Any(name => $"{GetName(method)}.".StartsWith($"{Root}{name}.", StringComparison.Ordinal));
+        bool IsExempt(MethodDefinition method)
+        {
+            var name = $"{GetName(method)}.";
+            return exemptPrefixes.Exists(prefix => name.StartsWith(prefix, StringComparison.Ordinal));
+        }
     }
 }
