@@ -4,6 +4,7 @@ using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server;
 using Jarvis.Server.Mcp;
+using Jarvis.Server.Platform.Hosting;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -75,12 +76,12 @@ internal sealed class Host : IAsyncDisposable
         );
         using var output = new StringWriter();
         var app = await Product.BuildAsync(
-            [
+            HostingSetup.CreateBuilder([
                 "--Server:Port=0",
                 $"--Data:Folder={Path.Combine(folder, "data")}",
                 "--RateLimits:PerAddress=100000",
                 "--RateLimits:AddressBurst=100000",
-            ],
+            ]),
             output,
             builder =>
             {
