@@ -10,6 +10,7 @@ using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
+using Microsoft.Extensions.Validation;
 
 namespace Jarvis.Server.Tests;
 
@@ -31,6 +32,7 @@ internal static class ProcessCaches
                 provider.GetRequiredService<IOptionsFactory<JsonOptions>>().Create(Options.DefaultName)
             )
         );
+        services.PostConfigure<ValidationOptions>(CachedValidationResolver.AddTo);
         services.Replace(ServiceDescriptor.Singleton(CreateCapabilityIndex));
         services.Replace(
             ServiceDescriptor.Singleton(provider =>
