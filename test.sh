@@ -141,6 +141,13 @@ includes_full_level() {
   [[ $level == full || $level == long ]]
 }
 
+# with_gen0_size MEGABYTES COMMAND...: each collection copies the compilations or servers that are in use, so fewer
+# collections save time. The runtime reads the size only from the environment, and caps it at half a segment.
+with_gen0_size() {
+  local bytes=$(($1 << 20))
+  DOTNET_GCgen0size=$(printf %x "$bytes") DOTNET_GCSegmentSize=$(printf %x "$((bytes * 2))") "${@:2}"
+}
+
 source eng/test/report.sh
 source eng/test/parts.sh
 source eng/test/records.sh

@@ -7,7 +7,9 @@ build_dotnet() {
   if [[ $level == quick || -n ${pattern:-} ]]; then
     options=(-p:RunAnalyzers=false "-p:CustomAfterMicrosoftCommonTargets=$root/eng/test/quick.targets")
   fi
-  step "dotnet restore" dotnet restore Jarvis.slnx --locked-mode -v quiet &&
+  step "dotnet restore" dotnet restore Jarvis.slnx --locked-mode -v quiet || return 1
+  # The compiler's server GC would allocate that size once per core.
+  DOTNET_gcServer=0 DOTNET_gcConcurrent=0 with_gen0_size 256 \
     step "dotnet build" dotnet build Jarvis.slnx --no-restore -v quiet -clp:ErrorsOnly -warnaserror "${options[@]}"
 }
 

@@ -31,7 +31,7 @@ read_counts() {
 }
 
 run_lint() {
-  step lint eng/lint.sh || true
+  with_gen0_size 256 step lint eng/lint.sh || true
 }
 
 # The lint step does this too, but may have passed before actionlint was installed.
@@ -63,12 +63,15 @@ run_dotnet_tests() {
 # run_dotnet_program PROJECT NAME FILTER...
 run_dotnet_program() {
   local project=$1 name=$2 log="$results/$2.log" started=$SECONDS code=0 total errors failed skipped not_run
+  local gen0_megabytes=256
   shift 2
+  if [[ $project == Server.Tests ]]; then gen0_megabytes=1024; fi
 
   # More tests than cores run at once, because integration tests spend much of their time waiting.
   # No -longRunning: its watcher holds a pool thread, which a stepped clock would wait for.
   # A method is optimized after 2,048 calls (the value is hexadecimal), because most run only when a server starts.
-  DOTNET_TC_CallCountThreshold=800 run_logged "$name" "artifacts/bin/$project/debug/Jarvis.$project" -noColor -noLogo -maxThreads "$((4 * $(nproc)))" \
+  DOTNET_TC_CallCountThreshold=800 with_gen0_size "$gen0_megabytes" run_logged "$name" \
+    "artifacts/bin/$project/debug/Jarvis.$project" -noColor -noLogo -maxThreads "$((4 * $(nproc)))" \
     -result-trx "$results/$name.trx" "$@" || code=$?
 
   read -r total errors failed skipped not_run < <(

@@ -27,6 +27,9 @@ internal sealed class WorldAttribute : BeforeAfterTestAttribute
     [ModuleInitializer]
     internal static void Initialize()
     {
+        // test.sh sets these for this process. The programs that tests start must use memory as the product does.
+        Environment.SetEnvironmentVariable("DOTNET_GCgen0size", null);
+        Environment.SetEnvironmentVariable("DOTNET_GCSegmentSize", null);
         ThreadPool.SetMinThreads(MinPoolThreads, MinPoolThreads);
         // Each server adds its key to this process-wide cache. Once full, it sleeps on a pool thread for two minutes.
         CryptoProviderFactory.Default.CacheSignatureProviders = false;
