@@ -221,7 +221,7 @@ public sealed class PathPolicy(IReadOnlyList<string> roots, IReadOnlyList<string
         var plain = Normalize(path, operation);
         if (IsSecret(plain))
         {
-            throw CreateRefusal(path, operation, "it contains secrets or is not a regular file");
+            throw CreateRefusal(path, operation, DescribeSecret(plain));
         }
 
         if (IsClosed(plain))
@@ -237,6 +237,20 @@ public sealed class PathPolicy(IReadOnlyList<string> roots, IReadOnlyList<string
                 $"files can be {operation} only under {string.Join(", ", allowedRoots)}, and in directories that an "
                     + $"administrator has added (Files:Roots)"
             );
+    }
+
+    /// <summary>Only the path is known here, so the reason must hold whether or not the file exists.</summary>
+    private static string DescribeSecret(string plain)
+    {
+        if (Array.Find(PseudoFileSystems, root => IsWithin(plain, root)) is { } pseudo)
+        {
+            return $"a path under {pseudo} often contains secrets or is not a regular file, so Jarvis blocks all of them";
+        }
+
+        var rule = Array.Find(SecretNames, name => MatchesName(plain, [name])) is { } pattern
+            ? $"named {pattern}"
+            : $"at or under {Array.Find(BlockedPaths, root => IsWithin(plain, root))}";
+        return $"a path {rule} often contains secrets, so Jarvis blocks it without checking whether it exists";
     }
 
     private static bool MatchesName(string plain, string[] patterns) =>

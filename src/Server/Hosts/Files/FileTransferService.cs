@@ -36,6 +36,7 @@ internal sealed class FileTransferService(
     /// <summary>Space that is left free on every file system, because a full root file system breaks a host.</summary>
     private const long ReservedBytes = 128L << 20;
     private const int MaxNameSuffix = 20;
+    private const string Root = "root";
 
     /// <summary>A larger file is hashed only once, before it is renamed into place.</summary>
     [Limit("Size up to which a transferred file is hashed at its final path")]
@@ -53,7 +54,7 @@ internal sealed class FileTransferService(
     private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromSeconds(16);
 
     /// <summary>Resolves the destination of a new or changed file.</summary>
-    /// <exception cref="PathRefusedException">The policy forbids the write, or the folder does not exist.</exception>
+    /// <exception cref="PathRefusedException">The policy forbids the write, or the folder is missing or read-only.</exception>
     public async Task<FileDestination> ResolveDestinationAsync(
         SshHost host,
         string path,
@@ -81,6 +82,16 @@ internal sealed class FileTransferService(
         }
 
         var realPath = CheckPolicy(folder.Path + normalized[lastSlash..], allowExisting);
+        // Every write creates or removes an entry of the folder.
+        var access = await files.RunLookupAsync(host, ["env", "test", "-w", folder.Path], cancellationToken);
+        if (access.ExitCode == 1)
+        {
+            throw new PathRefusedException(
+                $"{host.User} cannot write in {folder.Path} on {host.Node} ({folder.Owner}, {folder.Mode})."
+                    + (host.User is Root ? " Its file system may be read-only." : RemotePathResolver.PermissionHint)
+            );
+        }
+
         return new(
             folder.Path,
             realPath,
@@ -326,7 +337,7 @@ internal sealed class FileTransferService(
         });
     }
 
-    /// <exception cref="WrongStateException">The existing entry is not a regular file, or has hard links.</exception>
+    /// <exception cref="WrongStateException">The existing entry is not a regular file of the account, or has hard links.</exception>
     public static void EnsureReplaceable(SshHost host, FileDestination destination)
     {
         if (destination.Existing is { IsFile: false } other)
@@ -340,6 +351,15 @@ internal sealed class FileTransferService(
         {
             throw new WrongStateException(
                 $"{destination.Path} on {host.Node} has hard links and will not be replaced."
+            );
+        }
+
+        // The new file keeps the owner, and only root can give a file away.
+        if (destination.Existing?.Owner.Split(':')[0] is { } owner && host.User is not Root && owner != host.User)
+        {
+            throw new WrongStateException(
+                $"{host.User} cannot replace {destination.Path} on {host.Node}, because it belongs to {owner}. "
+                    + "File tools have only the permissions of the SSH account."
             );
         }
     }

@@ -88,6 +88,11 @@ internal static class RemotePathResolver
         }
 
         var realpath = await run(["realpath", "-ez", "--", .. paths.Select(policy.ToRead)]);
+        if (paths is [var only] && realpath.Errors.Contains("No such file", StringComparison.Ordinal))
+        {
+            throw new PathRefusedException($"No such file or folder: {only} does not exist.");
+        }
+
         if (realpath.ExitCode != 0)
         {
             throw new PathRefusedException(

@@ -100,6 +100,45 @@ public sealed class FileTransferTests
     }
 
     [Fact]
+    public async Task A_destination_that_the_account_cannot_write_is_refused_before_the_write()
+    {
+        await using var rig = await SshRig.StartAcceptedAsync();
+        var (transfers, host) = (
+            rig.Server.Services.GetRequiredService<FileTransferService>(),
+            rig.Server.Services.GetRequiredService<SshHostResolver>().Get("lab", "pve1")
+        );
+        var folder = Directory.CreateDirectory(Path.Combine(rig.Host.StubFolder, "closed")).FullName;
+        var path = $"{folder}/file";
+        await transfers.WriteAsync(host, path, "text", Stop);
+        var destination = await transfers.ResolveDestinationAsync(host, path, allowExisting: true, Stop);
+
+        var foreign = Assert.Throws<WrongStateException>(() =>
+            FileTransferService.EnsureReplaceable(host with { User = "someone-else" }, destination)
+        );
+        Assert.Contains($"it belongs to {host.User}", foreign.Message, StringComparison.Ordinal);
+
+        // Root can write in any folder, so a stub gives the answer that another account would get.
+        rig.Host.AddStub("test", $"[ \"$*\" != '-w {folder}' ]");
+        var closed = await Assert.ThrowsAsync<PathRefusedException>(() =>
+            transfers.ResolveDestinationAsync(host, path, allowExisting: true, Stop)
+        );
+        Assert.StartsWith($"{host.User} cannot write in {folder} on pve1", closed.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(
+        "/opt/app/.env",
+        "a path named .env* often contains secrets, so Jarvis blocks it without checking whether it exists"
+    )]
+    [InlineData("/etc/pve/priv/absent", "a path at or under /etc/pve/priv often contains secrets")]
+    public void A_blocked_path_is_refused_by_its_rule_whether_or_not_it_exists(string path, string reason) =>
+        Assert.Contains(
+            reason,
+            Assert.Throws<PathRefusedException>(() => PathPolicy.Usual.ToRead(path)).Message,
+            StringComparison.Ordinal
+        );
+
+    [Fact]
     public async Task Hard_linked_files_and_symlinks_are_not_replaced()
     {
         await using var rig = await SshRig.StartAcceptedAsync();
