@@ -11,6 +11,9 @@ namespace Jarvis.Simulator.Engine.Guests;
 /// </summary>
 internal sealed partial class GuestChangeScripts(VirtualCluster cluster, VirtualGuest guest)
 {
+    /// <summary>Gets a line whenever the guest's containers are recreated.</summary>
+    private const string ContainersPath = "/run/docker/generations";
+
     private const string FolderPrefix = "/run/jarvis-change-";
 
     private static readonly (int Exit, string Out, string Err) Success = (0, "", "");
@@ -73,7 +76,8 @@ internal sealed partial class GuestChangeScripts(VirtualCluster cluster, Virtual
     {
         var app = new GuestApps(cluster, guest).Find(value, isContainer: kind is "container");
         var isUp = app is null ? GuestServices.AreUp(cluster, guest) : app.Condition is AppCondition.Running;
-        var (passes, output) = kind is "command" ? RunScript(value) : (isUp, isUp ? "active\n" : "failed\n");
+        var state = kind is "container" ? $"created {files.Find(ContainersPath)?.Text.Length}\n" : "active\n";
+        var (passes, output) = kind is "command" ? RunScript(value) : (isUp, isUp ? state : "failed\n");
         return (0, $"result {(passes ? 0 : 1)}\n{output}", "");
     }
 
@@ -143,6 +147,12 @@ internal sealed partial class GuestChangeScripts(VirtualCluster cluster, Virtual
                     when new GuestApps(cluster, guest).Find("nginx", isContainer: false) is { } nginx
                         && IsMisconfigured(guest, nginx.Spec):
                     return (false, $"{output}nginx: [emerg] unexpected end of file, expecting \"}}\"\n");
+                case ["docker" or "podman" or "docker-compose", .. var command] when command.Contains("up"):
+                    files.Write(
+                        ContainersPath,
+                        new([.. files.Find(ContainersPath)?.Bytes ?? [], (byte)'\n'], cluster.Now)
+                    );
+                    break;
                 case ["echo", .. var text]:
                     output += $"{string.Join(' ', text)}\n";
                     break;

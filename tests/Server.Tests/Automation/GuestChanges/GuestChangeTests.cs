@@ -107,6 +107,54 @@ public sealed class GuestChangeTests
         Assert.Equal(Original, ReadFile(rig, Path));
     }
 
+    [Fact]
+    public async Task A_failed_check_quotes_the_output_of_the_script()
+    {
+        await using var rig = await StartAsync();
+        var checks = new[] { Check("command", "false") };
+
+        await RunAsync(
+            rig,
+            new
+            {
+                guest = Web,
+                title = "Install",
+                script = "echo no space left",
+                checks,
+            }
+        );
+
+        AssertEnded(await rig.GetLatestChangeAsync(Web), GuestChangeState.Failed, "Check failed", "no space left");
+    }
+
+    [Theory]
+    [InlineData("docker compose up -d", true)]
+    [InlineData("docker compose restart", false)]
+    public async Task Only_a_new_container_verifies_a_change_to_a_Compose_file(string reload, bool isVerified)
+    {
+        await using var rig = await StartAsync();
+        var files = new[] { new { path = "/opt/wiki/compose.yaml", content = "services: {}\n" } };
+        var checks = new[] { Check("container", "wiki") };
+
+        await RunAsync(
+            rig,
+            new
+            {
+                guest = Web,
+                title = "Update",
+                files,
+                reload,
+                checks,
+            }
+        );
+
+        AssertEnded(
+            await rig.GetLatestChangeAsync(Web),
+            isVerified ? GuestChangeState.Verified : GuestChangeState.NotVerified,
+            isVerified ? "1 check passed" : "No checked container was recreated"
+        );
+    }
+
     [Theory]
     [InlineData("nginx -t && systemctl reload nginx", "unit", "nginx", "The reload command failed. Output:")]
     [InlineData("systemctl restart nginx", "port", "80", "Check failed: port 80 is not open (no connection).")]

@@ -1,3 +1,4 @@
+using System.IO.Enumeration;
 using System.Net;
 using Jarvis.Safety;
 using Jarvis.Server.Automation.GuestUpdates;
@@ -47,6 +48,37 @@ internal sealed class GuestChangeChecker(
                 cancellationToken
             )
             : null;
+
+    /// <summary>
+    /// Identifies the running containers that a change to a Compose file checks, because only a new container has its
+    /// settings. Returns null for another change, or if one of them does not run.
+    /// </summary>
+    public async Task<string?> IdentifyContainersAsync(
+        GuestHandle handle,
+        GuestChangeRequest request,
+        CancellationToken cancellationToken
+    )
+    {
+        var checks = request.Checks.Where(check => check.Kind is GuestCheckKind.Container).ToList();
+        if (checks.Count == 0 || !request.Files.Any(file => IsComposeFile(file.Path)))
+        {
+            return null;
+        }
+
+        var identity = "";
+        foreach (var check in checks)
+        {
+            var (status, createdAt) = await RunAsync(handle, check, text => text, cancellationToken);
+            if (status is not ServiceCheckStatus.Passing)
+            {
+                return null;
+            }
+
+            identity += $"{createdAt}\n";
+        }
+
+        return identity;
+    }
 
     /// <summary>The status is unknown if there are no checks, or if one could not run.</summary>
     public async Task<GuestVerification> VerifyAsync(
@@ -131,6 +163,9 @@ internal sealed class GuestChangeChecker(
             return null;
         }
     }
+
+    private static bool IsComposeFile(string path) =>
+        FileSystemName.MatchesSimpleExpression("*compose*.y*ml", Path.GetFileName(path));
 
     private static string DescribeFailure(GuestCheck check, string detail) =>
         check.Kind switch

@@ -28,6 +28,8 @@ internal sealed class GuestChangeRunner(
 {
     private const int MaxQuotedLength = 500;
     private const int MaxQuotedRestoreLength = 150;
+    private const string NotRecreated =
+        "No checked container was recreated, so the changed Compose file may not apply. Run docker compose up -d.";
 
     private static readonly LongRunKind RunKind = new("guest change");
 
@@ -254,6 +256,7 @@ internal sealed class GuestChangeRunner(
     {
         var handle = session.Handle;
         var baseline = await checker.RecordAsync(handle, request, cancellationToken);
+        var oldContainers = await checker.IdentifyContainersAsync(handle, request, cancellationToken);
         var exitCode = await RunInGuestAsync(
             session,
             work,
@@ -272,7 +275,19 @@ internal sealed class GuestChangeRunner(
         {
             await session.BeginAsync(GuestChangeStage.Check, "Checking the change.", cancellationToken);
             result = await checker.VerifyAsync(handle, request, baseline, session.Run.Redact, cancellationToken);
-            failure = result.Status is ServiceCheckStatus.Failing ? result.Detail : null;
+            if (result.Status is ServiceCheckStatus.Failing)
+            {
+                var hasRunCommands = request.Script is not null || request.Reload is not null;
+                var output = hasRunCommands ? $"Output: {GuestOutput.GetEnd(session.Output, MaxQuotedLength)}" : null;
+                failure = UpdateText.JoinSentences(result.Detail, output);
+            }
+            else if (
+                oldContainers is not null
+                && oldContainers == await checker.IdentifyContainersAsync(handle, request, cancellationToken)
+            )
+            {
+                result = new(ServiceCheckStatus.Unknown, NotRecreated);
+            }
         }
 
         // A file that the guest has not replaced can hold a change by someone else.

@@ -19,9 +19,12 @@ upload() {
 
 check_container() {
   if has docker; then engine=docker; else engine=podman; fi
-  state=$(limit 20 "$engine" container inspect --format '{{.State.Status}} {{if .State.Health}}{{.State.Health.Status}}{{end}}' -- "$1") || return
-  echo "$state"
-  [ "$state" = 'running ' ] || [ "$state" = 'running healthy' ]
+  state=$(limit 20 "$engine" container inspect --format '{{.State.Status}} {{if .State.Health}}{{.State.Health.Status}}{{end}}/{{.Created}}' -- "$1") || return
+  # The time of its creation tells a new container from the old one.
+  case $state in
+    'running /'* | 'running healthy/'*) echo "${state#*/}" ;;
+    *) echo "${state%%/*}" && false ;;
+  esac
 }
 
 check() {
