@@ -165,6 +165,7 @@ internal sealed class GuestPurposeTools(
             handle,
             $"Updating the notes of {handle.DisplayName}",
             ["description"],
+            deleted: [],
             async token =>
             {
                 await handle.Client.ChangeGuestAsync(handle.Guest.Node, handle.Type, handle.Vmid, change, token);

@@ -140,6 +140,7 @@ internal sealed class BackupCoverageTools(
             handle,
             $"Including {disk} of {handle.DisplayName} in backups",
             [disk],
+            deleted: [],
             token => handle.Client.ConfigureGuestAsync(handle.Guest.Node, handle.Type, handle.Vmid, settings, token),
             run,
             cancellationToken

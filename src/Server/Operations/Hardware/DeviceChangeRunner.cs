@@ -109,6 +109,7 @@ internal sealed class DeviceChangeRunner(
             handle,
             operation,
             ConfigEditRunner.ListKeys(settings),
+            ConfigEditRunner.ListDeleted(settings),
             token => handle.Client.ConfigureGuestAsync(guest.Node, handle.Type, handle.Vmid, parameters, token),
             run,
             cancellationToken
@@ -148,6 +149,7 @@ internal sealed class DeviceChangeRunner(
             guest.Handle,
             operation,
             [change.Request.Key],
+            deleted: [],
             async token =>
             {
                 await rootProgram.ApplyAsync(change.Shell, operation, change.Request, token);

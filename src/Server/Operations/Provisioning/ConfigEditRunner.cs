@@ -14,6 +14,7 @@ internal sealed class ConfigEditRunner(ProxmoxTaskRunner taskRunner)
     /// <param name="handle">The guest.</param>
     /// <param name="operation">Such as "Updating web (100)".</param>
     /// <param name="keys">The settings that the edit sets or deletes.</param>
+    /// <param name="deleted">The settings that it deletes.</param>
     /// <param name="send">Sends the request.</param>
     /// <param name="run">The run.</param>
     /// <param name="cancellationToken">Cancels the edit.</param>
@@ -22,6 +23,7 @@ internal sealed class ConfigEditRunner(ProxmoxTaskRunner taskRunner)
         GuestHandle handle,
         string operation,
         IReadOnlyCollection<string> keys,
+        IReadOnlyCollection<string> deleted,
         Func<CancellationToken, Task<Upid?>> send,
         ToolRun run,
         CancellationToken cancellationToken
@@ -30,7 +32,21 @@ internal sealed class ConfigEditRunner(ProxmoxTaskRunner taskRunner)
         var before = await PendingChanges.GetRowsAsync(handle, cancellationToken);
         try
         {
-            return await taskRunner.RunAsync(handle.Cluster, handle.Client, operation, send, run, cancellationToken);
+            var report = await taskRunner.RunAsync(
+                handle.Cluster,
+                handle.Client,
+                operation,
+                send,
+                run,
+                cancellationToken
+            );
+            if (before.Any(HasPendingValue))
+            {
+                var after = await TryReadAsync(handle, cancellationToken) ?? [];
+                await DiscardPendingValuesAsync(handle, [.. after.Where(HasPendingValue)], cancellationToken);
+            }
+
+            return report;
         }
         catch (Exception e) when (MayHaveChanged(e))
         {
@@ -43,14 +59,50 @@ internal sealed class ConfigEditRunner(ProxmoxTaskRunner taskRunner)
             // The outcome comes first, because chat and notifications shorten the message.
             throw TaskFailedException.FromStep(operation, $"{outcome} Cause: {detail}");
         }
+
+        bool HasPendingValue(PendingValue row) => row.Pending is not null && deleted.Contains(row.Key);
     }
 
     /// <summary>Returns the settings that a request to <see cref="ProxmoxClient.ConfigureGuestAsync"/> changes.</summary>
     public static List<string> ListKeys(IReadOnlyDictionary<string, string> request) =>
-        [
-            .. request.Keys.Where(key => key is not ("delete" or "revert" or "digest")),
-            .. request.GetValueOrDefault("delete")?.Split(',') ?? [],
-        ];
+        [.. request.Keys.Where(key => key is not ("delete" or "revert" or "digest")), .. ListDeleted(request)];
+
+    public static string[] ListDeleted(IReadOnlyDictionary<string, string> request) =>
+        request.GetValueOrDefault("delete")?.Split(',') ?? [];
+
+    /// <summary>Proxmox keeps the pending value of a deleted setting. Its revert also discards a pending deletion.</summary>
+    private static async Task DiscardPendingValuesAsync(
+        GuestHandle handle,
+        List<PendingValue> rows,
+        CancellationToken cancellationToken
+    )
+    {
+        await SendAsync(handle, "revert", rows.ConvertAll(row => row.Key), cancellationToken);
+        await SendAsync(
+            handle,
+            "delete",
+            [.. rows.Where(row => row.Value is not null).Select(row => row.Key)],
+            cancellationToken
+        );
+    }
+
+    private static async Task SendAsync(
+        GuestHandle handle,
+        string action,
+        List<string> keys,
+        CancellationToken cancellationToken
+    )
+    {
+        Dictionary<string, string> request = new(StringComparer.Ordinal) { [action] = string.Join(',', keys) };
+        var (client, node) = (handle.Client, handle.Guest.Node);
+        if (
+            keys.Count > 0
+            && await client.ConfigureGuestAsync(node, handle.Type, handle.Vmid, request, cancellationToken) is { } task
+        )
+        {
+            await client.WaitAsync(task, null, cancellationToken);
+        }
+    }
 
     private static bool MayHaveChanged(Exception error) =>
         error
@@ -111,22 +163,9 @@ internal sealed class ConfigEditRunner(ProxmoxTaskRunner taskRunner)
         CancellationToken cancellationToken
     )
     {
-        Dictionary<string, string> request = new(StringComparer.Ordinal) { ["revert"] = string.Join(',', keys) };
         try
         {
-            if (
-                await handle.Client.ConfigureGuestAsync(
-                    handle.Guest.Node,
-                    handle.Type,
-                    handle.Vmid,
-                    request,
-                    cancellationToken
-                ) is
-                { } task
-            )
-            {
-                await handle.Client.WaitAsync(task, null, cancellationToken);
-            }
+            await SendAsync(handle, "revert", keys, cancellationToken);
         }
         catch (ProxmoxException)
         {

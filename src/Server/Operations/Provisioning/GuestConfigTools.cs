@@ -123,6 +123,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, DiskResizer resi
             handle,
             $"Updating {handle.DisplayName}",
             [.. settings.Keys],
+            settings.DeletedKeys,
             async token =>
             {
                 await handle.Client.ChangeGuestAsync(handle.Guest.Node, handle.Type, handle.Vmid, change, token);

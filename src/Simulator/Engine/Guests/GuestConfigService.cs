@@ -544,6 +544,12 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
             }
         }
 
+        // A container keeps a value that is only pending. Only a revert removes it.
+        if (guest.Kind == GuestKind.Lxc && guest.Config[key] is null && !AppliesImmediately(guest, key, null))
+        {
+            return;
+        }
+
         RemoveFromBootOrder(guest, key);
         guest.Config.Revert(key);
         if (

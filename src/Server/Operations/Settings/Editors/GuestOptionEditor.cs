@@ -84,6 +84,7 @@ internal sealed class GuestOptionEditor(ConfigEditRunner edits) : SettingEditor
             edit.Guest!,
             $"Updating {edit.Guest!.DisplayName}",
             [.. edit.ChangedKeys],
+            [.. edit.ChangedKeys.Where(key => !edit.After!.ContainsKey(key))],
             async token =>
             {
                 await WriteAsync(edit, edit.Call, request, token);
