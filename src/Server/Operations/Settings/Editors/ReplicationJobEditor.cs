@@ -15,12 +15,13 @@ internal sealed class ReplicationJobEditor : SettingEditor
 
     public override IEnumerable<PrivilegeRequirement> ListPrivileges(SettingEdit edit)
     {
-        var version = edit.Cluster.Unfiltered.Node(edit.Guest!.Guest.Node)?.Version;
+        // The node that receives the call decides. The versions of the others are read only with spare calls.
+        var version = edit.Cluster.Unfiltered.View.Header.Version;
         return PrivilegeCatalog.ParseMajorVersion(version) switch
         {
             null => [],
             < 9 => [new("/storage", ["Datastore.Allocate"])],
-            _ => [new($"/vms/{edit.Guest.Vmid}", ["VM.Replicate"])],
+            _ => [new($"/vms/{edit.Guest!.Vmid}", ["VM.Replicate"])],
         };
     }
 
