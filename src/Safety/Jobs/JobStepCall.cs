@@ -38,6 +38,12 @@ public sealed record StepOutline
     /// </summary>
     public string? Item { get; init; }
 
+    /// <summary>
+    /// The position that the step removes from the list in <see cref="Item"/>. That does not defer the removal of a lower
+    /// position, whose plan must not bind the entries after it.
+    /// </summary>
+    public int? RemovesAt { get; init; }
+
     /// <summary>The targets in the arguments of a general tool, which has no parameters for them.</summary>
     public IReadOnlyList<PlannedTarget> Targets { get; init; } = [];
 

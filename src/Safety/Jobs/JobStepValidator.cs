@@ -168,9 +168,12 @@ internal sealed class JobStepValidator(KernelContext context, CallAuthorizer aut
             return isHarmless ? null : Outdated($"The step would now affect {name}, which the plan did not show.");
         }
 
-        if (effect > approved.Effect)
+        // No plan exists yet for a guest that the job creates, and nobody uses that guest yet.
+        var interruptsOwnGuest =
+            effect is Effect.Interrupts && job.Steps.Any(creation => creation.NewGuest == state.Target);
+        if (effect > approved.Effect && !interruptsOwnGuest)
         {
-            return Outdated($"The step would now have a stronger effect on {name} than the plan showed.");
+            return Outdated($"The step would now {GetVerb(effect)} {name}, a stronger effect than the plan showed.");
         }
 
         var dependents = effect >= Effect.Interrupts ? state.Holds : [];
@@ -192,6 +195,15 @@ internal sealed class JobStepValidator(KernelContext context, CallAuthorizer aut
             ? null
             : Outdated($"The target {name} was changed outside this job.");
     }
+
+    private static string GetVerb(Effect effect) =>
+        effect switch
+        {
+            Effect.Removes => "remove",
+            Effect.Interrupts => "interrupt",
+            Effect.Changes => "change",
+            _ => "add to",
+        };
 
     private Verdict? CheckRisks(PreparedToolCall call, ApprovedStep step) =>
         PreparedStep

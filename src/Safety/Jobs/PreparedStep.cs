@@ -18,6 +18,9 @@ internal sealed record PreparedStep(PreparedToolCall Call)
     /// <inheritdoc cref="StepOutline.Item"/>
     public string? Item { get; init; }
 
+    /// <inheritdoc cref="StepOutline.RemovesAt"/>
+    public int? RemovesAt { get; init; }
+
     /// <summary>The guest that the step creates, or null.</summary>
     public TargetState? NewGuest { get; init; }
 

@@ -20,7 +20,12 @@ internal static class StepOutliner
         {
             throw new InvalidArgumentsException(
                 "This action cannot be planned before the earlier steps have run, and its approval needs the exact plan. "
-                    + "Request it after this job.",
+                    + "Request it after this job."
+                    + (
+                        outline.RemovesAt is null
+                            ? ""
+                            : " To remove several entries in one job, start with the highest position."
+                    ),
                 VerdictCode.DenyState
             );
         }

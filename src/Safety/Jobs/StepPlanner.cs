@@ -90,6 +90,7 @@ internal sealed class StepPlanner(
             NamedGuests = named,
             NewGuest = newGuest,
             Item = outline?.Item,
+            RemovesAt = outline?.RemovesAt,
         };
         step = await DeferIfNeededAsync(step, cancellationToken);
         _steps.Add(step);
@@ -215,7 +216,8 @@ internal sealed class StepPlanner(
     {
         var call = step.Call;
         var sharing = _steps.FindAll(earlier =>
-            SharesBoundState(earlier.Call.Plan, call.Plan) || (step.Item is not null && step.Item == earlier.Item)
+            SharesBoundState(earlier.Call.Plan, call.Plan)
+            || (step.Item is not null && step.Item == earlier.Item && !(step.RemovesAt < earlier.RemovesAt))
         );
         // A general tool can create or remove what any other step needs, without having it as a target.
         var followsGeneralChange = _steps.Exists(earlier => earlier.Call.Tool.IsGeneral || call.Tool.IsGeneral);

@@ -14559,6 +14559,8 @@ export interface components {
             readonly keptGuests?: null | readonly components["schemas"]["KeptGuest"][];
             /** @description The address to open: the URL that a completed job has added a service check for, or has verified. */
             readonly address?: null | string;
+            /** @description The IP address of each running guest that the job created, as far as it reports one. */
+            readonly guestAddresses?: null | readonly components["schemas"]["NewGuestAddress"][];
         };
         /** @description An unsaved runbook with the steps of a job. Its trigger is still to be chosen. */
         readonly JobRunbookDraft: {
@@ -14618,6 +14620,10 @@ export interface components {
             readonly cursor: null | string;
         };
         readonly JsonElement: unknown;
+        readonly NewGuestAddress: {
+            readonly guest: string;
+            readonly address: string;
+        };
         readonly KeptGuest: {
             readonly cluster: string;
             /** Format: int32 */

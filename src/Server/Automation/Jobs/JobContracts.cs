@@ -61,7 +61,16 @@ public sealed record JobReport(
     /// <summary>The address to open: the URL that a completed job has added a service check for, or has verified.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Address { get; init; }
+
+    /// <summary>The IP address of each running guest that the job created, as far as it reports one.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<NewGuestAddress>? GuestAddresses { get; init; }
+
+    /// <summary>The guests that the job created, once it has ended.</summary>
+    internal IReadOnlyList<KeptGuest> NewGuests { get; init; } = [];
 }
+
+public sealed record NewGuestAddress(string Guest, string Address);
 
 public sealed record KeptGuest(string Cluster, [Unit(UnitKind.GuestId)] int Vmid, string Label);
 

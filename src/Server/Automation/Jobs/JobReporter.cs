@@ -65,10 +65,10 @@ internal sealed class JobReporter(Func<SafetyKernel> getKernel, JobUndoPlanner u
         var undoSteps = job.Steps.Select(step => IsChangeInNewGuest(job, step) ? null : ToUndoStep(step)).ToList();
 
         // Only a user can request a deletion, and one who undoes a model's job may not expect it.
-        var kept =
-            job.IsFromModel || reader is not Caller.Operator ? undoSteps.FindAll(JobUndoPlanner.DeletesGuest) : [];
+        var deletions = undoSteps.FindAll(JobUndoPlanner.DeletesGuest);
+        var kept = job.IsFromModel || reader is not Caller.Operator ? deletions : [];
         var undo = undoPlanner.Plan(title, [.. undoSteps.Select(step => kept.Contains(step) ? null : step)]);
-        var keptGuests = kept.Select(step => FindKeptGuest(step!["args"]!, job)).OfType<KeptGuest>().ToList();
+        var newGuests = deletions.Select(step => FindKeptGuest(step!["args"]!, job)).OfType<KeptGuest>().ToList();
         var undoRuns = job.Steps.Select(step => step.UndoneBy).OfType<string>().Distinct().ToList();
         var isBeingUndone = undoRuns.Exists(id => invoker.Find(id) is ToolOutcome.Running);
         var isUndone =
@@ -100,7 +100,8 @@ internal sealed class JobReporter(Func<SafetyKernel> getKernel, JobUndoPlanner u
             NoUndoReason = hasEnded ? noUndoReason : null,
             UndoneBy = undoRuns.FindLast(id => getKernel().Jobs.Exists(id)),
             StepsWithoutUndo = hasEnded ? [.. withoutUndo] : [],
-            KeptGuests = hasEnded && keptGuests.Count > 0 ? keptGuests : null,
+            KeptGuests = hasEnded && kept.Count > 0 && newGuests.Count > 0 ? newGuests : null,
+            NewGuests = hasEnded ? newGuests : [],
             Address = status is JobStatus.Completed ? FindAddress(job, outputs) : null,
         };
     }

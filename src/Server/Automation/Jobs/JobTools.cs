@@ -13,6 +13,7 @@ namespace Jarvis.Server.Automation.Jobs;
 /// <summary>Tools that run several calls on one approval, and report on them.</summary>
 internal sealed class JobTools(
     JobReporter reporter,
+    NewGuestAddressReader addresses,
     LongRunTracker runs,
     LiveClusters clusters,
     NewContainerAccessChecker newContainers,
@@ -84,7 +85,9 @@ internal sealed class JobTools(
             },
             cancellationToken
         );
-        return reporter.Create(job, JobStatus.Completed, run.Caller);
+        var report = reporter.Create(job, JobStatus.Completed, run.Caller);
+        await addresses.WaitAsync(report, cancellationToken);
+        return await addresses.AddAsync(report, cancellationToken);
     }
 
     [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope)]
@@ -98,11 +101,17 @@ internal sealed class JobTools(
     [Headline("“{title}”: {result:words}.", "“{title}”: {status}.")]
     [ShowWarning("stopReason")]
     [ShowTable("steps", "Step: summary | state | error | Verification: verification.state")]
+    [ShowList("guestAddresses", "{guest} has the address {address}")]
     [ShowText("Open {address}")]
-    public JobReport GetJobReport(
+    public Task<JobReport> GetJobReportAsync(
         ToolRun run,
-        [Length(1, 64), Description("the audit ID of the job; default: the newest job")] string? id = null
-    ) => reporter.Find(id, run.Caller)?.Report ?? throw new WrongStateException("The job was not found.", "id");
+        [Length(1, 64), Description("the audit ID of the job; default: the newest job")] string? id = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        addresses.AddAsync(
+            reporter.Find(id, run.Caller)?.Report ?? throw new WrongStateException("The job was not found.", "id"),
+            cancellationToken
+        );
 
     private static int GetPowerChange(JobStepCall step) =>
         step.Tool is "bulk_guests" && JsonElement.Parse(step.Args.Json).TryGetProperty("action", out var action)

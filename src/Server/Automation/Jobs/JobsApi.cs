@@ -26,7 +26,7 @@ internal static class JobsApi
             .AddEndpointFilter(VerdictResults.HandleStoreUnavailableAsync)
             .ProducesProblem(404)
             .ProducesProblem(503);
-        jobs.MapGet("/{id:maxlength(64)}", Get)
+        jobs.MapGet("/{id:maxlength(64)}", GetAsync)
             .RequireAuthorization("operator")
             .AllowScoped()
             .WithSummary("Returns the steps of a job with their results, and the job that undoes them.");
@@ -35,12 +35,17 @@ internal static class JobsApi
             .WithSummary("Drafts a runbook from the steps of a job.");
     }
 
-    private static Results<Ok<JobView>, ProblemHttpResult> Get(
+    private static async Task<Results<Ok<JobView>, ProblemHttpResult>> GetAsync(
         string id,
         ClaimsPrincipal user,
         SafetyKernel kernel,
-        JobReporter reporter
-    ) => reporter.Find(id, GetCaller(user, kernel)) is { } view ? TypedResults.Ok(view) : NotFound.ToProblem();
+        JobReporter reporter,
+        NewGuestAddressReader addresses,
+        CancellationToken cancellationToken
+    ) =>
+        reporter.Find(id, GetCaller(user, kernel)) is { } view
+            ? TypedResults.Ok(view with { Report = await addresses.AddAsync(view.Report, cancellationToken) })
+            : NotFound.ToProblem();
 
     private static Results<Ok<JobRunbookDraft>, ProblemHttpResult> GetRunbookDraft(
         string id,

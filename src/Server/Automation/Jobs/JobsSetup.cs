@@ -10,6 +10,7 @@ internal static class JobsSetup
         builder
             .Services.AddSingleton<JobReporter>()
             .AddSingleton<JobUndoPlanner>()
+            .AddSingleton<NewGuestAddressReader>()
             .AddSingleton<IUndoStateSource, UndoStateReader>()
             .AddHostedService<JobLifetime>();
         return builder;

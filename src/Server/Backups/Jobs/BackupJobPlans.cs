@@ -14,7 +14,15 @@ namespace Jarvis.Server.Backups.Jobs;
 /// <summary>Describes changes and runs of backup jobs for their approval.</summary>
 internal static class BackupJobPlans
 {
+    public const string KeepAll = "keep-all=1";
     private const int MaxNames = 10;
+
+    /// <summary>The warning about a job's mode, for a step whose backup job cannot be read yet.</summary>
+    public static PlanWarning Interrupts { get; } =
+        PlanWarning.Note("If the backup job's mode is stop or suspend, each backup interrupts the guest.") with
+        {
+            Key = "mode",
+        };
 
     /// <summary>The warning about a job's retention, for a step whose backup job cannot be read yet.</summary>
     public static PlanWarning Prunes { get; } =
@@ -146,7 +154,7 @@ internal static class BackupJobPlans
 
     private static IEnumerable<PlanWarning> DescribeEffects(BackupJobSettings job)
     {
-        if (job["prune-backups"] != "keep-all=1")
+        if (job["prune-backups"] != KeepAll)
         {
             yield return Prunes with
             {
@@ -158,7 +166,7 @@ internal static class BackupJobPlans
 
         if (job.Mode != "snapshot")
         {
-            yield return $"Mode {job.Mode} interrupts each running guest for its backup.";
+            yield return new($"Mode {job.Mode} interrupts each running guest for its backup.") { Key = Interrupts.Key };
         }
     }
 

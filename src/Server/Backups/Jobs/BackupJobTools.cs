@@ -6,6 +6,7 @@ using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Backups.Actions;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Dependencies;
 using Jarvis.Server.Clusters.Settings;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations;
@@ -30,6 +31,7 @@ internal sealed class BackupJobTools(
     SettingWriter writer,
     PrivilegeCheck privileges,
     ReferenceService references,
+    DependencyMapReader maps,
     TimeProvider time
 )
 {
@@ -343,10 +345,15 @@ internal sealed class BackupJobTools(
         );
     }
 
-    private static StepOutline OutlineNewGuests() =>
-        new() { Effect = Effect.Changes, Warnings = [BackupJobPlans.Prunes] };
+    private static StepOutline OutlineNewGuests(BackupMode mode, string? retention) =>
+        new()
+        {
+            Effect = mode is BackupMode.Snapshot ? Effect.Changes : Effect.Interrupts,
+            Warnings = retention is BackupJobPlans.KeepAll ? [] : [BackupJobPlans.Prunes],
+        };
 
-    private static StepOutline OutlineAddedGuests() => new() { Effect = Effect.Changes };
+    private static StepOutline OutlineAddedGuests() =>
+        new() { Effect = Effect.Changes, Warnings = [BackupJobPlans.Interrupts] };
 
     private async Task<Plan> PlanAddToBackupJobAsync(
         string job,
@@ -367,7 +374,12 @@ internal sealed class BackupJobTools(
             liveCluster,
             cancellationToken
         );
-        var added = guests.Select(guest => resolver.GetGuest(guest, cluster).Guest);
+        var added = guests.Select(guest => resolver.GetGuest(guest, cluster).Guest).ToList();
+        // Nothing changes for the job's other guests.
+        plan = plan with
+        {
+            Touches = [.. plan.Touches.Where(target => added.Exists(guest => $"{guest.Vmid}" == target.Query.Text))],
+        };
         return await BackupHistory.MayExistAsync(client, before["storage"], added, time.GetUtcNow(), cancellationToken)
             ? plan
             : BackupJobPlans.WithRetentionAsNote(plan);
@@ -400,6 +412,8 @@ internal sealed class BackupJobTools(
         await privileges.RequireAsync(cluster, new("update_backup_job", requirements), cancellationToken);
         var client = resolver.GetClient(cluster);
         await SharedRetentionCheck.RequireNoLossAsync(before, after, cluster.Current.View, client, cancellationToken);
+        var loops = await WarnOfOwnStorageAsync(before, after, cluster, cancellationToken);
+        plan = plan with { WarningDetails = [.. plan.WarningDetails, .. loops] };
         var hasNewRuns = after["schedule"] != before["schedule"] || (after.Enabled && !before.Enabled);
         if (!hasNewRuns)
         {
@@ -415,6 +429,34 @@ internal sealed class BackupJobTools(
             cancellationToken
         );
         return plan with { Changes = [.. plan.Changes, .. timing] };
+    }
+
+    /// <summary>Warns of each guest that the job starts to back up to a storage which that guest provides.</summary>
+    private async Task<IEnumerable<PlanWarning>> WarnOfOwnStorageAsync(
+        BackupJobSettings before,
+        BackupJobSettings after,
+        LiveCluster cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var (view, name) = (cluster.Current.View, after["storage"]);
+        var earlier = before.Enabled && before["storage"] == name ? before.SelectGuests(view) : [];
+        var added = after.SelectGuests(view).Except(earlier).Where(guest => guest.MayBeRunning()).ToList();
+        if (!after.Enabled || added.Count == 0 || !view.Storages.Any(storage => storage.Name == name && storage.Shared))
+        {
+            return [];
+        }
+
+        var map = await maps.ReadAsync(cluster, new(added, MapParts.Dependents), cancellationToken);
+        return from guest in added
+            where map.ListServedStorages(guest).Any(storage => storage.Name == name)
+            select new PlanWarning(
+                $"{guest.DisplayName} provides the storage {name}, so its backups would be lost with it. "
+                    + "Back it up to another storage."
+            )
+            {
+                Cause = CauseCode.Dependents,
+            };
     }
 
     private BackupJobSettings AddGuests(BackupJobSettings job, IReadOnlyList<GuestRef> guests, ClusterKey? cluster) =>

@@ -5,6 +5,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.ProxmoxApi;
 using Jarvis.Server.Clusters.Settings;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Settings.Editors;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Operations.Settings;
@@ -108,6 +109,7 @@ internal sealed class SettingTools(TargetResolver resolver, SettingChanger chang
             ? new()
             {
                 Item = call.Item,
+                RemovesAt = FirewallRuleEditor.FindRemovedPosition(call),
                 Targets = [.. SettingChanger.ListTargets(call, cluster?.Value)],
                 Effect = Effect.Changes,
                 Changes = SettingPlanText.ListValues(call),

@@ -97,6 +97,42 @@ public sealed class NewAppJobTests
     }
 
     [Fact]
+    public async Task A_new_guest_joins_a_backup_job_in_stop_mode_and_the_outcome_has_its_address()
+    {
+        await using var rig = await StartRigAsync();
+        await rig.PutToProxmoxAsync($"/cluster/backup/{BackupJob}", ("mode", "stop"));
+        rig.MakeNas(102);
+        var job = Job(Create, ("add_to_backup_job", new { job = BackupJob, guests = (string[])["wiki"] }));
+
+        var plan = await rig.PlanJobAsync(job);
+        var outcome = await rig.CompleteJobAsync(job);
+
+        Assert.DoesNotContain("dataLoss", $"{plan}", StringComparison.OrdinalIgnoreCase);
+        Assert.Contains("each backup interrupts the guest", $"{plan}", StringComparison.Ordinal);
+        Assert.Equal("100,101,102,107", await ReadBackupGuestsAsync(rig));
+        Assert.All([outcome.GetProperty("result"), await rig.GetReportAsync(outcome)], report =>
+            Assert.Equal(
+                """[{"guest":"wiki (107)","address":"10.77.0.108"}]""",
+                $"{report.GetProperty("guestAddresses")}"
+            )
+        );
+    }
+
+    [Fact]
+    public async Task A_guest_that_would_be_backed_up_into_itself_gets_a_warning()
+    {
+        const string Warning = "ci (104) provides the storage nfs, so its backups would be lost with it.";
+        await using var rig = await StartRigAsync();
+        rig.MakeNas(104);
+
+        Assert.Contains(Warning, await PlanAsync(104), StringComparison.Ordinal);
+        Assert.DoesNotContain("lost with it", await PlanAsync(103), StringComparison.Ordinal);
+
+        Task<string> PlanAsync(int vmid) =>
+            rig.PlanTextAsync("add_to_backup_job", new { job = BackupJob, guests = (int[])[vmid] });
+    }
+
+    [Fact]
     public async Task A_new_guest_gets_a_backup_job_of_its_own()
     {
         await using var rig = await StartRigAsync();

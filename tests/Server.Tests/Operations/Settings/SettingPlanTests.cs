@@ -4,6 +4,10 @@ using System.Text.Json.Nodes;
 using Jarvis.Server.Clusters.Settings;
 using Jarvis.Server.Tests.Automation.Jobs;
 using Jarvis.Server.Tests.Backups.Deletion;
+using Jarvis.Server.Tests.Clusters;
+using Jarvis.Server.Tests.Clusters.ProxmoxApi;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
 using static Jarvis.Server.Tests.Operations.Settings.SettingRig;
 
 namespace Jarvis.Server.Tests.Operations.Settings;
@@ -32,6 +36,86 @@ public sealed class SettingPlanTests
         Assert.Contains(rule.ListWarnings(), text =>
             text.StartsWith("The datacenter's firewall is off", StringComparison.Ordinal)
         );
+    }
+
+    [Theory]
+    [InlineData("8", "Datastore.Allocate on /storage")]
+    [InlineData("9", "VM.Replicate on /vms/102")]
+    public async Task The_removal_of_a_replication_job_needs_its_privilege_before_a_node_is_read(
+        string version,
+        string lacks
+    )
+    {
+        const string Token = "audit@pve!audit";
+        var scenario = new Jarvis.Simulator.SimulatorOptions { Scenario = "three-nodes", Version = version };
+        await using var rig = new ToolRig
+        {
+            Cluster = await ClusterRig.StartAsync(
+                [1],
+                [("Clusters:0:NodeDetails", "false")],
+                TestServices.RemoveMonitor,
+                scenario
+            ),
+        };
+        var token = rig
+            .Cluster.Simulators[0]
+            .RunPveum(
+                "pveum user add audit@pve\npveum user token add audit@pve audit --privsep 1\n"
+                    + $"pveum acl modify / --roles PVEAuditor --users audit@pve --tokens '{Token}'"
+            );
+        await File.WriteAllTextAsync(
+            rig.Cluster.Server.Services.GetRequiredService<IConfiguration>()["Clusters:0:TokenFile"]!,
+            token,
+            ToolRig.Cancellation
+        );
+        await rig.Cluster.RestartAsync();
+        var live = rig.Cluster.Clusters.Only!;
+        await rig.Cluster.WaitForViewAsync(live, view => view.Header is { Version: not null, ObservedAt: not null });
+        await rig.Cluster.EnableSettingFamiliesAsync();
+
+        Assert.Null(live.Current.Node("pve2")!.Version);
+        await rig.AssertRefusedAsync("DELETE /cluster/replication/102-0", $"{Token} lacks {lacks}");
+    }
+
+    [Fact]
+    public async Task A_setting_of_a_container_that_is_only_pending_is_removed()
+    {
+        const string Config = "/nodes/pve1/lxc/101/config";
+        await using var rig = await StartAsync();
+        await rig.ChangeAsync($$"""PUT {{Config}} {"tty":4}""");
+
+        await rig.ChangeAsync($$"""PUT {{Config}} {"delete":"tty"}""");
+
+        Assert.False((await rig.GetFromProxmoxAsync(Config)).TryGetProperty("tty", out _));
+    }
+
+    [Fact]
+    public async Task A_job_deletes_several_rules_from_the_highest_position()
+    {
+        const string Rules = $"{Vm}/firewall/rules";
+        await using var rig = await StartAsync();
+        foreach (var port in (int[])[4, 3, 2, 1])
+        {
+            await rig.ChangeAsync(
+                $$"""POST {{Rules}} {"type":"in","action":"DROP","proto":"tcp","dport":"{{port}}"}"""
+            );
+        }
+
+        var (second, fourth) = (Step($"DELETE {Rules}/1"), Step($"DELETE {Rules}/3"));
+        var (_, refusal) = await rig.CallAsync(JobTestSupport.Tool, JobTestSupport.Job(second, fourth));
+        Assert.Contains("start with the highest position", $"{refusal}", StringComparison.Ordinal);
+
+        var outcome = await rig.CompleteJobAsync(JobTestSupport.Job(fourth, second));
+        Assert.Equal("1 3", await ReadPortsAsync());
+
+        await rig.CompleteJobAsync((await rig.GetReportAsync(outcome)).GetProperty("undo").GetProperty("args"));
+        Assert.Equal("1 2 3 4", await ReadPortsAsync());
+
+        async Task<string> ReadPortsAsync() =>
+            string.Join(
+                ' ',
+                (await rig.GetFromProxmoxAsync(Rules)).EnumerateArray().Select(rule => rule.GetProperty("dport"))
+            );
     }
 
     [Fact]

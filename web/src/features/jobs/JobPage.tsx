@@ -63,6 +63,11 @@ function JobDetails({ job }: { readonly job: JobView }) {
             <StepReport key={step.number} step={step} job={report} />
           ))}
         </StepList>
+        {report.guestAddresses?.map(({ guest, address }) => (
+          <p key={guest} className="plan-text">
+            {guest} has the address {address}.
+          </p>
+        ))}
         {report.address && (
           <p className="plan-text">
             Open{' '}

@@ -64,7 +64,19 @@ internal sealed class FirewallRuleEditor : SettingEditor
             : Task.CompletedTask;
     }
 
-    public override string GetBoundState(SettingEdit edit) => string.Join("\n\n", edit.State.Rows.Select(Serialize));
+    /// <summary>Returns null unless the call deletes a rule.</summary>
+    public static int? FindRemovedPosition(SettingCall call) =>
+        call is { Kind: "rule", Method: SettingObject.Delete }
+        && int.TryParse(call.Id, CultureInfo.InvariantCulture, out var position)
+            ? position
+            : null;
+
+    /// <summary>The rules after a deleted one do not decide which one that is, so a job can delete several.</summary>
+    public override string GetBoundState(SettingEdit edit) =>
+        SerializeAll(edit.State.Rows.Take(FindRemovedPosition(edit.Call) + 1 ?? edit.State.Rows.Count));
+
+    public override IEnumerable<(string Key, string Value)> ListUndoFacts(SettingEdit edit) =>
+        [(edit.Call.Item, SerializeAll(edit.State.Rows))];
 
     public override RequestParameters CreateRequest(SettingEdit edit, ApiOperation operation)
     {
@@ -131,6 +143,9 @@ internal sealed class FirewallRuleEditor : SettingEditor
     // A removed rule without the key was disabled, and a new one without it would be enabled.
     protected override RequestParameters Normalize(SettingObject row, RequestParameters values) =>
         Merge(new() { [Enable] = ["0"] }, base.Normalize(row, values));
+
+    private static string SerializeAll(IEnumerable<RequestParameters> rules) =>
+        string.Join("\n\n", rules.Select(Serialize));
 
     private static int Parse(string? position) =>
         string.IsNullOrEmpty(position) ? 0 : int.Parse(position, CultureInfo.InvariantCulture);
