@@ -23,6 +23,15 @@ internal sealed partial class ErrorExplainer(ErrorCatalog catalog, Lazy<ToolCata
             ? guest
             : null;
 
+    /// <summary>Returns the VMIDs whose backups the log of a backup job reports as failed.</summary>
+    public static async Task<List<string>> ListFailedBackupsAsync(ProxmoxClient client, Upid task) =>
+        [
+            .. (await ReadLogAsync(client, task, []))
+                .Select(line => FailedGuest().Match(line.T ?? "").Groups["vmid"].Value)
+                .Where(vmid => vmid.Length > 0)
+                .Distinct(),
+        ];
+
     public ErrorExplanation? Explain(Upid task, string exitStatus, IEnumerable<string> log)
     {
         List<string> lines = [.. log];
@@ -114,6 +123,6 @@ internal sealed partial class ErrorExplainer(ErrorCatalog catalog, Lazy<ToolCata
         }
     }
 
-    [GeneratedRegex("Backup of VM (?<vmid>[0-9]+) failed")]
+    [GeneratedRegex("Backup of (?:VM|CT) (?<vmid>[0-9]+) failed")]
     private static partial Regex FailedGuest();
 }

@@ -6,15 +6,27 @@ using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.KnownErrors;
+using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Clusters.Tools;
 
 /// <summary>Read-only tools for Proxmox tasks and their logs.</summary>
-internal sealed class TaskTools(FanOutQuery fanOut, LiveClusters clusters, ErrorExplainer explainer)
+internal sealed class TaskTools(
+    FanOutQuery fanOut,
+    LiveClusters clusters,
+    ErrorExplainer explainer,
+    LookupService lookupService
+)
 {
     private const int MaxTasks = 500;
+    private const int MaxNames = 10;
+
+    [Limit("Failed backup jobs in a list of tasks whose logs are read to name the guests")]
+    private const int MaxExaminedJobs = 10;
+    private static readonly TimeSpan LogCacheDuration = TimeSpan.FromMinutes(1);
 
     [
         Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
@@ -136,7 +148,47 @@ internal sealed class TaskTools(FanOutQuery fanOut, LiveClusters clusters, Error
             .Where(t => !(t.EndedAt < from?.At) && !(t.StartedAt >= to?.At))
             .ToList();
         var newest = visible.OrderByDescending(t => t.StartedAt).Take(limit).ToList();
-        return new(newest, limitReached || visible.Count > newest.Count, rows.Unread);
+        var failedJobs = newest
+            .Where(t => (errorsOnly || kind is TaskKind.Backup) && t is { Type: "vzdump", Target: "", State: "error" })
+            .Take(MaxExaminedJobs)
+            .ToHashSet();
+        var items = await Task.WhenAll(
+            newest.Select(t =>
+                failedJobs.Contains(t) ? NameFailedGuestsAsync(t, cancellationToken) : Task.FromResult(t)
+            )
+        );
+        return new(items, limitReached || visible.Count > newest.Count, rows.Unread);
+    }
+
+    /// <summary>Only its log names the guests of a backup job.</summary>
+    private async Task<TaskRow> NameFailedGuestsAsync(TaskRow job, CancellationToken cancellationToken)
+    {
+        if (clusters.Find(job.Cluster) is not { } cluster)
+        {
+            return job;
+        }
+
+        var (vmids, _) = await lookupService.QueryAsync(
+            cluster,
+            $"failed backups of {job.Upid}",
+            LogCacheDuration,
+            1,
+            client => ErrorExplainer.ListFailedBackupsAsync(client, Upid.Parse(job.Upid)),
+            cancellationToken
+        );
+        var names = (
+            from vmid in vmids ?? []
+            let guest = ErrorExplainer.FindGuest(cluster, job.Type, vmid)
+            let isSame = guest is not null && !cluster.Ledger.WasReplacedSince(guest.Vmid, job.StartedAt ?? default)
+            where isSame || cluster.CanSeeAll()
+            select isSame ? guest!.DisplayName : $"guest {vmid}"
+        ).ToList();
+        return names.Count == 0
+            ? job
+            : job with
+            {
+                Description = $"{job.Description}, failed for {NameList.Format(names, MaxNames)}",
+            };
     }
 
     [

@@ -39,6 +39,8 @@ public sealed class DescribedRequestTests
 
         Assert.Equal(["get_apps"], ListTools(await AskAsync(rig, "is my adblocker running?")));
 
+        Assert.Contains("diagnose", ListTools(await AskAsync(rig, "why is the ad blocker slow?")));
+
         var status = await AskAsync(rig, "how is the recipe collection doing?");
         Assert.Matches(@"“recipe collection” means \S+ \(103\)", GetText(status));
         Assert.Equal(["get_guest_status"], ListTools(status));
@@ -63,7 +65,11 @@ public sealed class DescribedRequestTests
 
         foreach (
             var message in (string[])
-                ["restart pveproxy on pve1 every sunday at 3", "tonight at 11 restart the cron service on pve2"]
+                [
+                    "restart pveproxy on pve1 every sunday at 3",
+                    "tonight at 11 restart the cron service on pve2",
+                    "tomorrow at 4 restart the cron service on pve2",
+                ]
         )
         {
             var answer = await AskAsync(rig, message);
@@ -78,6 +84,24 @@ public sealed class DescribedRequestTests
         }
 
         Assert.Empty(ListTools(await AskAsync(rig, "restart the vm on pve1 at 3")));
+    }
+
+    [Fact]
+    public async Task The_list_of_failed_backups_names_the_guests()
+    {
+        await using var rig = await StartAsync();
+        var fault = new Dictionary<string, string> { ["error"] = "widget jammed" };
+        await rig.Cluster.Simulators[0].AddFaultAsync("backup-fail", "101", fault, ToolRig.Cancellation);
+        await rig.PostToProxmoxAsync("/nodes/pve1/vzdump", ("vmid", "100,101"), ("storage", "nfs"));
+        await rig.Cluster.WaitForViewAsync(rig.Cluster.Clusters.Only!, view =>
+            view.Tasks.Any(task => task.ExitStatus is "job errors")
+        );
+
+        Assert.Contains(
+            "Backup, failed for dns (101):",
+            GetText(await AskAsync(rig, "which backups failed")),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]

@@ -38,6 +38,10 @@ internal static class Complaint
             && (message.SentenceType is not SentenceType.Request || request.Matches("diagnosis.request"));
     }
 
+    /// <summary>Whether an app without a known fault is said to be slow.</summary>
+    public static bool IsAboutSlowApp(MatchRequest request) =>
+        request.App is { NeedsDiagnosis: false, Host: not null } && request.Matches("diagnosis.slow-app");
+
     /// <summary>
     /// Returns the diagnosis and the read that lists the parts of its subject, or null if there is nothing to diagnose.
     /// The diagnosis reads journals, so a user with a narrower scope gets the open problems instead.
@@ -170,6 +174,11 @@ internal static class Complaint
         }
 
         var isRunning = target.Guest?.Status is GuestStatus.Running;
+        if (IsAboutSlowApp(request))
+        {
+            return "slow";
+        }
+
         if (request.App is not null)
         {
             return isRunning ? "service_down" : Unspecified;

@@ -163,7 +163,8 @@ internal sealed class ReadChooser(
             request.App is null
             && (miss.Miss?.UnknownName is not null || request.IsSubjectAssumed && request.UnknownWords.Any())
             && request.Mentions.All(name => name.Length == 0);
-        return request.App is { NeedsDiagnosis: false } || hasUnknownSubject || !Complaint.IsIn(request)
+        var isAnsweredByApp = request.App is { NeedsDiagnosis: false } && !Complaint.IsAboutSlowApp(request);
+        return isAnsweredByApp || hasUnknownSubject || !Complaint.IsIn(request)
             ? null
             : Complaint.Answer(request, ranker, answers, ranker.Rank(readings));
     }
