@@ -62,6 +62,9 @@ export const findDevices = (settings: Settings, keyPattern: RegExp): readonly De
     )
     .map((key) => ({ key, properties: parseProperties(settings[key]) }))
 
+export const isBindMount = (device: Device) =>
+  device.key.startsWith('mp') && getSource(device).startsWith('/')
+
 /** The disks that can be resized: no CD drives, EFI disks or bind mounts. */
 export const getDisks = (settings: Settings): readonly Device[] =>
   findDevices(settings, /^(rootfs|(ide|sata|scsi|virtio|mp)\d+)$/).filter(

@@ -1,6 +1,12 @@
 import type { GuestView } from '../../../contract/hubs.gen.ts'
 import type { PendingConfigEntry } from '../../../contract/rest.gen.ts'
-import { getSource, isCloudInit, NO_MEDIA, parseProperties } from '../../actions/dialogs/guestConfig.ts'
+import {
+  getSource,
+  isBindMount,
+  isCloudInit,
+  NO_MEDIA,
+  parseProperties,
+} from '../../actions/dialogs/guestConfig.ts'
 import { formatGuest } from '../../actions/resourceActions.ts'
 import type { EditLocation, EditSection, ResourceAction } from '../../actions/store.ts'
 import { isPending } from './hardware.ts'
@@ -101,6 +107,12 @@ function getDriveActions(
     open(label, tool, { section: 'Disks', device: key, action })
   if (key.startsWith('unused')) {
     return [disk('Attach', 'attach_disk'), deleteDisk(key)]
+  }
+  if (isBindMount(drive)) {
+    return [
+      disk('Edit', 'update_disk', 'Options'),
+      open('Remove', 'remove_device', { section: 'Devices', device: key }),
+    ]
   }
   const isFirmwareDisk = /^(efidisk|tpmstate)/.test(key)
   return [

@@ -1,7 +1,7 @@
 import { ErrorMessage } from '../../../../components/status/ErrorMessage.tsx'
 import { useFormModel } from '../../form/FormModel.ts'
 import { CheckboxInput, SelectInput, TextInput } from '../../form/inputs.tsx'
-import { describeDevice, findDevices, type Settings } from '../guestConfig.ts'
+import { describeDevice, findDevices, isBindMount, type Settings } from '../guestConfig.ts'
 import { useHardwareOptions } from '../queries.ts'
 import { SectionForm } from './SectionForm.tsx'
 import { type DeviceOption, NEW_DEVICE, type SectionProps } from './sectionProps.ts'
@@ -20,7 +20,10 @@ const CONTAINER_TYPES = [
 ] as const
 
 export const listDevices = (settings: Settings): readonly DeviceOption[] => [
-  ...findDevices(settings, /^(usb|hostpci|dev)\d+$/).map((device) => ({
+  ...[
+    ...findDevices(settings, /^(usb|hostpci|dev)\d+$/),
+    ...findDevices(settings, /^mp\d+$/).filter(isBindMount),
+  ].map((device) => ({
     value: device.key,
     label: device.key,
     detail: describeDevice(device),
