@@ -68,7 +68,7 @@ internal static class PlacementCalculator
         );
 
         var storage = size.DiskBytes is null ? null : FindLargestStorage(view, node, size.IsContainer);
-        var hasSpace = size.DiskBytes <= storage?.Total - storage?.Used;
+        var hasSpace = size.DiskBytes <= storage?.Free;
         if (size.DiskBytes is not null && !hasSpace)
         {
             problems.Add($"no storage with {Sizes.Format(size.DiskBytes)} free");
@@ -89,9 +89,7 @@ internal static class PlacementCalculator
     }
 
     private static StorageView? FindLargestStorage(ClusterView view, NodeView node, bool isContainer) =>
-        view
-            .Storages.Where(s => s.CanStore(node.Name, isContainer ? "rootdir" : "images"))
-            .MaxBy(s => s.Total - s.Used);
+        view.Storages.Where(s => s.CanStore(node.Name, isContainer ? "rootdir" : "images")).MaxBy(s => s.Free);
 
     private static IEnumerable<string> GetWarnings(
         ClusterView view,

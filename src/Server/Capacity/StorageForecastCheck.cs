@@ -60,7 +60,7 @@ internal sealed class StorageForecastCheck(MetricHistory history, TimeProvider t
         AlertSeverity? before
     )
     {
-        var days = forecast.DaysLeft(storage.Total!.Value - storage.Used!.Value);
+        var days = forecast.DaysLeft(storage.Free!.Value);
         if (
             ThresholdState
                 .FromSeverity(before)
@@ -86,10 +86,7 @@ internal sealed class StorageForecastCheck(MetricHistory history, TimeProvider t
                 ),
                 [
                     new("growth", $"{Sizes.FormatGib(forecast.PerDay)} per day"),
-                    new(
-                        "free",
-                        string.Create(CultureInfo.InvariantCulture, $"{(storage.Total - storage.Used) / Gib:0} GiB")
-                    ),
+                    new("free", string.Create(CultureInfo.InvariantCulture, $"{storage.Free / Gib:0} GiB")),
                     new(
                         "observed for",
                         string.Create(

@@ -27,13 +27,13 @@ internal sealed class StorageOutlookService(MetricHistory history, TimeProvider 
         IReadOnlyList<StorageNodeStatus> nodes = storage.Node is { } node
             ? [new(node, storage.Status)]
             : [.. storage.OnNodes.Select(n => new StorageNodeStatus(n.Node, n.Status))];
-        if (storage is not { Used: { } used, Total: > 0 and { } total } || !Forecast.HasEnoughSamples(times, usedBytes))
+        if (storage is not { Total: > 0, Free: { } free } || !Forecast.HasEnoughSamples(times, usedBytes))
         {
             return new(storage.Id, StorageTrend.Unknown, null, null, nodes);
         }
 
         return Forecast.FromSamples(times, usedBytes) is { } forecast
-            ? new(storage.Id, StorageTrend.Growing, forecast.PerDay, forecast.DaysLeft(total - used), nodes)
+            ? new(storage.Id, StorageTrend.Growing, forecast.PerDay, forecast.DaysLeft(free), nodes)
             : new(storage.Id, StorageTrend.Stable, null, null, nodes);
     }
 

@@ -201,8 +201,7 @@ internal sealed class BackupAlertBuilder(
 
         // The free space counts as it was when the failure was first seen. Earlier releases did not record it.
         var known = _previous.GetValueOrDefault((AlertKinds.BackupFailed, guest.Ref))?.GetFacts<FailedBackupFacts>();
-        var freeBytes =
-            known is not null && known.Upid == failure.Upid ? known.FreeBytes : storage?.Total - storage?.Used;
+        var freeBytes = known is not null && known.Upid == failure.Upid ? known.FreeBytes : storage?.Free;
         return new(
             AlertKinds.BackupFailed,
             guest.Ref,

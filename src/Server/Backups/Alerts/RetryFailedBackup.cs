@@ -158,7 +158,7 @@ internal sealed partial class RetryFailedBackup : Runbook
             return $"{storageName} is not available on {guest.Node}. {advice ?? "Check the storage under Datacenter → Storage."}";
         }
 
-        var free = storage.Total - storage.Used;
+        var free = storage.Free;
         var isFull = storage.Used > NearlyFull * storage.Total || free < (facts.LastSizeBytes ?? guest.Disk);
         if (kind is not ErrorCategory.NoSpace)
         {

@@ -48,6 +48,7 @@ internal sealed partial class ClusterPoller(
         _apiUsageAge = new(clock);
     private readonly Dictionary<string, Jarvis.Proxmox.Wire.NodeStatus> _newDetails = new(StringComparer.Ordinal);
     private readonly ArcSizeTracker _arcSizes = new(clock);
+    private readonly StorageReserveTracker _reserves = new(clock);
     private readonly Dictionary<string, Freshness> _detailAges = new(StringComparer.Ordinal);
     private readonly NodeDetailScheduler _detailScheduler = new(clock);
     private readonly Freshness _pollAge = new(clock);
@@ -138,6 +139,10 @@ internal sealed partial class ClusterPoller(
                             published.TrySetResult();
                         }
                         activeRefreshes.Clear();
+                        foreach (var storage in _reserves.TakeDue(cluster.Current.View))
+                        {
+                            StartRead(ct => ReadReserveAsync(storage, ct));
+                        }
                         if (pendingRefreshes.Count > 0)
                         {
                             StartFullPoll();
@@ -145,6 +150,9 @@ internal sealed partial class ClusterPoller(
                         break;
                     case PollerMessage.DetailResult detailResult:
                         ApplyDetail(detailResult);
+                        break;
+                    case PollerMessage.ReserveResult { Status: { } status } reserve:
+                        _reserves.Record(reserve.StorageId, status);
                         break;
                     case PollerMessage.LogsRead:
                         readingLogs = false;
@@ -356,6 +364,19 @@ internal sealed partial class ClusterPoller(
             );
     }
 
+    private async Task<PollerMessage> ReadReserveAsync(StorageView storage, CancellationToken cancellationToken)
+    {
+        // Plans need it from the start, and it is too rare to displace a health check.
+        _budget.MarkAsBurst();
+        var (status, _) = await TryReadAsync(
+            $"free space of {storage.Id}",
+            ct => _client.GetStorageNowAsync(storage.QueryNode!, storage.Name, ct),
+            storage.QueryNode,
+            cancellationToken
+        );
+        return new PollerMessage.ReserveResult(storage.Id, status);
+    }
+
     private IReadOnlyList<NodeDetailRequest> GetDueDetails() =>
         connection.Options.NodeDetails
             ? _detailScheduler.Next(
@@ -436,7 +457,7 @@ internal sealed partial class ClusterPoller(
             }
         );
         _newDetails.Clear();
-        next = cluster.ConfirmedStates.ForgetRemovedStorages(next, clock.GetUtcNow());
+        next = _reserves.ApplyTo(cluster.ConfirmedStates.ForgetRemovedStorages(next, clock.GetUtcNow()));
         next = cluster.Temperatures.ApplyTo(WithoutStaleDetails(next), clock.GetUtcNow());
         if (connection.Options.NodeDetails)
         {
@@ -594,6 +615,8 @@ internal sealed partial class ClusterPoller(
             Jarvis.Proxmox.Wire.NodeStatus? Status,
             IReadOnlyList<RrdPoint>? Points
         ) : PollerMessage;
+
+        public sealed record ReserveResult(string StorageId, Jarvis.Proxmox.Wire.StorageStatus? Status) : PollerMessage;
 
         public sealed record LogsRead : PollerMessage;
 

@@ -23,9 +23,9 @@ internal static class StorageSpace
     /// <summary>Describes new disks, which take their whole size at once only on thick LVM.</summary>
     /// <exception cref="WrongStateException">Proxmox cannot allocate them.</exception>
     public static PlanWarning DescribeDisks(StorageView storage, long bytes) =>
-        storage.Type is "lvm" && bytes > storage.Total - storage.Used
+        storage.Type is "lvm" && bytes > storage.Free
             ? throw new WrongStateException(
-                $"{storage.Id} has only {Sizes.FormatGib(storage.Total - storage.Used)} free, and {Sizes.FormatGib(bytes)} "
+                $"{storage.Id} has only {Sizes.FormatGib(storage.Free)} free, and {Sizes.FormatGib(bytes)} "
                     + "are needed. Free up space, or choose another storage."
             )
             : Describe(storage, bytes);
@@ -50,7 +50,7 @@ internal static class StorageSpace
             .Select(volume => volume.Storage)
             .Distinct()
         let storage = snapshot.Storage($"{node}/{name}") ?? snapshot.Storage(name ?? "")
-        where storage is { Total: > 0 } && storage.Used >= NearlyFull * storage.Total
+        where storage is { Total: > 0 } && IsNearlyFull(storage, 0)
         select new PlanWarning(
             $"{DescribeUsage(storage, null).Text} A snapshot grows with every change, and can fill it."
         )
@@ -60,15 +60,14 @@ internal static class StorageSpace
 
     private static PlanWarning DescribeUsage(StorageView storage, long? maxBytes)
     {
-        if (storage is not { Total: > 0 and var total, Used: { } used })
+        if (storage is not { Total: > 0 and var total, Used: { } used, Free: { } free })
         {
             return new PlanWarning($"The free space on {storage.Id} is unknown.", WarningSeverity.Note);
         }
 
-        var free = total - used;
         if (maxBytes is not > 0)
         {
-            var severity = used >= NearlyFull * total ? WarningSeverity.Warning : WarningSeverity.Note;
+            var severity = IsNearlyFull(storage, 0) ? WarningSeverity.Warning : WarningSeverity.Note;
             return new PlanWarning(
                 $"{storage.Id} has {Sizes.FormatGib(free)} free ({FormatPercent(used, total)} full).",
                 severity
@@ -85,7 +84,7 @@ internal static class StorageSpace
         }
 
         var remaining = Sizes.FormatGib(free - bytes);
-        return used + bytes >= NearlyFull * total
+        return IsNearlyFull(storage, bytes)
             ? new PlanWarning(
                 $"{storage.Id} is {FormatPercent(used, total)} full, and will be up to {FormatPercent(used + bytes, total)} "
                     + $"full, with {remaining} free.",
@@ -93,6 +92,9 @@ internal static class StorageSpace
             )
             : new PlanWarning($"{storage.Id} will have at least {remaining} free.", WarningSeverity.Note);
     }
+
+    private static bool IsNearlyFull(StorageView storage, long addedBytes) =>
+        storage.Used + addedBytes >= NearlyFull * (storage.Total - storage.Reserved);
 
     private static string FormatPercent(long used, long total) =>
         string.Create(CultureInfo.InvariantCulture, $"{100.0 * used / total:0}%");

@@ -262,6 +262,12 @@ public sealed record StorageView
     public long? Total { get; init; }
     public bool Missing { get; init; }
 
+    /// <summary>The unused space that Proxmox does not offer, such as a file system's reserved blocks.</summary>
+    internal long Reserved { get; init; }
+
+    /// <summary>The space that <c>pvesm status</c> shows as available.</summary>
+    internal long? Free => Total - Used is { } unused ? Math.Max(0, unused - Reserved) : null;
+
     /// <summary>For a shared storage, its status on each node that it is configured for.</summary>
     internal IReadOnlyList<StorageOnNode> OnNodes { get; init; } = [];
 

@@ -339,6 +339,7 @@ internal sealed class ClusterTools(TargetResolver resolver)
             where !s.Missing && status is not null
             select new StorageRow(c.Key, s.Name, s.Node, s.Type, status.Value, s.Shared, s.Content, s.Used, s.Total)
             {
+                FreeBytes = s.Total > 0 ? s.Free : null,
                 UnavailableOn = [.. s.OnNodes.Where(n => n.Status is not StorageStatus.Available).Select(n => n.Node)],
             }
         );
@@ -463,7 +464,7 @@ public sealed record StorageRow(
 )
 {
     [Unit(UnitKind.Bytes)]
-    public long? FreeBytes => TotalBytes > 0 ? TotalBytes - UsedBytes : null;
+    public long? FreeBytes { get; init; }
 
     /// <summary>For a shared storage, the nodes that cannot use it now.</summary>
     public IReadOnlyList<string> UnavailableOn { get; init; } = [];

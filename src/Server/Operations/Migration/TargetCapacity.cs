@@ -58,7 +58,7 @@ internal sealed class TargetCapacity(IReadOnlyDictionary<string, MemoryHeadroom>
                 .GroupBy(disk => disk.Source.Id)
                 .Sum(disks => Math.Min(disks.Sum(disk => disk.Bytes), disks.First().Source.Used ?? long.MaxValue));
             var storage = NodeStorages.Find(migration.Handle.Cluster, target, name);
-            if (needed > storage?.Total - storage?.Used)
+            if (needed > storage?.Free)
             {
                 return storage!.Id;
             }

@@ -18,7 +18,7 @@ internal static class TargetStorageRules
         NodeStorages
             .GetAvailable(handle.Cluster, node, GetContent(handle))
             .OrderBy(storage => storage.Shared)
-            .ThenByDescending(storage => storage.Total - storage.Used);
+            .ThenByDescending(storage => storage.Free);
 
     /// <exception cref="WrongStateException">The storage is not available, or Proxmox would ignore it.</exception>
     public static StorageView Resolve(GuestHandle handle, string node, StorageId storage) =>

@@ -116,7 +116,7 @@ internal static class MigrationTargetReader
                     cancellationToken
                 );
                 var suggestion = Describe(target, migration) with { SuggestedStorage = storage.Name };
-                if (StorageSpace.GetSize(migration.LocalDisks.Select(d => d.Volume)) <= storage.Total - storage.Used)
+                if (StorageSpace.GetSize(migration.LocalDisks.Select(d => d.Volume)) <= storage.Free)
                 {
                     return suggestion;
                 }

@@ -163,7 +163,7 @@ internal sealed class ProvisioningChoicesReader(LookupService lookupService, Tim
             storage.Shared,
             storage.StatusOn(node) is StorageStatus.Available,
             storage.Content,
-            storage.Total - storage.Used,
+            storage.Free,
             storage.Total
         );
 

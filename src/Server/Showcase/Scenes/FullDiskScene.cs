@@ -68,7 +68,7 @@ internal sealed class FullDiskScene(
 
         string Describe(Incident _)
         {
-            var free = cluster.Current.Storage(id) is { } current ? current.Total - current.Used : null;
+            var free = cluster.Current.Storage(id) is { } current ? current.Free : null;
             var result = free is { } bytes ? $" {id} has {Sizes.FormatGib(bytes)} free again." : "";
             return $"Jarvis deleted the oldest backup of {guest.DisplayName} and kept the newest two.{result}";
         }

@@ -71,6 +71,6 @@ internal static class StorageApi
         json.WriteFlag("shared"u8, storage.Shared);
         json.WriteNumber("total"u8, total);
         json.WriteNumber("used"u8, used);
-        json.WriteNumber("avail"u8, total - used);
+        json.WriteNumber("avail"u8, Math.Max(0, total - used - storage.Reserved));
     }
 }

@@ -36,6 +36,9 @@ internal sealed class VirtualStorage
     /// <summary>Capacity in bytes by node. Shared storage uses the key "".</summary>
     public Dictionary<string, long> Total { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>The bytes that the file system holds back, which count as neither used nor available.</summary>
+    public long Reserved { get; set; }
+
     /// <summary>Bytes used by anything other than the volumes, by node.</summary>
     public Dictionary<string, long> BaseUsed { get; } = new(StringComparer.Ordinal);
     public double GrowthPerDay { get; init; }

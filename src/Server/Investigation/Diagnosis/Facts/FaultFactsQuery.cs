@@ -94,7 +94,7 @@ internal sealed class FaultFactsQuery(
                 Path = config?.Path,
                 UsedPercent = ToPercent(storage.Used, storage.Total),
                 UsedBytes = storage.Used,
-                FreeBytes = storage.Total - storage.Used,
+                FreeBytes = storage.Free,
                 Available = IsAvailable(status, storage.Node ?? node),
             },
         ];

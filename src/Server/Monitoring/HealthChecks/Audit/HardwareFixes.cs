@@ -72,7 +72,7 @@ internal static class HardwareFixes
         var content = guest.Type is GuestType.Vm ? "images" : "rootdir";
         return context
             .Facts.View.Storages.Where(storage => storage.Shared && storage.CanStore(guest.Node, content))
-            .MaxBy(storage => storage.Total - storage.Used)
+            .MaxBy(storage => storage.Free)
             ?.Name;
     }
 

@@ -23,14 +23,14 @@ internal sealed class StorageScan(HealthDataReader healthData) : IHealthScanStep
         {
             var target = storage.Ref;
             if (
-                storage is { Used: { } used, Total: > 0 and var total }
+                storage is { Total: > 0, Free: { } free }
                 && await scan.ReadHistoryAsync(target, [Metric.Disk], cancellationToken) is { } series
             )
             {
                 scan.Checked.Add(("fills", target));
                 if (
                     Forecast.FromSamples(series.Times, series.Values[Metric.Disk]) is { } forecast
-                    && ScanRules.FillsSoon(forecast, total - used)
+                    && ScanRules.FillsSoon(forecast, free)
                 )
                 {
                     scan.AddRecommendation(
@@ -42,7 +42,7 @@ internal sealed class StorageScan(HealthDataReader healthData) : IHealthScanStep
                                 "full in",
                                 string.Create(
                                     CultureInfo.InvariantCulture,
-                                    $"{Plural.Format(forecast.DaysLeft(total - used), "day")}"
+                                    $"{Plural.Format(forecast.DaysLeft(free), "day")}"
                                 ),
                                 "90 days"
                             ),
