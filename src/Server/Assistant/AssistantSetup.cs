@@ -59,7 +59,7 @@ internal static class AssistantSetup
             .AddSingleton<AppMentionFinder>()
             .AddSingleton<PurposeMatcher>()
             .AddSingleton<BuiltInIntentResolver>()
-            .AddSingleton(_ => new CommonWords(Vocabulary.GetKnownWords()))
+            .AddSingleton(new CommonWords(new(Vocabulary.GetKnownWords)))
             .AddSingleton<ImageAnalyzer>();
         builder
             .Services.AddAccountData<ChatRunRegistry>()

@@ -8,7 +8,7 @@ namespace Jarvis.Server.Automation.GuestUpdates;
 
 /// <summary>Stores the latest guest updates of each cluster.</summary>
 internal sealed class GuestUpdateStore(AppDb db, LongRunTracker runs)
-    : RunRecordStore<GuestUpdate, GuestUpdateEntity>(db, runs, GuestUpdatesJson.Default.GuestUpdate),
+    : RunRecordStore<GuestUpdate, GuestUpdateEntity>(db, runs, GuestUpdatesJson.Default),
         IUndoSnapshotSource
 {
     [Limit("Stored results of guest updates per cluster")]

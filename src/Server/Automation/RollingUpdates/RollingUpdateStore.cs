@@ -6,7 +6,7 @@ namespace Jarvis.Server.Automation.RollingUpdates;
 
 /// <summary>Stores the latest rolling updates of each cluster.</summary>
 internal sealed class RollingUpdateStore(AppDb db, LongRunTracker runs)
-    : RunRecordStore<RollingUpdate, RollingUpdateEntity>(db, runs, RollingUpdatesJson.Default.RollingUpdate)
+    : RunRecordStore<RollingUpdate, RollingUpdateEntity>(db, runs, RollingUpdatesJson.Default)
 {
     [Limit("Stored rolling updates per cluster")]
     private const int MaxPerCluster = 20;

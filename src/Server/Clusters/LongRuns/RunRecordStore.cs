@@ -1,7 +1,7 @@
 using System.Data.Common;
 using System.Linq.Expressions;
 using System.Text.Json;
-using System.Text.Json.Serialization.Metadata;
+using System.Text.Json.Serialization;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
 
@@ -11,7 +11,7 @@ namespace Jarvis.Server.Clusters.LongRuns;
 /// Stores the records of one kind of long run. A method that needs the database throws <see cref="DbException"/> while
 /// it is unavailable. Register the store with <c>AddClusterData</c>.
 /// </summary>
-internal abstract class RunRecordStore<TRecord, TEntity>(AppDb db, LongRunTracker runs, JsonTypeInfo<TRecord> json)
+internal abstract class RunRecordStore<TRecord, TEntity>(AppDb db, LongRunTracker runs, JsonSerializerContext json)
     : IClusterData
     where TRecord : class, IRunRecord
     where TEntity : RunRecordEntity
@@ -53,7 +53,7 @@ internal abstract class RunRecordStore<TRecord, TEntity>(AppDb db, LongRunTracke
                 var row = CreateRow(record);
                 row.Id = record.Id;
                 row.Cluster = record.Cluster;
-                row.Document = JsonSerializer.Serialize(record, json);
+                row.Document = JsonSerializer.Serialize(record, typeof(TRecord), json);
                 context.Upsert(row);
                 var rows = context.Set<TEntity>().Where(e => e.Cluster == row.Cluster);
                 var expired = FindExpired(record, rows);
@@ -90,6 +90,6 @@ internal abstract class RunRecordStore<TRecord, TEntity>(AppDb db, LongRunTracke
             context => context.Set<TEntity>().Where(filter).Select(e => e.Document).ToList(),
             cancellationToken
         );
-        return documents.ConvertAll(document => JsonSerializer.Deserialize(document, json)!);
+        return documents.ConvertAll(document => (TRecord)JsonSerializer.Deserialize(document, typeof(TRecord), json)!);
     }
 }

@@ -9,7 +9,7 @@ namespace Jarvis.Server.Automation.Power.Sequences;
 /// often and need them while the database is unavailable.
 /// </summary>
 internal sealed class PowerSequenceStore(AppDb db, LongRunTracker runs)
-    : RunRecordStore<PowerSequence, PowerSequenceEntity>(db, runs, PowerJson.Default.PowerSequence)
+    : RunRecordStore<PowerSequence, PowerSequenceEntity>(db, runs, PowerJson.Default)
 {
     private const int MaxCompletedPerCluster = 10;
 

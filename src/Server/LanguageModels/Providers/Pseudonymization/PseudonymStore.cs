@@ -114,7 +114,10 @@ internal sealed partial class PseudonymStore(
         from content in contents
         from name in content.Names.Append(content.Title ?? "")
         let word = name.ToLowerInvariant()
-        where CanHaveAlias(name) && !ReservedWords.Contains(word) && !commonWords.Any(list => list.Words.Contains(word))
+        where
+            CanHaveAlias(name)
+            && !ReservedWords.Contains(word)
+            && !commonWords.Any(list => list.Words.Value.Contains(word))
         select (content.Kind, name);
 
     private static bool CanHaveAlias(string name) =>
