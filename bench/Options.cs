@@ -15,8 +15,8 @@ internal sealed record Options
     /// <summary>Uses the build output of this configuration instead of the published programs.</summary>
     public string? Built { get; private init; }
 
-    /// <summary>The path of another server program to measure.</summary>
-    public string? Server { get; private init; }
+    /// <summary>The path of an earlier release's server program, which is measured too.</summary>
+    public string? Baseline { get; private init; }
 
     public int Seed { get; private init; } = 1;
 
@@ -57,16 +57,16 @@ internal sealed record Options
                     options = options with { Minutes = minutes };
                     i++;
                     break;
-                case "--server" when File.Exists(value):
-                    options = options with { Server = Path.GetFullPath(value) };
+                case "--baseline" when File.Exists(value):
+                    options = options with { Baseline = Path.GetFullPath(value) };
                     i++;
                     break;
                 case "--seed" when int.TryParse(value, out var seed):
                     options = options with { Seed = seed };
                     i++;
                     break;
-                case "--server":
-                    return (null, "--server needs the path of a server program");
+                case "--baseline":
+                    return (null, "--baseline needs the path of a server program");
                 case "--seed":
                     return (null, "--seed needs a whole number");
                 case "--only":
@@ -86,7 +86,6 @@ internal sealed record Options
                 null,
                 "--check measures the published programs and cannot be combined with --quick, --only or --built"
             ),
-            { Check: true, Server: not null } => (null, "--check cannot be combined with --server"),
             { Soak: true, Check: true } or { Soak: true, Only: not null } => (
                 null,
                 "--soak cannot be combined with --check or --only"

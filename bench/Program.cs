@@ -28,7 +28,7 @@ using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, s =>
     s.Cancel = true;
     cancellation.Cancel();
 });
-var rig = new Rig(options.Quick, options.Built, Console.Error, options.Server) { Seed = options.Seed };
+var rig = new Rig(options.Quick, options.Built, Console.Error) { Seed = options.Seed };
 if (options.Soak)
 {
     return await SoakTest.RunAsync(rig, TimeSpan.FromMinutes(options.Minutes), cancellation.Token);
@@ -89,34 +89,24 @@ var selected = options.Only is { } filters ? [.. scenarios.Where(s => filters.An
 List<Figure> figures = [];
 List<string> failures = [];
 
-// The scenarios of a group run concurrently. Each matrix cell is two mostly idle processes.
-foreach (var scenarioGroup in selected.GroupBy(s => s.Name.Split('.')[0]))
+foreach (var group in selected.GroupBy(s => s.Name.Split('.')[0]))
 {
-    rig.Log($"── {scenarioGroup.Key}");
-    await Task.WhenAll(
-        scenarioGroup.Select(async scenario =>
-        {
-            try
-            {
-                var measured = await scenario.RunAsync(rig, cancellation.Token);
-                lock (figures)
-                {
-                    figures.AddRange(measured);
-                }
-
-                Console.Write(new Report(bounds, measured).Table());
-            }
-            catch (Exception e) when (!cancellation.IsCancellationRequested)
-            {
-                lock (figures)
-                {
-                    failures.Add($"{scenario.Name}: {e.Message}");
-                }
-
-                rig.Log(e.ToString());
-            }
-        })
-    );
+    rig.Log($"── {group.Key}");
+    var (earlier, _) = options.Baseline is { } program
+        ? await ScenarioGroup.RunAsync(
+            group,
+            new Rig(options.Quick, options.Built, Console.Error, program) { Seed = options.Seed },
+            cancellation.Token
+        )
+        : ([], []);
+    var (measured, errors) = await ScenarioGroup.RunAsync(group, rig, cancellation.Token);
+    figures.AddRange(measured);
+    failures.AddRange(errors);
+    Console.Write(new Report(bounds, measured).Table());
+    if (options.Baseline is not null)
+    {
+        Console.Write($"Baseline:\n{new Report(bounds, earlier).Table()}");
+    }
 }
 
 var expected = selected.SelectMany(s => s.Figures).ToHashSet();

@@ -19,7 +19,7 @@ Runs every scenario, and fails if a figure exceeds its bound in bench/bounds.tsv
   --phone         with --lighthouse: measure only the first load on a slow phone; writes no file
   --minutes N     duration of the soak test (default 10)
   --seed N        simulate other clusters of the same shape (default 1)
-  --server FILE   measure this server program instead, such as that of an earlier release; an absolute path
+  --baseline FILE also measure this server program of an earlier release, and print both; an absolute path
   --no-build      measure the last published build
   --list          list all scenarios and figures
   -h, --help      show this help
@@ -46,7 +46,7 @@ while (($#)); do
       mode=${1#--}
       arguments+=("$1")
       ;;
-    --only | --minutes | --seed | --server)
+    --only | --minutes | --seed | --baseline)
       (($# >= 2)) || { echo "bench/run.sh: $1 needs a value" >&2; exit 2; }
       [[ $1 != --only ]] || only=$2
       arguments+=("$1" "$2")

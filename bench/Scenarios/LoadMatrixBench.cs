@@ -12,6 +12,7 @@ internal static class LoadMatrixBench
 
     public static IEnumerable<Scenario> Scenarios =>
         [
+            Cell(nodes: 3, guests: 30, clients: 0),
             Cell(nodes: 3, guests: 30, clients: 25),
             Cell(nodes: 10, guests: 500, clients: 0),
             Cell(nodes: 10, guests: 500, clients: 25),
