@@ -51,6 +51,7 @@ public sealed class TypeConventionTests
     [
         "AmbientScope.Value",
         "ScopedState.Cache",
+        "SettingsClass.ByAssembly",
         "TaskProgressText.CurrentItem",
         "ToolCatalogue.ByPolicy",
     ];
