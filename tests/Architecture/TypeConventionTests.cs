@@ -50,6 +50,7 @@ public sealed class TypeConventionTests
     private static readonly string[] IsolatedStaticState =
     [
         "AmbientScope.Value",
+        "ReadScope.Ambient",
         "ScopedState.Cache",
         "SettingsClass.ByAssembly",
         "TaskProgressText.CurrentItem",

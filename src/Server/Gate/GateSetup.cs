@@ -1,5 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.LongRuns;
+using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Demo;
 using Jarvis.Server.Gate.Endpoints;
@@ -87,7 +88,7 @@ internal static class GateSetup
                     StaysInSimulator = tool => ToolFacts.Get(tool).Has(ToolTraits.StaysInSimulator),
                     Foresee = services.GetRequiredService<ImpactAnalyzer>().AnalyzeAsync,
                     Survey = services.GetRequiredService<PlanSurveyor>().SurveyAsync,
-                    ShareReads = Jarvis.Proxmox.ReadScope.Begin,
+                    ShareReads = LiveStateReader.ShareReads,
                     Snapshot = targets.SnapshotAsync,
                     Reconcile = (run, cancellationToken) =>
                         services.GetServices<IRunReconciler>().FirstOrDefault(r => r.Handles(run.Tool)) is { } owner

@@ -83,6 +83,9 @@ internal sealed class LiveStateReader(ClusterClients clients, GuestTracker guest
         CancellationToken cancellationToken
     ) => GuestIds.FindFreeAsync(cluster, GetClient(cluster), reserved, cancellationToken);
 
+    /// <inheritdoc cref="ReadScope.Begin"/>
+    public static IDisposable? ShareReads() => ReadScope.Begin();
+
     public static bool IsHaPowerTask(string upid) => Upid.Parse(upid).Type is "hastart" or "hastop";
 
     /// <exception cref="ProxmoxException">The guest could not be read.</exception>
