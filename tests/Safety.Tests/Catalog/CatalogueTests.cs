@@ -152,12 +152,22 @@ public sealed class CatalogueTests
         );
 
     [Fact]
+    public async Task The_class_of_a_tool_is_not_constructed_before_a_call()
+    {
+        var instance = new Lazy<object>(() => new NamedTool("late"));
+        var tool = ToolCatalogue.Of(PathPolicy.Usual, [(typeof(NamedTool), () => instance.Value)]).Find("get_name")!;
+        Assert.False(instance.IsValueCreated);
+
+        Assert.Equal("late", await tool.InvokeAsync([], null!, Rig.Cancellation));
+    }
+
+    [Fact]
     public async Task Catalogs_share_the_description_of_a_tool_and_run_their_own_instances()
     {
         var first = ToolCatalogue.Of(new NamedTool("first")).Find("get_name")!;
         var second = ToolCatalogue.Of(new NamedTool("second")).Find("get_name")!;
         var withOtherPaths = ToolCatalogue
-            .Of(new PathPolicy(["/tank"], []), [new NamedTool("third")])
+            .Of(new PathPolicy(["/tank"], []), [(typeof(NamedTool), () => new NamedTool("third"))])
             .Find("get_name")!;
 
         Assert.Same(first.Parameters, second.Parameters);
