@@ -28,6 +28,8 @@ internal sealed partial class MessengerPoller(
     private int _failures;
     private DateTimeOffset? _reportedAt;
 
+    protected override bool ActsForUsers => true;
+
     protected override async Task WorkAsync(CancellationToken stoppingToken)
     {
         while (true)

@@ -34,6 +34,8 @@ internal sealed class ShowcaseWorker(
     private LiveCluster? _withHistory;
     private LiveCluster? _withPlan;
 
+    protected override bool ActsForUsers => true;
+
     protected override TimeSpan Period => TimeSpan.FromSeconds(3);
 
     protected override TimeSpan FirstDelay => TimeSpan.Zero;

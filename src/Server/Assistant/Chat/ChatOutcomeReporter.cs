@@ -72,6 +72,8 @@ internal sealed partial class ChatOutcomeReporter(
         return base.StartAsync(cancellationToken);
     }
 
+    protected override bool ActsForUsers => true;
+
     protected override Task HandleAsync(EventRow row, CancellationToken cancellationToken)
     {
         if (row.Event is { Type: "approval.decided", Correlation: { } id })

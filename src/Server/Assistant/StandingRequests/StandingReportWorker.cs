@@ -30,6 +30,8 @@ internal sealed class StandingReportWorker(
 
     public void Signal() => _signals.Writer.TryWrite(true);
 
+    protected override bool ActsForUsers => true;
+
     protected override async Task WorkAsync(CancellationToken stoppingToken)
     {
         while (await _signals.Reader.ReadAsync(stoppingToken))

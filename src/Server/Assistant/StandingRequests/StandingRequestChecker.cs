@@ -32,6 +32,8 @@ internal sealed class StandingRequestChecker(
     /// <summary>The version of the store when it was last found empty.</summary>
     private long? _emptyVersion;
 
+    protected override bool ActsForUsers => true;
+
     protected override TimeSpan Period => Interval;
 
     protected override async Task TickAsync(CancellationToken cancellationToken)

@@ -23,6 +23,8 @@ internal sealed class ScheduleWorker(
     /// <summary>Whether a missed single run would be due again if the clock were set back.</summary>
     private bool _hasMissedSingleRun;
 
+    protected override bool ActsForUsers => true;
+
     protected override TimeSpan Period => TimeSpan.FromSeconds(10);
 
     // A run is handed to the recorder before it leaves the queue, so the order of the last two matters.

@@ -35,6 +35,8 @@ internal sealed class ServiceCheckWorker(
     private readonly HashSet<LiveCluster> _seededDemos = [];
     private readonly List<Task> _runs = [];
 
+    protected override bool ActsForUsers => true;
+
     protected override TimeSpan Period => TickInterval;
 
     protected override IReadOnlySet<string> Kinds => ServiceCheckConditions.Kinds;

@@ -14,6 +14,9 @@ internal abstract class Worker(WorkerSupervisor supervisor, string job) : Backgr
 
     protected string Job => job;
 
+    /// <summary>Whether the worker runs the requests of users, which are not <see cref="BackgroundWork"/>.</summary>
+    protected virtual bool ActsForUsers => false;
+
     /// <summary>Runs until the server stops, or returns when there is nothing left to do.</summary>
     protected abstract Task WorkAsync(CancellationToken stoppingToken);
 
@@ -23,6 +26,11 @@ internal abstract class Worker(WorkerSupervisor supervisor, string job) : Backgr
 
     protected sealed override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
+        if (!ActsForUsers)
+        {
+            BackgroundWork.Enter();
+        }
+
         do
         {
             try

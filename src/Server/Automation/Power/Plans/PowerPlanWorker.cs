@@ -33,6 +33,8 @@ internal sealed class PowerPlanWorker(
     /// <summary>The clusters in which the plan has stopped the guests in place of the shutdown that is due.</summary>
     private readonly HashSet<string> _guestsOnly = new(StringComparer.Ordinal);
 
+    protected override bool ActsForUsers => true;
+
     protected override TimeSpan Period => TimeSpan.FromSeconds(5);
 
     protected override bool IsIdle => settingsStore.HasNoPlans;
