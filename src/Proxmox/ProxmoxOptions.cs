@@ -74,6 +74,12 @@ public sealed record ProxmoxOptions
 
     public ProxmoxTransport Transport { get; init; } = ProxmoxTransport.Default;
 
+    /// <summary>
+    /// Awaited before each call, to limit the rate. The wait is not part of the call's timeout, and delays no other caller.
+    /// A failover to another endpoint is the same call.
+    /// </summary>
+    public Func<CancellationToken, Task> AdmitCall { get; init; } = static _ => Task.CompletedTask;
+
     /// <summary>Called for every completed request, on the thread that completed it.</summary>
     public Action<FinishedCall>? CallFinished { get; init; }
 

@@ -99,7 +99,11 @@ public sealed partial class ProxmoxClient
         var path = GuestPath("/status/current", node, type, vmid);
         return ShareAsync(
             path,
-            token => guestStatuses.GetAsync(path.Value, () => FetchGuestStatusAsync(path, node, vmid), token),
+            async token =>
+            {
+                await options.AdmitCall(token);
+                return await guestStatuses.GetAsync(path.Value, () => FetchGuestStatusAsync(path, node, vmid), token);
+            },
             cancellationToken
         );
     }
@@ -313,7 +317,7 @@ public sealed partial class ProxmoxClient
         guestStatuses.ClearTimeout(path.Value);
         try
         {
-            return (await FetchAsync<GuestStatus>(path, disposed.Token)).Data!;
+            return (await FetchWithFailoverAsync<GuestStatus>(path, disposed.Token)).Data!;
         }
         catch (ProxmoxException failure) when (failure.Kind is ProxmoxFailure.Timeout)
         {

@@ -70,8 +70,13 @@ public sealed partial class ProxmoxClient : IDisposable
     {
         ObjectDisposedException.ThrowIf(disposed.IsCancellationRequested, this);
         cancellationToken.ThrowIfCancellationRequested();
-        var response = FindShared<Envelope<T>>(path)
-            ?? cache.GetAsync(path.Value, maxAge, () => FetchAsync<T>(path, disposed.Token));
+        var response = FindShared<Envelope<T>>(path) ?? cache.Find<Envelope<T>>(path.Value, maxAge);
+        if (response is null)
+        {
+            await options.AdmitCall(cancellationToken);
+            response = cache.GetAsync(path.Value, maxAge, () => FetchWithFailoverAsync<T>(path, disposed.Token));
+        }
+
         return (await response.WaitAsync(cancellationToken)).Data!;
     }
 
@@ -85,6 +90,23 @@ public sealed partial class ProxmoxClient : IDisposable
     }
 
     private async Task<Envelope<T>> FetchAsync<T>(ApiPath path, CancellationToken cancellationToken)
+    {
+        await options.AdmitCall(cancellationToken);
+        return await FetchWithFailoverAsync<T>(path, cancellationToken);
+    }
+
+    private async Task<Envelope<T>> FetchFromAsync<T>(
+        Endpoint endpoint,
+        ApiPath path,
+        TimeSpan remaining,
+        CancellationToken cancellationToken
+    )
+    {
+        await options.AdmitCall(cancellationToken);
+        return await SendReadAsync<T>(endpoint, path, remaining, cancellationToken);
+    }
+
+    private async Task<Envelope<T>> FetchWithFailoverAsync<T>(ApiPath path, CancellationToken cancellationToken)
     {
         var started = TimeoutClock.GetTimestamp();
         var failures = new List<ProxmoxException>();
@@ -103,7 +125,7 @@ public sealed partial class ProxmoxClient : IDisposable
 
             try
             {
-                var envelope = await FetchFromAsync<T>(endpoint, path, remaining, cancellationToken);
+                var envelope = await SendReadAsync<T>(endpoint, path, remaining, cancellationToken);
                 // Do not switch to an endpoint just because it reaches a node that others cannot: both may be in an
                 // isolated partition with a partial view of the cluster.
                 if (failures.Count == 0 || !path.IsNodePath)
@@ -137,7 +159,7 @@ public sealed partial class ProxmoxClient : IDisposable
     /// <summary>
     /// Reads from one endpoint. Retries once if a pooled connection was stale or the credential was renewed.
     /// </summary>
-    private async Task<Envelope<T>> FetchFromAsync<T>(
+    private async Task<Envelope<T>> SendReadAsync<T>(
         Endpoint endpoint,
         ApiPath path,
         TimeSpan remaining,
@@ -194,6 +216,7 @@ public sealed partial class ProxmoxClient : IDisposable
     )
     {
         ObjectDisposedException.ThrowIf(disposed.IsCancellationRequested, this);
+        await options.AdmitCall(cancellationToken);
         var isQuery = method == HttpMethod.Delete;
         var target = isQuery ? path.WithQuery(form) : path;
         var started = TimeoutClock.GetTimestamp();

@@ -23,6 +23,16 @@ public sealed class ResponseCache(TimeProvider time, int maxEntries = 512)
         }
     }
 
+    /// <summary>Returns the request that failed and is recent enough. Otherwise null.</summary>
+    public Task<T>? FindFailure<T>(string key, TimeSpan maxAge)
+    {
+        lock (gate)
+        {
+            var hasFailed = entries.TryGetValue((key, typeof(T)), out var entry) && entry.Response.IsFaulted;
+            return hasFailed && time.GetElapsedTime(entry.Started) < maxAge ? (Task<T>)entry.Response : null;
+        }
+    }
+
     /// <summary>Returns what <see cref="Find"/> does, or else starts a new request.</summary>
     public Task<T> GetAsync<T>(string key, TimeSpan maxAge, Func<Task<T>> fetch)
     {

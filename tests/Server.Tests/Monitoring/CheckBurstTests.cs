@@ -45,7 +45,7 @@ public sealed class CheckBurstTests
 
         Assert.Equal(HttpStatusCode.Accepted, response.StatusCode);
         Assert.Equal(started, scanWorker.LastCompletedAt);
-        Assert.True(connection.Budget.GetSpareBackgroundCalls(nodeCount: 3) > 0);
+        Assert.True(connection.Budget.GetSpareBackgroundCalls() > 0);
     }
 
     [Fact]

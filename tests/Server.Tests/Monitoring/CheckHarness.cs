@@ -116,15 +116,9 @@ internal sealed class CheckHarness(ClusterRig rig, LiveCluster cluster, Simulato
 
     private async Task<IReadOnlyList<AlertCondition>> RunAsync(CheckTier tier)
     {
-        // Exempt from pauses and the polling budget, which would wait for the fake clock.
+        // Exempt from the call budget, which would wait for the fake clock.
         Get<CheckPacing>().BeginBurst(cluster);
-        _checks ??= new(
-            cluster,
-            ServerTypes.CreateAll<IAlertCheck>(rig.Server.Services),
-            [],
-            Get<CheckPacing>(),
-            rig.Server.Time
-        );
+        _checks ??= new(cluster, ServerTypes.CreateAll<IAlertCheck>(rig.Server.Services), [], rig.Server.Time);
         Assert.Empty(await _checks.RunAsync(CheckTier.Frequent, new(), Cancellation));
         Assert.Empty(await _checks.RunAsync(tier, new(), Cancellation));
         return _checks.Conditions;

@@ -49,6 +49,9 @@ internal sealed class AppDiscoveryWorker(
     private readonly ConditionalWeakTable<LiveCluster, DiscoveryPacer> _pacers = [];
     private readonly List<(LiveCluster Cluster, GuestView Guest, Task Task)> _reads = [];
 
+    /// <summary>Whether a user has saved the settings since the last tick, and waits for the first results.</summary>
+    private bool _wasSaved;
+
     protected override TimeSpan Period => TickInterval;
 
     protected override bool IsIdle => !settings.IsConfigured && inventory.IsEmpty && _reads.Count == 0;
@@ -56,14 +59,14 @@ internal sealed class AppDiscoveryWorker(
     protected override async Task WorkAsync(CancellationToken stoppingToken)
     {
         using var subscription = clusters.Subscribe(_ => Wake());
-        settings.Saved += Wake;
+        settings.Saved += OnSaved;
         try
         {
             await base.WorkAsync(stoppingToken);
         }
         finally
         {
-            settings.Saved -= Wake;
+            settings.Saved -= OnSaved;
             await Task.WhenAll(_reads.Select(read => read.Task)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
@@ -72,6 +75,7 @@ internal sealed class AppDiscoveryWorker(
     {
         await settings.LoadAsync(cancellationToken);
         await inventory.LoadAsync(cancellationToken);
+        var isRequested = Interlocked.Exchange(ref _wasSaved, false);
         _reads.RemoveAll(read => read.Task.IsCompleted);
         await inventory.DeleteAsync(IsObsolete, cancellationToken);
         Supervisor.ForgetOtherSubjects(Job, clusters.All.Select(cluster => cluster.Key));
@@ -80,9 +84,15 @@ internal sealed class AppDiscoveryWorker(
             var header = cluster.Current.View.Header;
             if (!cluster.Entry.Paused && header.UnreachableSince is null && clients.Find(cluster) is { } connection)
             {
-                StartDueReads(cluster, connection, cancellationToken);
+                StartDueReads(cluster, connection, isRequested, cancellationToken);
             }
         }
+    }
+
+    private void OnSaved()
+    {
+        Volatile.Write(ref _wasSaved, true);
+        Wake();
     }
 
     private bool IsObsolete(GuestAppRecord record)
@@ -97,7 +107,12 @@ internal sealed class AppDiscoveryWorker(
             && (snapshot.Guest(record.Vmid) is not { } guest || !record.BelongsTo(guest) || !selection.Includes(guest));
     }
 
-    private void StartDueReads(LiveCluster cluster, ClusterConnection connection, CancellationToken cancellationToken)
+    private void StartDueReads(
+        LiveCluster cluster,
+        ClusterConnection connection,
+        bool isRequested,
+        CancellationToken cancellationToken
+    )
     {
         var view = cluster.Current.View;
         var now = time.GetUtcNow();
@@ -105,8 +120,7 @@ internal sealed class AppDiscoveryWorker(
         var pacer = _pacers.GetOrCreateValue(cluster);
         var running = _reads.Where(read => read.Cluster == cluster).Select(read => read.Guest).ToList();
         // Each VM that is being read has a status request to come.
-        var spareCalls =
-            connection.Budget.GetSpareBackgroundCalls(view.Nodes.Count) - running.Count(g => g.Type is GuestType.Vm);
+        var spareCalls = connection.Budget.GetSpareBackgroundCalls() - running.Count(g => g.Type is GuestType.Vm);
         var due = FindDueGuests(cluster, now, share: 1)
             .FindAll(entry => running.TrueForAll(g => g.Vmid != entry.Guest.Vmid));
         if (!isSimulated)
@@ -116,7 +130,12 @@ internal sealed class AppDiscoveryWorker(
             [
                 .. due.Where(entry => entry is { Guest.Type: GuestType.Vm, Record: null }).Select(entry => entry.Guest),
             ];
-            Start(cluster, unread, token => ReadFirstAsync(cluster, connection, unread, token), cancellationToken);
+            Start(
+                cluster,
+                unread,
+                token => ReadFirstAsync(cluster, connection, unread, isRequested, token),
+                cancellationToken
+            );
             due.RemoveAll(entry => entry.Guest.Type is GuestType.Container || entry.Record is null);
             running.RemoveAll(guest => guest.Type is GuestType.Container);
         }
@@ -220,14 +239,20 @@ internal sealed class AppDiscoveryWorker(
         }
     }
 
-    /// <summary>A user waits for the apps of VMs that have never been read, so these reads are outside the call budget.</summary>
+    /// <summary>Reads VMs that have never been read: on the reserve, or at once if a user has just selected them.</summary>
     private async Task ReadFirstAsync(
         LiveCluster cluster,
         ClusterConnection connection,
         List<GuestView> vms,
+        bool isRequested,
         CancellationToken cancellationToken
     )
     {
+        if (isRequested)
+        {
+            BackgroundWork.Leave();
+        }
+
         connection.Budget.MarkAsBurst();
         var options = new ParallelOptions
         {
@@ -308,13 +333,7 @@ internal sealed class AppDiscoveryWorker(
         );
 
         // Requests the status after 4, 16, 52 and 88 s, so that a guest that hangs costs few calls.
-        async Task WaitBeforePollAsync(int polls, CancellationToken token)
-        {
-            await Task.Delay(FirstPollDelay * Math.Pow(3, Math.Min(polls, 2)), time, token);
-            while (!connection.Budget.AllowsCalls(cluster.Current.View.Nodes.Count))
-            {
-                await Task.Delay(TickInterval, time, token);
-            }
-        }
+        Task WaitBeforePollAsync(int polls, CancellationToken token) =>
+            Task.Delay(FirstPollDelay * Math.Pow(3, Math.Min(polls, 2)), time, token);
     }
 }

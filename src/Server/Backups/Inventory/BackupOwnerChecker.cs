@@ -52,7 +52,7 @@ internal sealed class BackupOwnerChecker(LookupService lookups, ClusterClients c
             {
                 connection.Budget.MarkAsBurst();
             }
-            else if (connection.Budget.GetSpareBackgroundCalls(view.Nodes.Count) < MinSpareCalls)
+            else if (connection.Budget.GetSpareBackgroundCalls() < MinSpareCalls)
             {
                 return;
             }

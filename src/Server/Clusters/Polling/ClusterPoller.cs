@@ -57,6 +57,7 @@ internal sealed partial class ClusterPoller(
 
     public async Task RunAsync(CancellationToken stoppingToken)
     {
+        _budget.MarkAsPoll();
         var messages = Channel.CreateBounded<PollerMessage>(
             new BoundedChannelOptions(QueueCapacity) { FullMode = BoundedChannelFullMode.Wait, SingleReader = true }
         );
@@ -89,11 +90,7 @@ internal sealed partial class ClusterPoller(
                         {
                             StartPoll(ReadResourcesAsync);
                         }
-                        else if (
-                            !_isPolling
-                            && HasRunningTasks
-                            && _budget.GetSpareBackgroundCalls(cluster.Current.View.Nodes.Count) > 0
-                        )
+                        else if (!_isPolling && HasRunningTasks && _budget.GetSpareBackgroundCalls() > 0)
                         {
                             StartPoll(ReadTasksAsync);
                         }
@@ -327,10 +324,7 @@ internal sealed partial class ClusterPoller(
 
     private async Task<PollerMessage> ReadLogsAsync(CancellationToken cancellationToken)
     {
-        await _tasks.ReadAsync(
-            Math.Min(_budget.GetSpareCalls(cluster.Current.View.Nodes.Count), MaxTaskLogReads),
-            cancellationToken
-        );
+        await _tasks.ReadAsync(Math.Min(_budget.GetSpareCalls(), MaxTaskLogReads), cancellationToken);
         return new PollerMessage.LogsRead();
     }
 
@@ -379,10 +373,7 @@ internal sealed partial class ClusterPoller(
 
     private IReadOnlyList<NodeDetailRequest> GetDueDetails() =>
         connection.Options.NodeDetails
-            ? _detailScheduler.Next(
-                cluster.Current.View,
-                _budget.GetSpareBackgroundCalls(cluster.Current.View.Nodes.Count)
-            )
+            ? _detailScheduler.Next(cluster.Current.View, _budget.GetSpareBackgroundCalls())
             : [];
 
     private async Task<PollerMessage> ReadMetadataAsync(CancellationToken cancellationToken)

@@ -13,6 +13,7 @@ internal sealed class WriteAccess(LookupService lookupService, ClusterClients cl
 
     /// <summary>
     /// Excludes later requests of the calling async method, and of the methods that it calls, from the polling budget.
+    /// Background work still uses the reserve.
     /// </summary>
     public void ExemptFromPollingBudget(LiveCluster cluster) => clients.Find(cluster)?.Budget.MarkAsAction();
 

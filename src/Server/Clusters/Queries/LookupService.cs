@@ -5,6 +5,7 @@ using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Http;
+using Jarvis.Server.Platform.Workers;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
@@ -12,13 +13,14 @@ namespace Jarvis.Server.Clusters.Queries;
 
 /// <summary>
 /// On-demand reads from Proxmox, de-duplicated and briefly cached. User requests are always served, a few at a time.
-/// Background checks wait for capacity in the call budget.
+/// Background work waits for the call budget, and does not repeat a query that has just failed.
 /// </summary>
 internal sealed class LookupService(ClusterClients clients, TimeProvider clock)
 {
-    private const string OverBudgetCode = "OBSERVER_BUDGET";
     private const int MaxCacheEntries = 128;
-    private static readonly TimeSpan BudgetRetryDelay = TimeSpan.FromSeconds(10);
+
+    [Limit("Longest time for which background work reuses a failed Proxmox read")]
+    private static readonly TimeSpan MaxFailureAge = TimeSpan.FromSeconds(30);
 
     private readonly ConditionalWeakTable<LiveCluster, ResponseCache> _caches = [];
 
@@ -93,12 +95,33 @@ internal sealed class LookupService(ClusterClients clients, TimeProvider clock)
 
         var cache = _caches.GetValue(cluster, _ => new(clock, MaxCacheEntries));
         var pending = cache.Find<T>(cacheKey, maxAge);
-        if (pending is null && FindRefusal(cluster, connection, calls) is { } refusal)
+        if (pending is null && BackgroundWork.IsActive)
         {
-            return refusal;
+            pending = cache.FindFailure<T>(cacheKey, maxAge < MaxFailureAge ? maxAge : MaxFailureAge);
         }
 
-        pending ??= cache.GetAsync(cacheKey, maxAge, () => FetchAsync(connection, selectSlots(connection), query));
+        if (pending is null)
+        {
+            // The wait precedes the shared query, so that a user's request never joins one that is waiting.
+            var slots = connection.Budget.TryMarkAsUserRequest() ? selectSlots(connection) : null;
+            if (!cluster.Entry.Paused)
+            {
+                await connection.Budget.AdmitAsync(calls, cancellationToken);
+            }
+
+            if (cluster.Entry.Paused)
+            {
+                return ApiError.Conflict(
+                    "CLUSTER_PAUSED",
+                    $"{cluster.Entry.Name} is paused, so it is not queried. Resume it first."
+                );
+            }
+
+            // The cluster may have reconnected during the wait.
+            var current = clients.Find(cluster) ?? connection;
+            pending = cache.GetAsync(cacheKey, maxAge, () => FetchAsync(current, slots, query));
+        }
+
         try
         {
             return await pending.WaitAsync(cancellationToken);
@@ -120,7 +143,7 @@ internal sealed class LookupService(ClusterClients clients, TimeProvider clock)
         }
     }
 
-    /// <summary>Runs a background lookup, waiting as long as it takes for capacity in the call budget.</summary>
+    /// <summary>Runs a lookup as a periodic read, which waits as long as it takes for the call budget.</summary>
     public async Task<Result<T, ApiError>> RunInBackgroundAsync<T>(
         LiveCluster cluster,
         Func<Task<Result<T, ApiError>>> query,
@@ -128,17 +151,9 @@ internal sealed class LookupService(ClusterClients clients, TimeProvider clock)
     )
         where T : class
     {
-        while (true)
-        {
-            clients.Find(cluster)?.Budget.MarkAsBackground();
-            var result = await query();
-            if (result.Error is not { Code: OverBudgetCode })
-            {
-                return result;
-            }
-
-            await Task.Delay(BudgetRetryDelay, clock, cancellationToken);
-        }
+        cancellationToken.ThrowIfCancellationRequested();
+        clients.Find(cluster)?.Budget.MarkAsBackground();
+        return await query();
     }
 
     public string GetTokenId(LiveCluster cluster) =>
@@ -150,32 +165,14 @@ internal sealed class LookupService(ClusterClients clients, TimeProvider clock)
     /// <summary>Clears the cached results of a cluster that was removed or has a new token.</summary>
     public void Invalidate(LiveCluster cluster) => _caches.Remove(cluster);
 
-    private static ApiError? FindRefusal(LiveCluster cluster, ClusterConnection connection, int calls)
-    {
-        if (cluster.Entry.Paused)
-        {
-            return ApiError.Conflict(
-                "CLUSTER_PAUSED",
-                $"{cluster.Entry.Name} is paused, so it is not queried. Resume it first."
-            );
-        }
-
-        return connection.Budget.AllowsCalls(cluster.Unfiltered.View.Nodes.Count, calls)
-            ? null
-            : new ApiError(
-                StatusCodes.Status429TooManyRequests,
-                OverBudgetCode,
-                "The budget for background calls is used up for this minute."
-            );
-    }
-
     private static async Task<T> FetchAsync<T>(
         ClusterConnection connection,
-        SemaphoreSlim slots,
+        SemaphoreSlim? slots,
         Func<ProxmoxClient, Task<T>> query
     )
     {
-        if (!connection.Budget.TryMarkAsUserRequest())
+        connection.Budget.MarkAsAdmitted();
+        if (slots is null)
         {
             return await query(connection.Client);
         }

@@ -40,7 +40,8 @@ internal sealed class ClusterClients(ClusterMeters meters, TimeProvider clock, O
     public ClusterConnection Open(LiveCluster cluster, ClusterOptions options)
     {
         var previous = Find(cluster);
-        var connection = Connect(cluster, options, previous?.Budget ?? new(clock));
+        var budget = previous?.Budget ?? new(clock, () => cluster.Unfiltered.View.Nodes.Count);
+        var connection = Connect(cluster, options, budget);
         ImmutableInterlocked.Update(
             ref _connections,
             static (all, entry) => all.SetItem(entry.cluster, entry.connection),
@@ -84,11 +85,8 @@ internal sealed class ClusterClients(ClusterMeters meters, TimeProvider clock, O
                     Transport = transport.ForProxmox(),
                     DescribeError = failure => DescribeError(failure, options.TokenId),
                     GuestConfigs = cluster.Configs,
-                    CallFinished = call =>
-                    {
-                        budget.RecordCall();
-                        meters.RecordCall(options.Key, call);
-                    },
+                    AdmitCall = cancellationToken => budget.AdmitAsync(1, cancellationToken),
+                    CallFinished = call => meters.RecordCall(options.Key, call),
                 },
                 clock
             ),

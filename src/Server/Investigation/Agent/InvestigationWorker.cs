@@ -125,6 +125,11 @@ internal sealed partial class InvestigationWorker(
 
     private async Task InvestigateAsync(InvestigationRun run, CancellationToken cancellationToken)
     {
+        if (run.IsRequestedByUser)
+        {
+            BackgroundWork.Leave();
+        }
+
         await evidenceReader.ReadAsync(run, cancellationToken);
         // The diagnosis is published first, because a model can take minutes.
         await publisher.PublishDiagnosisAsync(run, cancellationToken);

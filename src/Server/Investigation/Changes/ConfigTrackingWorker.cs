@@ -81,8 +81,6 @@ internal sealed class ConfigTrackingWorker(
             await recorder.RecordAsync(cluster, due.Current, cancellationToken);
         }
 
-        bool HasSpareCalls() =>
-            budget.GetSpareBackgroundCalls(cluster.Unfiltered.View.Nodes.Count)
-            >= ConfigRecorder.MaxCallsPerRecording + ReservedCalls;
+        bool HasSpareCalls() => budget.GetSpareBackgroundCalls() >= ConfigRecorder.MaxCallsPerRecording + ReservedCalls;
     }
 }

@@ -47,7 +47,6 @@ internal sealed partial class HealthDataReader(
     BackgroundReader reader,
     CephLocator ceph,
     UncheckedItems uncheckedItems,
-    CheckPacing pacing,
     TimeProvider clock
 )
 {
@@ -55,8 +54,6 @@ internal sealed partial class HealthDataReader(
     private const string UpdatesCheck = "package updates";
     private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan MaxIdleTime = TimeSpan.FromMinutes(5);
-
-    public CheckPacing Pacing => pacing;
 
     public Task<IReadOnlyList<ComponentHealth>?> GetServicesAsync(
         LiveCluster cluster,
@@ -479,7 +476,7 @@ internal sealed partial class HealthDataReader(
 
     /// <summary>Reads the configuration of the cluster, its nodes and its guests for the audit.</summary>
     public Task<AuditFacts> GetAuditFactsAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
-        new AuditReader(cluster, lookupService, pacing).ReadAsync(clock.GetUtcNow(), cancellationToken);
+        new AuditReader(cluster, lookupService).ReadAsync(clock.GetUtcNow(), cancellationToken);
 
     /// <summary>Returns a guest's snapshots, oldest first.</summary>
     public Task<IReadOnlyList<ExistingSnapshot>?> GetSnapshotsAsync(

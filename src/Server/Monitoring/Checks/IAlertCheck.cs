@@ -27,12 +27,10 @@ internal interface IAlertCheck
 /// <param name="Cluster">The cluster to check.</param>
 /// <param name="Settings">The thresholds.</param>
 /// <param name="Previous">The check's last result. After a start of the server, these are its active alerts.</param>
-/// <param name="PauseAsync">Call it between API calls, to leave the call budget to polling.</param>
 /// <param name="ReportError">Reports an exception that affects only a part of the result.</param>
 internal sealed record AlertCheckContext(
     LiveCluster Cluster,
     MonitorSettings Settings,
     IReadOnlyList<AlertCondition> Previous,
-    Func<CancellationToken, Task> PauseAsync,
     Action<Exception> ReportError
 );

@@ -56,8 +56,6 @@ internal abstract class NodeAlertCheck(TimeProvider time) : IAlertCheck
             {
                 _checkedAt[node] = time.GetTimestamp();
             }
-
-            await context.PauseAsync(cancellationToken);
         }
 
         return conditions;

@@ -1,4 +1,3 @@
-using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
@@ -17,15 +16,7 @@ internal sealed class PeriodicChecks
     public static readonly TimeSpan RoutineInterval = TimeSpan.FromMinutes(5);
     public static readonly TimeSpan BackgroundInterval = TimeSpan.FromMinutes(30);
 
-    /// <summary>
-    /// Checks share the API budget with dashboard polling: a small cluster has little budget to spare, and a large one
-    /// needs many calls.
-    /// </summary>
-    private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan RoutineDuration = TimeSpan.FromMinutes(4);
-
     private readonly LiveCluster _cluster;
-    private readonly CheckPacing _pacing;
     private readonly TimeProvider _time;
     private readonly List<Entry> _entries;
 
@@ -33,12 +24,10 @@ internal sealed class PeriodicChecks
         LiveCluster cluster,
         IEnumerable<IAlertCheck> checks,
         IReadOnlyList<Alert> active,
-        CheckPacing pacing,
         TimeProvider time
     )
     {
         _cluster = cluster;
-        _pacing = pacing;
         _time = time;
         _entries = [.. checks.OrderBy(check => check.FollowsOtherChecks).Select(check => new Entry(check, active))];
         Kinds = _entries.SelectMany(entry => entry.Kinds).ToHashSet(StringComparer.Ordinal);
@@ -91,7 +80,7 @@ internal sealed class PeriodicChecks
 
             try
             {
-                var context = new AlertCheckContext(_cluster, settings, entry.Conditions, PauseAsync, errors.Add);
+                var context = new AlertCheckContext(_cluster, settings, entry.Conditions, errors.Add);
                 if (await entry.Check.EvaluateAsync(context, cancellationToken) is { } conditions)
                 {
                     entry.Update(ThresholdBasis.AddTo(conditions, settings), _time.GetTimestamp());
@@ -124,12 +113,6 @@ internal sealed class PeriodicChecks
             { StorageId: { } id } => snapshot.Storage(id) is { Missing: false },
             _ => true,
         };
-    }
-
-    private Task PauseAsync(CancellationToken cancellationToken)
-    {
-        var share = RoutineDuration / Math.Max(1, _cluster.Current.View.Nodes.Count * 4);
-        return _pacing.PauseAsync(_cluster, share < MaxPause ? share : MaxPause, cancellationToken);
     }
 
     private sealed class Entry

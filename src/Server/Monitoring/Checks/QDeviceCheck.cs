@@ -55,7 +55,6 @@ internal sealed class QDeviceCheck(HealthDataReader healthData, TimeProvider tim
         var unread = online.ToHashSet();
         foreach (var address in addresses.TakeWhile(_ => unread.Count > 0))
         {
-            await context.PauseAsync(cancellationToken);
             if (await healthData.GetQDeviceAtAsync(cluster, address, cancellationToken) is { Node: { } node } state)
             {
                 Observe(state);

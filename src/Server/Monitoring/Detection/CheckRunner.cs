@@ -57,7 +57,7 @@ internal sealed class CheckRunner(
         }
     }
 
-    /// <summary>Runs the slow tiers once, without pauses, so that existing problems are reported soon after a start.</summary>
+    /// <summary>Runs the slow tiers once, on the start allowance, so that existing problems are reported soon after a start.</summary>
     public async Task RunFirstChecksAsync(ClusterMonitorState state, CancellationToken cancellationToken)
     {
         if (state.FirstChecksStarted || !state.IsReachable)
@@ -66,7 +66,7 @@ internal sealed class CheckRunner(
         }
 
         state.FirstChecksStarted = true;
-        pacing.BeginBurst(state.Cluster);
+        pacing.BeginFirstReads(state.Cluster);
         await supervisor.RunAsync(
             FrequentJob,
             state.Cluster.Key,
@@ -99,7 +99,7 @@ internal sealed class CheckRunner(
         }
 
         state.FirstFileSystemReadStarted = true;
-        pacing.BeginBurst(state.Cluster);
+        pacing.BeginFirstReads(state.Cluster);
         await Task.WhenAny(
             supervisor.RunAsync(
                 FileSystemsJob,

@@ -1,6 +1,5 @@
 using System.Data.Common;
 using System.Threading.Channels;
-using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
@@ -16,7 +15,6 @@ internal sealed class MonitorStateRegistry(
     LastKnownStateStore lastKnownStates,
     GuestStopAnalyzer stopAnalyzer,
     GuestFileSystems fileSystems,
-    CheckPacing pacing,
     AlertCheckSet checkSet,
     IServiceProvider services,
     TimeProvider time,
@@ -92,8 +90,8 @@ internal sealed class MonitorStateRegistry(
                     cluster,
                     new(activeAlerts, await LoadLastKnownAsync(cluster, cancellationToken)),
                     new(cluster.Key, activeAlerts, vmid => fileSystems.GetUsage(cluster, vmid)),
-                    new(cluster, checks[false], activeAlerts, pacing, time),
-                    new(cluster, checks[true], activeAlerts, pacing, time),
+                    new(cluster, checks[false], activeAlerts, time),
+                    new(cluster, checks[true], activeAlerts, time),
                     stopAnalyzer,
                     transport.TimeoutClock,
                     RequestEvaluation

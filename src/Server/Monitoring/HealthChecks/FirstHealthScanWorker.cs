@@ -48,7 +48,7 @@ internal sealed class FirstHealthScanWorker(
                 && !scans.Recommendations.Open.Any(recommendation => recommendation.Cluster == cluster.Key)
             )
             {
-                await scans.ScanClusterAsync(cluster, writesReport: true, cancellationToken);
+                await scans.ScanNewClusterAsync(cluster, cancellationToken);
             }
         }
     }

@@ -18,9 +18,6 @@ internal sealed class HealthScan(LiveCluster cluster, MetricHistory history, Tim
     /// </summary>
     public static readonly TimeSpan OldSnapshotAge = TimeSpan.FromDays(30);
 
-    /// <summary>The pause between two API calls of a scheduled health check.</summary>
-    public static readonly TimeSpan Pause = TimeSpan.FromSeconds(5);
-
     private static readonly TimeSpan HistoryWindow = TimeSpan.FromDays(14);
 
     public List<Recommendation> Recommendations { get; } = [];

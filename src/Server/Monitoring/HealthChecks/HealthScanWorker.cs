@@ -37,6 +37,9 @@ internal sealed class HealthScanWorker(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite, SingleReader = true }
     );
 
+    /// <summary>Complete it to end a health check that follows the call budget. Null unless one is running.</summary>
+    private volatile TaskCompletionSource? _replacement;
+
     /// <summary>When the last health check finished.</summary>
     public DateTimeOffset? LastCompletedAt { get; private set; }
 
@@ -92,24 +95,23 @@ internal sealed class HealthScanWorker(
         );
 
     /// <summary>Runs a health check now. Returns false if one is already running.</summary>
-    /// <remarks>A check that a user requested runs without pauses.</remarks>
+    /// <remarks>A check that a user requested does not wait for the call budget, and replaces one that does.</remarks>
     public async Task<bool> ScanAsync(bool requested, CancellationToken cancellationToken)
     {
-        if (!await _scanLock.WaitAsync(TimeSpan.Zero, cancellationToken))
+        var replacement = requested ? _replacement : null;
+        var turn = _scanLock.WaitAsync(
+            replacement is null ? TimeSpan.Zero : Timeout.InfiniteTimeSpan,
+            cancellationToken
+        );
+        replacement?.TrySetResult();
+        if (!await turn)
         {
             return false;
         }
 
         try
         {
-            foreach (var cluster in clusters.All.Where(CanScan))
-            {
-                if (await ScanAsync(cluster, requested, writesReport: true, cancellationToken))
-                {
-                    LastCompletedAt = time.GetUtcNow();
-                }
-            }
-
+            await ScanUnlessReplacedAsync(clusters.All, requested, cancellationToken);
             return true;
         }
         finally
@@ -118,32 +120,39 @@ internal sealed class HealthScanWorker(
         }
     }
 
-    /// <summary>Checks one cluster without pauses, after any health check that is running.</summary>
-    /// <param name="cluster">The cluster.</param>
-    /// <param name="writesReport">False only updates the recommendations, which needs no language model.</param>
-    /// <param name="cancellationToken">Cancels the check.</param>
-    public async Task ScanClusterAsync(LiveCluster cluster, bool writesReport, CancellationToken cancellationToken)
-    {
-        await _scanLock.WaitAsync(cancellationToken);
-        try
-        {
-            if (
-                CanScan(cluster)
-                && await ScanAsync(cluster, requested: true, writesReport, cancellationToken)
-                && writesReport
-            )
+    /// <summary>Checks a new cluster on what is left of its start allowance, after any health check that is running.</summary>
+    public Task ScanNewClusterAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
+        RunInTurnAsync(
+            async () =>
             {
-                LastCompletedAt = time.GetUtcNow();
-            }
-        }
-        finally
-        {
-            _scanLock.Release();
-        }
-    }
+                // A requested check may have covered the cluster in the meantime.
+                if (!_checkedForUpdates.TryGetValue(cluster, out _))
+                {
+                    pacing.BeginFirstReads(cluster);
+                    await ScanUnlessReplacedAsync([cluster], requested: false, cancellationToken);
+                }
+            },
+            cancellationToken
+        );
 
-    /// <summary>Queues a health check to run in the background. Returns false if one is already running.</summary>
-    public bool TryRequestScan() => _scanLock.CurrentCount > 0 && _requests.Writer.TryWrite(true);
+    /// <summary>Updates a cluster's recommendations after a user's fix. It writes no report, and so needs no language model.</summary>
+    public Task RecheckAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
+        RunInTurnAsync(
+            () =>
+                CanScan(cluster)
+                    ? ScanAsync(cluster, requested: true, writesReport: false, cancellationToken)
+                    : Task.CompletedTask,
+            cancellationToken
+        );
+
+    /// <summary>Queues a health check to run in the background. Returns false if a requested one is already running.</summary>
+    public bool TryRequestScan()
+    {
+        var replacement = _replacement;
+        var isQueued = (replacement is not null || _scanLock.CurrentCount > 0) && _requests.Writer.TryWrite(true);
+        replacement?.TrySetResult();
+        return isQueued;
+    }
 
     public override void Dispose()
     {
@@ -158,7 +167,64 @@ internal sealed class HealthScanWorker(
         await using var timer = time.CreateTimer(_ => _requests.Writer.TryWrite(false), null, interval, interval);
         await foreach (var requested in _requests.Reader.ReadAllAsync(stoppingToken))
         {
-            await RunStepAsync(token => ScanAsync(requested, token), stoppingToken);
+            await RunStepAsync(
+                token => RunInTurnAsync(() => ScanUnlessReplacedAsync(clusters.All, requested, token), token),
+                stoppingToken
+            );
+        }
+    }
+
+    private async Task RunInTurnAsync(Func<Task> scan, CancellationToken cancellationToken)
+    {
+        await _scanLock.WaitAsync(cancellationToken);
+        try
+        {
+            await scan();
+        }
+        finally
+        {
+            _scanLock.Release();
+        }
+    }
+
+    /// <summary>The caller must hold the lock.</summary>
+    private async Task ScanUnlessReplacedAsync(
+        IEnumerable<LiveCluster> candidates,
+        bool requested,
+        CancellationToken cancellationToken
+    )
+    {
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        var replacement = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        _replacement = requested ? null : replacement;
+        try
+        {
+            var scan = ScanEachAsync();
+            if (await Task.WhenAny(scan, replacement.Task) != scan)
+            {
+                await cancellation.CancelAsync();
+            }
+
+            await scan;
+        }
+        catch (OperationCanceledException) when (replacement.Task.IsCompleted)
+        {
+            // The requested check covers all clusters.
+        }
+        finally
+        {
+            _replacement = null;
+        }
+
+        async Task ScanEachAsync()
+        {
+            foreach (var cluster in candidates.Where(CanScan))
+            {
+                if (await ScanAsync(cluster, requested, writesReport: true, cancellation.Token))
+                {
+                    LastCompletedAt = time.GetUtcNow();
+                }
+            }
         }
     }
 
@@ -177,7 +243,12 @@ internal sealed class HealthScanWorker(
 
         if (requested)
         {
+            BackgroundWork.Leave();
             pacing.BeginBurst(cluster);
+        }
+        else
+        {
+            pacing.BeginScan(cluster);
         }
 
         var scan = new HealthScan(cluster, history, time);

@@ -40,10 +40,7 @@ internal sealed class RecommendationRecheckWorker(
             if (checkedAt <= row.At || checkedAt > time.GetUtcNow())
             {
                 _checkedAt[cluster.Key] = time.GetUtcNow();
-                await RunStepAsync(
-                    token => scans.ScanClusterAsync(cluster, writesReport: false, token),
-                    cancellationToken
-                );
+                await RunStepAsync(token => scans.RecheckAsync(cluster, token), cancellationToken);
             }
         }
     }

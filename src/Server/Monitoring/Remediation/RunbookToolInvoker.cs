@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Runbooks;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Monitoring.Remediation;
 
@@ -77,20 +78,23 @@ internal sealed class RunbookToolInvoker(SafetyKernel kernel)
     /// <summary>
     /// Starts a call, or returns the one that was started with the same key. The call never runs twice.
     /// </summary>
-    public Task<ToolOutcome> StartAsync(
+    public async Task<ToolOutcome> StartAsync(
         ProposedCall call,
         Caller caller,
         string incidentId,
         string idempotencyKey,
         CancellationToken cancellationToken
-    ) =>
-        kernel.Invoker.InvokeAsync(
+    )
+    {
+        BackgroundWork.Leave();
+        return await kernel.Invoker.InvokeAsync(
             call.Tool,
             ToUtf8(call.Arguments),
             caller,
             new Turn(Channel, incidentId) { IdempotencyKey = idempotencyKey, AnswerAtOnce = true },
             cancellationToken
         );
+    }
 
     /// <summary>Submits a call, which creates an approval request if the caller may not run it unattended.</summary>
     public Task<ToolOutcome> SubmitAsync(

@@ -96,7 +96,7 @@ public sealed class BusyBackupCheckTests
 
     private static Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(CheckHarness lab, BackupAlertCheck check) =>
         check.EvaluateAsync(
-            new(lab.Cluster, new(), [], _ => Task.CompletedTask, error => Assert.Fail(error.ToString())),
+            new(lab.Cluster, new(), [], error => Assert.Fail(error.ToString())),
             CheckHarness.Cancellation
         );
 

@@ -47,7 +47,7 @@ public sealed class SkippedCheckTests
         await using var lab = new CheckHarness(rig, cluster, host);
         var storage = cluster.Current.View.Storages.First(s => s.Name == "nfs");
         var checks = lab.Get<HealthDataReader>();
-        checks.Pacing.BeginBurst(cluster);
+        lab.Get<CheckPacing>().BeginBurst(cluster);
 
         Assert.Null(await checks.GetUpdatesAsync(cluster, "pve1", CheckHarness.Cancellation));
         Assert.Null(await checks.FindOrphanedDisksAsync(cluster, storage, CheckHarness.Cancellation));

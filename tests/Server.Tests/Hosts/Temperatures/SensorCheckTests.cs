@@ -51,7 +51,7 @@ public sealed class SensorCheckTests
         async Task EvaluateAsync(int minutesLater)
         {
             time.Advance(TimeSpan.FromMinutes(minutesLater));
-            var context = new AlertCheckContext(cluster, new(), conditions, _ => Task.CompletedTask, _ => { });
+            var context = new AlertCheckContext(cluster, new(), conditions, _ => { });
             conditions = (await check.EvaluateAsync(context, TestContext.Current.CancellationToken))!;
         }
     }

@@ -13,7 +13,7 @@ public sealed class NodeAlertCheckTests
         await using var lab = await CheckHarness.StartAsync();
         var check = new FailingCheck(lab.Rig.Server.Time);
         List<Exception> errors = [];
-        var context = new AlertCheckContext(lab.Cluster, new(), [], _ => Task.CompletedTask, errors.Add);
+        var context = new AlertCheckContext(lab.Cluster, new(), [], errors.Add);
 
         var first = await check.EvaluateAsync(context, CheckHarness.Cancellation);
         var second = await check.EvaluateAsync(context with { Previous = first! }, CheckHarness.Cancellation);

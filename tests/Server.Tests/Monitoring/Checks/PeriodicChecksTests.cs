@@ -101,8 +101,7 @@ public sealed class PeriodicChecksTests
     private static Task<IReadOnlyList<Exception>> RunAsync(PeriodicChecks checks, CheckTier tier = CheckTier.Routine) =>
         checks.RunAsync(tier, new(), TestContext.Current.CancellationToken);
 
-    // These checks never pause.
-    private PeriodicChecks Create(params IAlertCheck[] checks) => new(_cluster, checks, [], pacing: null!, _time);
+    private PeriodicChecks Create(params IAlertCheck[] checks) => new(_cluster, checks, [], _time);
 
     [AlertKind(Kind, "has a problem")]
     private sealed class TestCheck(int minutes, Func<AlertCheckContext, IReadOnlyList<AlertCondition>?> evaluate)

@@ -1,3 +1,4 @@
+using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Monitoring.Checks;
 using Jarvis.Server.Monitoring.HealthChecks.Audit;
 using Jarvis.Server.Tests.Clusters;
@@ -49,7 +50,7 @@ public sealed class AuditPrivilegeTests
 
         var cluster = await rig.AddAsync("lab", host, token);
         var reader = rig.Server.Services.GetRequiredService<HealthDataReader>();
-        reader.Pacing.BeginBurst(cluster);
+        rig.Server.Services.GetRequiredService<CheckPacing>().BeginBurst(cluster);
         return await reader.GetAuditFactsAsync(cluster, Cancellation);
     }
 }

@@ -1,16 +1,23 @@
+using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Clusters.Queries.Checks;
 
-/// <summary>Spreads periodic checks over time, and lets urgent ones run without pauses. Checks make one call at a time either way.</summary>
-internal sealed class CheckPacing(ClusterClients clients, TimeProvider clock)
+/// <summary>Sets the priority that the reads of the calling async method have in a cluster's <see cref="CallBudget"/>.</summary>
+internal sealed class CheckPacing(ClusterClients clients)
 {
-    /// <summary>Exempts the checks of the calling async method from pauses and from the call budget.</summary>
+    /// <inheritdoc cref="CallBudget.MarkAsBurst"/>
     public void BeginBurst(LiveCluster cluster) => clients.Find(cluster)?.Budget.MarkAsBurst();
 
-    public bool IsBursting(LiveCluster cluster) => clients.Find(cluster)?.Budget.IsBursting is true;
+    /// <inheritdoc cref="CallBudget.MarkAsUrgent"/>
+    public void BeginUrgentReads(LiveCluster cluster) => clients.Find(cluster)?.Budget.MarkAsUrgent();
 
-    public Task PauseAsync(LiveCluster cluster, TimeSpan pause, CancellationToken cancellationToken) =>
-        IsBursting(cluster) ? Task.CompletedTask : Task.Delay(pause, clock, cancellationToken);
+    /// <inheritdoc cref="CallBudget.MarkAsFirstReads"/>
+    public void BeginFirstReads(LiveCluster cluster) => clients.Find(cluster)?.Budget.MarkAsFirstReads();
+
+    /// <inheritdoc cref="CallBudget.MarkAsScan"/>
+    public void BeginScan(LiveCluster cluster) => clients.Find(cluster)?.Budget.MarkAsScan();
+
+    public bool IsBursting(LiveCluster cluster) => clients.Find(cluster)?.Budget.IsBursting is true;
 }

@@ -6,7 +6,6 @@ using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Http;
@@ -16,14 +15,16 @@ using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
 
 /// <summary>Reads the configuration of one cluster for one audit, one call at a time and within the call budget.</summary>
-internal sealed class AuditReader(LiveCluster cluster, LookupService lookups, CheckPacing pacing)
+internal sealed class AuditReader(LiveCluster cluster, LookupService lookups)
 {
     private const int MaxPools = 20;
     private const int MaxReasonLength = 200;
 
     /// <summary>After this many failures in a row a node is skipped, so that timeouts do not add up for each guest.</summary>
     private const int MaxConsecutiveFailures = 5;
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(5);
+
+    /// <summary>An older configuration is not the one that the audit has just read.</summary>
+    private static readonly TimeSpan MaxConfigAge = TimeSpan.FromSeconds(10);
 
     private readonly ClusterView _view = cluster.Current.View;
     private readonly Dictionary<string, ApiValue> _responses = [];
@@ -61,7 +62,7 @@ internal sealed class AuditReader(LiveCluster cluster, LookupService lookups, Ch
             );
 
             // The audit has filled the cache, so no other background read would show this guest to the ledger.
-            if (cluster.Configs.Find(guest.Vmid, 2 * Pause) is { } config)
+            if (cluster.Configs.Find(guest.Vmid, MaxConfigAge) is { } config)
             {
                 cluster.Ledger.Recognize(guest.Vmid, config.Settings);
             }
@@ -159,9 +160,6 @@ internal sealed class AuditReader(LiveCluster cluster, LookupService lookups, Ch
         {
             AddUnread(source.Name, result.Error?.Detail ?? "Proxmox returned no data.");
         }
-
-        // A large cluster can take a higher request rate.
-        await pacing.PauseAsync(cluster, Pause / Math.Max(1, _view.Nodes.Count / 2), cancellationToken);
     }
 
     private string? GetSkipReason(AuditSource source, string? node)

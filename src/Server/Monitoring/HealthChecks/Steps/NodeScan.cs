@@ -27,7 +27,6 @@ internal sealed class NodeScan(HealthDataReader healthData) : IHealthScanStep
                 }
             }
 
-            await healthData.Pacing.PauseAsync(scan.Cluster, HealthScan.Pause, cancellationToken);
             if (await healthData.GetClockDriftAsync(scan.Cluster, node.Name, cancellationToken) is { } drift)
             {
                 scan.Checked.Add(("clock", node.Ref));
@@ -41,8 +40,6 @@ internal sealed class NodeScan(HealthDataReader healthData) : IHealthScanStep
                     );
                 }
             }
-
-            await healthData.Pacing.PauseAsync(scan.Cluster, HealthScan.Pause, cancellationToken);
         }
     }
 }

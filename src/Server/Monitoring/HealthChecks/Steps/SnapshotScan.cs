@@ -11,8 +11,6 @@ internal sealed class SnapshotScan(HealthDataReader healthData) : IHealthScanSte
 
     public async Task RunAsync(HealthScan scan, CancellationToken cancellationToken)
     {
-        // A large cluster can take a higher request rate.
-        var pause = HealthScan.Pause / Math.Max(1, scan.Cluster.Current.View.Nodes.Count / 2);
         foreach (var guest in scan.GetGuests().ToList())
         {
             if (await healthData.GetSnapshotsAsync(scan.Cluster, guest, cancellationToken) is { } snapshots)
@@ -37,8 +35,6 @@ internal sealed class SnapshotScan(HealthDataReader healthData) : IHealthScanSte
                     );
                 }
             }
-
-            await healthData.Pacing.PauseAsync(scan.Cluster, pause, cancellationToken);
         }
     }
 }

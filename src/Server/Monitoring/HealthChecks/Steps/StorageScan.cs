@@ -89,8 +89,6 @@ internal sealed class StorageScan(HealthDataReader healthData) : IHealthScanStep
                     ]
                 );
             }
-
-            await healthData.Pacing.PauseAsync(scan.Cluster, HealthScan.Pause, cancellationToken);
         }
     }
 }
