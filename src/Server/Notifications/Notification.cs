@@ -131,6 +131,13 @@ internal sealed record Notification
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsDependent { get; init; }
 
+    /// <summary>
+    /// A dependent part about one guest of many. It has its own message only on the channels that get none about the
+    /// whole cluster: those of a user with a scope, and those that a route selects by tag.
+    /// </summary>
+    [JsonIgnore]
+    public bool IsGroupMember { get; init; }
+
     /// <summary>Another thread reports the same event, so this update does not alert.</summary>
     [JsonIgnore]
     public bool IsReportedElsewhere { get; init; }

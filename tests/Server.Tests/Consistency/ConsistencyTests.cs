@@ -150,6 +150,11 @@ public sealed class ConsistencyTests
     public Task Failures_in_the_background_and_during_maintenance_become_problems() =>
         PlaySequenceAsync(LateProblemSteps.FailRestoreTestAsync, LateProblemSteps.CrashDuringMaintenanceAsync);
 
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public Task A_mass_crash_is_one_problem_with_one_message_and_one_fix() =>
+        PlaySequenceAsync(MassCrashSteps.CrashAsync, MassCrashSteps.StartOneAsync, MassCrashSteps.StartAllAsync);
+
     private static async Task PlaySequenceAsync(params Func<ConsistencyWorld, Task<string?>>[] steps)
     {
         await using var world = await ConsistencyWorld.StartAsync(seed: 1);

@@ -94,6 +94,9 @@ public sealed record Alert : IProjectedEntry<Alert>
 
     internal ResourceRef Resource => ResourceRef.Parse(Target);
 
+    /// <summary>The alert of a crash has no other kind of parent.</summary>
+    internal bool IsPartOfMassCrash => Cause is not null && AlertKinds.IsCrash(Kind);
+
     internal static bool IsDeviceCluster(string? cluster) => DeviceClusters.Contains(cluster);
 
     /// <summary>Drops evidence first, then the facts and the cause keys.</summary>

@@ -8,6 +8,9 @@ public static class AlertKinds
 {
     /// <summary>A guest stopped unexpectedly. See <see cref="Detection.GuestCrashDetector"/>.</summary>
     public const string GuestCrashed = "guest-crashed";
+
+    /// <summary>Many guests stopped together. It is the parent of their alerts.</summary>
+    public const string MassCrash = "mass-crash";
     public const string GuestFlapping = "guest-flapping";
     public const string GuestPaused = "guest-paused";
     public const string GuestMissing = "guest-missing";
@@ -75,6 +78,8 @@ public static class AlertKinds
     /// <summary>A check has failed repeatedly, so a problem could go unnoticed.</summary>
     public const string CheckFailed = "check-failed";
     public const string Certificate = "certificate";
+
+    internal static bool IsCrash(string? kind) => kind is GuestCrashed or GuestFlapping;
 
     /// <summary>Whether alerts of this kind are about the apps in a guest, and have <see cref="AppAlertFacts"/>.</summary>
     internal static bool IsApp(string kind) => kind is AppFailed or AppRestarting or AppUnhealthy or AppEngineDown;

@@ -18,16 +18,24 @@ internal sealed class AlertNotifier() : EventNotifier("alert")
             return null;
         }
 
+        if (alert.Kind is AlertKinds.MassCrash)
+        {
+            return CreateForMassCrash(row, alert);
+        }
+
         if (alert.Cause is null)
         {
             return Create(row, alert);
         }
 
-        return row.Event.Type is "alert.raised"
+        var isRaised = row.Event.Type is "alert.raised";
+        return isRaised && !alert.IsPartOfMassCrash
             ? null
             : Create(row, alert) with
             {
                 IsDependent = true,
+                IsGroupMember = alert.IsPartOfMassCrash,
+                IsNews = isRaised,
                 NeedsNoReminder = true,
             };
     }
@@ -57,6 +65,18 @@ internal sealed class AlertNotifier() : EventNotifier("alert")
             .Select(item => item.Describe());
 
     private static bool IsOutcome(Evidence item) => item.Kind is EvidenceKind.Failure or EvidenceKind.State;
+
+    /// <summary>
+    /// Further crashes need an operator again, but only update a message of the last minutes. The evidence names the
+    /// guests that are still stopped, so the last message has none.
+    /// </summary>
+    private static Notification CreateForMassCrash(EventRow row, Alert alert) =>
+        Create(row, alert.IsOpen ? alert : alert with { Evidence = [] }) with
+        {
+            Urgent =
+                row.Event is { Type: "alert.changed", Actor: null }
+                && row.At - alert.GetFacts<MassCrashFacts>()?.GrewAt < TimeSpan.FromMinutes(1),
+        };
 
     private static Notification Create(EventRow row, Alert alert) =>
         CreateBasic(row, alert.ProblemId, NotificationKind.Problem, DashboardLinks.Problem(alert.Id)) with

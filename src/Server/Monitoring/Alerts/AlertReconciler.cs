@@ -104,6 +104,7 @@ internal sealed class AlertReconciler(
                 || thresholds is not null && thresholds != alert.ThresholdDigest
                 || HasNewAdvice(alert, condition)
                 || HasOtherFileSystems(alert, condition)
+                || alert.Kind is AlertKinds.MassCrash && !alert.Evidence.SequenceEqual(condition.Evidence)
                 || Evidence.FindTaskId(alert.Evidence) != Evidence.FindTaskId(condition.Evidence)
             )
             {

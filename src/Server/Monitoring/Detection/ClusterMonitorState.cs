@@ -72,10 +72,12 @@ internal sealed class ClusterMonitorState(
             LastEvaluatedAt = context.Now;
         }
 
-        foreach (var request in result?.ProbeRequests ?? [])
+        var requests = result?.ProbeRequests ?? [];
+        var shared = requests.Count >= MassCrashTracker.MinGuests ? new MassStopReads(requests) : null;
+        foreach (var request in requests)
         {
             tracker.BeginProbe(request.Guest.Vmid);
-            _ = ProbeAsync(request, _disposed.Token);
+            _ = ProbeAsync(request, shared, _disposed.Token);
         }
 
         return result;
@@ -84,7 +86,7 @@ internal sealed class ClusterMonitorState(
     // The source is not disposed, because running probes still hold its token.
     public void Dispose() => _disposed.Cancel();
 
-    private async Task ProbeAsync(GuestProbeRequest request, CancellationToken cancellationToken)
+    private async Task ProbeAsync(GuestProbeRequest request, MassStopReads? shared, CancellationToken cancellationToken)
     {
         var vmid = request.Guest.Vmid;
         var stopInfo = GuestStopAnalysis.Unknown;
@@ -131,6 +133,7 @@ internal sealed class ClusterMonitorState(
                     cluster,
                     request.Guest,
                     request.LastRunning,
+                    shared,
                     cancellationToken
                 );
             }

@@ -35,6 +35,11 @@ internal sealed record EvaluationResult(
     "stopped unexpectedly",
     Cleared = "{name} is running again or is intentionally off."
 )]
+[AlertKind(
+    AlertKinds.MassCrash,
+    "has many guests that stopped unexpectedly",
+    Cleared = "The guests are running again or are intentionally off."
+)]
 [AlertKind(AlertKinds.GuestFlapping, "keeps crashing", Cleared = "{name} has not crashed recently.")]
 [AlertKind(AlertKinds.GuestPaused, "is paused", Cleared = "{name} is running again or is intentionally off.")]
 [AlertKind(
@@ -69,6 +74,7 @@ internal sealed record EvaluationResult(
 internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnlyList<LastKnownState> lastKnown)
 {
     private readonly RecentTaskTracker _tasks = new();
+    private readonly MassCrashTracker _massCrash = new(active);
     private readonly Dictionary<int, GuestCrashDetector> _guests = [];
     private readonly Dictionary<string, NodeTracker> _nodes = new(StringComparer.Ordinal);
     private readonly ILookup<string, Alert> _activeAlerts = active.ToLookup(a => a.Target);
@@ -227,6 +233,8 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnly
             conditions.Add(isEarlier ? condition with { Measurement = Measurement.Missing } : condition);
         }
 
+        var pendingProbes = _guests.Values.Count(g => g is { State: TrackedGuestState.Investigating, StopInfo: null });
+        _massCrash.Group(conditions, _reported, pendingProbes, view.Header.Name, context);
         _reported = [.. conditions.Select(condition => condition.Key)];
 
         if (unreachableNodes.Count > 0)

@@ -29,8 +29,7 @@ internal static class GuestConditions
         return condition;
     }
 
-    private static bool IsOwnProblem(string? kind) =>
-        kind is AlertKinds.GuestCrashed or AlertKinds.GuestFlapping || IsHalt(kind);
+    private static bool IsOwnProblem(string? kind) => AlertKinds.IsCrash(kind) || IsHalt(kind);
 
     private static bool IsHalt(string? kind) =>
         kind is AlertKinds.GuestPaused or AlertKinds.GuestDiskError or AlertKinds.GuestInternalError;
@@ -154,19 +153,20 @@ internal static class GuestConditions
                 { Cause: GuestStopCause.ShutDownFromInside, Evidence: { } line } => new("node journal", line),
                 _ => new("node journal", "no entry, or not readable; the guest may have been shut down from inside"),
             },
-            new(
-                "start at boot",
-                detector.StopInfo?.StartsOnBoot switch
-                {
-                    true => "yes",
-                    false => "no",
-                    _ => "could not be read",
-                }
-            ),
+            .. GetBootEvidence(detector.StopInfo),
             .. detector.InterruptedBy is { } interruption
                 ? [new Evidence("interrupted by", interruption)]
                 : (Evidence[])[],
         ];
+
+    /// <summary>The setting is not always read after a proven crash.</summary>
+    private static Evidence[] GetBootEvidence(GuestStopAnalysis? stop) =>
+        stop switch
+        {
+            { StartsOnBoot: { } startsOnBoot } => [new("start at boot", startsOnBoot ? "yes" : "no")],
+            { Cause: GuestStopCause.Crashed } => [],
+            _ => [new("start at boot", "could not be read")],
+        };
 
     /// <summary>Creates a detector in the state that a guest's stored alerts describe.</summary>
     public static GuestCrashDetector RestoreDetector(IEnumerable<Alert> activeAlerts, EvaluationContext context)

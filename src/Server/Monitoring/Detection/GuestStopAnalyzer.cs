@@ -1,10 +1,12 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Jarvis.Server.Clusters.Privileges;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Commands;
 using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Server.Platform.Http;
 using ClusterTask = Jarvis.Proxmox.Wire.ClusterTask;
 
 namespace Jarvis.Server.Monitoring.Detection;
@@ -42,7 +44,7 @@ internal sealed record GuestSighting(string Node, DateTimeOffset At, DateTimeOff
 /// </summary>
 internal sealed partial class GuestStopAnalyzer(
     LookupService lookupService,
-    WriteAccess writeAccess,
+    CheckPacing pacing,
     TimeProvider time,
     SshHostResolver? hosts = null,
     SshCommandRunner? commands = null
@@ -53,6 +55,12 @@ internal sealed partial class GuestStopAnalyzer(
 
     [Limit("Tasks that are read to explain a guest that stopped while Jarvis was down")]
     private const int RecentTaskCount = 200;
+
+    [Limit("Tasks of a node that are read to explain the stops of many guests")]
+    private const int NodeTaskCount = 1_000;
+
+    [Limit("Journal lines of a node that are read to explain the stops of many guests")]
+    private const int MaxJournalLineCount = 5_000;
     private const int LinesBeforeStop = 30;
     private const int LinesAfterStop = 5;
     private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(5);
@@ -60,6 +68,9 @@ internal sealed partial class GuestStopAnalyzer(
 
     /// <summary>After a longer time without an observation, the stop may be older than the journal's latest lines.</summary>
     private static readonly TimeSpan MaxObservationGap = TimeSpan.FromMinutes(1);
+
+    /// <summary>How long before a guest was last seen running its stop task can have started.</summary>
+    private static readonly TimeSpan MaxStopDuration = TimeSpan.FromMinutes(10);
 
     /// <summary>The periods in which an older stop is searched. A longer one is read only if the shorter has no result.</summary>
     private static readonly TimeSpan[] JournalPeriods =
@@ -85,18 +96,36 @@ internal sealed partial class GuestStopAnalyzer(
     /// <param name="cluster">The guest's cluster.</param>
     /// <param name="guest">The stopped guest.</param>
     /// <param name="lastRunning">Null if it is not known.</param>
+    /// <param name="shared">Null unless many guests have stopped together.</param>
     /// <param name="cancellationToken">Cancels the wait.</param>
     public async Task<GuestStopAnalysis> AnalyzeAsync(
         LiveCluster cluster,
         GuestView guest,
         GuestSighting? lastRunning,
+        MassStopReads? shared,
         CancellationToken cancellationToken
     )
     {
-        // The result decides whether the guest is restarted, so these reads are exempt from the polling budget.
-        writeAccess.ExemptFromPollingBudget(cluster);
-        var pendingTasks = ReadTasksAsync(cluster, guest.Node, guest.Vmid, cancellationToken);
-        var config = lookupService.QueryAsync(
+        pacing.BeginUrgentReads(cluster);
+        var startsOnBoot = shared is null ? ReadStartsOnBootAsync(cluster, guest, cancellationToken) : null;
+        var analysis = await FindCauseAsync(cluster, guest, lastRunning, shared, cancellationToken);
+        // The setting decides nothing about a proven crash, so it is not worth a call for each of many guests.
+        if (startsOnBoot is null && analysis.Cause is GuestStopCause.Crashed)
+        {
+            return analysis;
+        }
+
+        startsOnBoot ??= ReadStartsOnBootAsync(cluster, guest, cancellationToken);
+        return analysis with { StartsOnBoot = await startsOnBoot };
+    }
+
+    private async Task<bool?> ReadStartsOnBootAsync(
+        LiveCluster cluster,
+        GuestView guest,
+        CancellationToken cancellationToken
+    )
+    {
+        var config = await lookupService.QueryAsync(
             cluster,
             $"end of {guest.Vmid}",
             CacheDuration,
@@ -110,18 +139,39 @@ internal sealed partial class GuestStopAnalyzer(
                 ),
             cancellationToken
         );
-        var journal = ReadJournalAsync(cluster, guest.Node, cancellationToken);
-        var startsOnBoot = (await config).Value?.OnBoot;
-        var tasks = await pendingTasks;
+        return config.Value?.OnBoot;
+    }
+
+    private async Task<GuestStopAnalysis> FindCauseAsync(
+        LiveCluster cluster,
+        GuestView guest,
+        GuestSighting? lastRunning,
+        MassStopReads? shared,
+        CancellationToken cancellationToken
+    )
+    {
+        var lineCount = JournalLineCount + (LinesBeforeStop * (shared?.CountGuests(guest.Node) ?? 0));
+        Task<IReadOnlyList<string>?> ReadLatestLinesAsync() =>
+            ReadJournalAsync(cluster, guest.Node, Math.Min(lineCount, MaxJournalLineCount), cancellationToken);
+
+        var journal = shared?.ShareAsync(guest.Node, "journal", ReadLatestLinesAsync) ?? ReadLatestLinesAsync();
+        var tasks = await FindTasksAsync(cluster, guest.Node, guest.Vmid, lastRunning, shared, cancellationToken);
         if (lastRunning is not null && lastRunning.Node != guest.Node)
         {
             // A guest that was stopped and then migrated has its stop task on its previous node.
-            var earlier = await ReadTasksAsync(cluster, lastRunning.Node, guest.Vmid, cancellationToken);
+            var earlier = await FindTasksAsync(
+                cluster,
+                lastRunning.Node,
+                guest.Vmid,
+                lastRunning,
+                shared,
+                cancellationToken
+            );
             tasks = [.. tasks.Concat(earlier).OrderByDescending(t => t.StartTime)];
         }
 
         var powerTask = tasks.FirstOrDefault(t => IsPowerTask(t) && TookEffect(t));
-        var analysis = new GuestStopAnalysis(GuestStopCause.Unknown, null, startsOnBoot)
+        var analysis = GuestStopAnalysis.Unknown with
         {
             RanSinceNodeBoot = powerTask?.StartTime > cluster.Current.Node(guest.Node)?.StartedAt?.ToUnixTimeSeconds(),
         };
@@ -141,7 +191,7 @@ internal sealed partial class GuestStopAnalyzer(
         }
 
         var (cause, evidence) = AnalyzeJournal(
-            await ExtendJournalAsync(cluster, guest, await journal, lastRunning, cancellationToken),
+            await ExtendJournalAsync(cluster, guest, await journal, lastRunning, shared, cancellationToken),
             guest.Vmid
         );
         return analysis with
@@ -174,6 +224,44 @@ internal sealed partial class GuestStopAnalyzer(
         return StopTaskTypes.Contains(task.Type)
             ? (isLastChange && isAfterStart) || isAfterSighting
             : ReplaceTaskTypes.Contains(task.Type) && isAfterSighting;
+    }
+
+    /// <summary>Takes the guest's tasks from the shared list of its node, unless that list may end before its stop.</summary>
+    private async Task<IReadOnlyList<ClusterTask>> FindTasksAsync(
+        LiveCluster cluster,
+        string node,
+        int vmid,
+        GuestSighting? lastRunning,
+        MassStopReads? shared,
+        CancellationToken cancellationToken
+    )
+    {
+        if (shared is not null)
+        {
+            var all = (await shared.ShareAsync(node, "tasks", ReadAllAsync)).Value ?? [];
+            var id = vmid.ToString(CultureInfo.InvariantCulture);
+            List<ClusterTask> own = [.. all.Where(task => task.Id == id)];
+            if (
+                all.Count < NodeTaskCount
+                || own.Exists(task => IsPowerTask(task) && TookEffect(task))
+                || all[^1].StartTime < (lastRunning?.At - MaxStopDuration)?.ToUnixTimeSeconds()
+            )
+            {
+                return own;
+            }
+        }
+
+        return await ReadTasksAsync(cluster, node, vmid, cancellationToken);
+
+        Task<Result<IReadOnlyList<ClusterTask>, ApiError>> ReadAllAsync() =>
+            lookupService.QueryAsync(
+                cluster,
+                $"latest tasks on {node}",
+                TimeSpan.Zero,
+                1,
+                client => client.GetNodeTasksNowAsync(node, new() { Limit = NodeTaskCount }, CancellationToken.None),
+                cancellationToken
+            );
     }
 
     /// <summary>Returns the guest's tasks on a node, newest first. Empty if they cannot be read.</summary>
@@ -211,6 +299,7 @@ internal sealed partial class GuestStopAnalyzer(
         GuestView guest,
         IReadOnlyList<string>? latest,
         GuestSighting? lastRunning,
+        MassStopReads? shared,
         CancellationToken cancellationToken
     )
     {
@@ -226,21 +315,26 @@ internal sealed partial class GuestStopAnalyzer(
                 break;
             }
 
-            var older = await lookupService.QueryAsync(
-                cluster,
-                $"guest stops on {guest.Node} within {period}",
-                CacheDuration,
-                1,
-                async client =>
-                    KeepLinesNearStartsAndStops(
-                        await client.GetJournalBetweenAsync(
-                            guest.Node,
-                            now - period,
-                            now + MaxObservationGap,
-                            CancellationToken.None
-                        )
-                    ),
-                cancellationToken
+            Task<Result<List<string>, ApiError>> ReadOlderAsync() =>
+                lookupService.QueryAsync(
+                    cluster,
+                    $"guest stops on {guest.Node} within {period}",
+                    CacheDuration,
+                    1,
+                    async client =>
+                        KeepLinesNearStartsAndStops(
+                            await client.GetJournalBetweenAsync(
+                                guest.Node,
+                                now - period,
+                                now + MaxObservationGap,
+                                CancellationToken.None
+                            )
+                        ),
+                    cancellationToken
+                );
+
+            var older = await (
+                shared?.ShareAsync(guest.Node, $"journal of {period}", ReadOlderAsync) ?? ReadOlderAsync()
             );
             if (older.Value is not { } olderLines)
             {
@@ -315,7 +409,7 @@ internal sealed partial class GuestStopAnalyzer(
         CancellationToken cancellationToken
     )
     {
-        writeAccess.ExemptFromPollingBudget(cluster);
+        pacing.BeginUrgentReads(cluster);
         var tasks = await ReadTasksAsync(cluster, guest.Node, guest.Vmid, cancellationToken);
         return tasks.FirstOrDefault(t => t.Type is "qmpause" or "qmresume" or "qmstart" or "qmreset" && TookEffect(t))
             is { Type: "qmpause" };
@@ -328,18 +422,25 @@ internal sealed partial class GuestStopAnalyzer(
     /// <summary>
     /// Reads the latest lines of a node's journal through the API, or else over SSH. Returns null if both fail.
     /// </summary>
-    public async Task<IReadOnlyList<string>?> ReadJournalAsync(
+    public Task<IReadOnlyList<string>?> ReadJournalAsync(
         LiveCluster cluster,
         string node,
+        CancellationToken cancellationToken
+    ) => ReadJournalAsync(cluster, node, JournalLineCount, cancellationToken);
+
+    private async Task<IReadOnlyList<string>?> ReadJournalAsync(
+        LiveCluster cluster,
+        string node,
+        int lineCount,
         CancellationToken cancellationToken
     )
     {
         var apiResult = await lookupService.QueryAsync(
             cluster,
-            $"journal of {node}",
+            $"{lineCount} journal lines of {node}",
             CacheDuration,
             1,
-            client => client.GetJournalAsync(node, JournalLineCount, CancellationToken.None),
+            client => client.GetJournalAsync(node, lineCount, CancellationToken.None),
             cancellationToken
         );
         if (apiResult.Value is { } lines)
@@ -369,7 +470,7 @@ internal sealed partial class GuestStopAnalyzer(
                     "--no-pager",
                     "--output=short",
                     "--lines",
-                    JournalLineCount.ToString(CultureInfo.InvariantCulture)
+                    lineCount.ToString(CultureInfo.InvariantCulture)
                 ),
                 cancellationToken
             );

@@ -41,6 +41,10 @@ internal sealed class IncidentNotifier(AlertStore alerts, IncidentStore incident
     internal static Notification Create(EventRow row, Incident incident, Alert? alert)
     {
         var evidence = incident.GetAllEvidence(alert);
+        // The message of a mass crash covers its guests, unless the fix of one has failed.
+        var isCovered =
+            alert is { IsPartOfMassCrash: true }
+            && incident is not { State: IncidentState.Escalated, Attempts.Count: > 0 };
         var notification = EventNotifier.CreateBasic(
             row,
             incident.ProblemId,
@@ -62,7 +66,8 @@ internal sealed class IncidentNotifier(AlertStore alerts, IncidentStore incident
             IsAfterFix = incident.Attempts.Count > 0,
             IsBeingFixed = incident.State is IncidentState.Acting or IncidentState.Verifying,
             AwaitsApproval = incident.State is IncidentState.Proposed,
-            NeedsNoReminder = alert?.AcknowledgedBy is not null,
+            IsDependent = isCovered,
+            NeedsNoReminder = isCovered || alert?.AcknowledgedBy is not null,
             SilencedUntil = alert is null ? null : incident.GetSilenceEnd(alert),
         };
         return incident.RemainingWarning is { } warning

@@ -51,6 +51,11 @@ internal sealed partial class IncidentReconciler(
         }
 
         await OpenIncidentsAsync(alerts.Active, cancellationToken);
+        foreach (var massCrash in alerts.Active.Where(alert => alert.Kind is AlertKinds.MassCrash))
+        {
+            await OpenNextRestartAsync(massCrash, cancellationToken);
+        }
+
         await Task.WhenAll(
             incidents.Open.GroupBy(i => i.Cluster).Select(group => ProcessAsync([.. group], cancellationToken))
         );
@@ -100,34 +105,65 @@ internal sealed partial class IncidentReconciler(
                 && runbookResolver.NeedsIncident(alert)
             )
             {
-                await incidents.OpenAsync(
-                    new()
-                    {
-                        Id = incidents.NewId(),
-                        State = IncidentState.Open,
-                        Kind = alert.Kind,
-                        Cluster = alert.Cluster,
-                        Target = alert.Target,
-                        Node = alert.Node,
-                        Name = alert.Name,
-                        Severity = alert.Severity,
-                        Summary = alert.Summary,
-                        Alerts = [alert.Id],
-                        OpenedAt = time.GetUtcNow(),
-                        ProblemId = alert.ProblemId,
-                    },
-                    cancellationToken
-                );
+                await OpenAsync(alert, alert.ProblemId, cancellationToken);
             }
         }
     }
+
+    /// <summary>
+    /// The guests of a mass crash have no incidents, except for an automatic fix. Only one fix runs at a time, so each
+    /// guest gets its incident when its turn has come.
+    /// </summary>
+    private async Task OpenNextRestartAsync(Alert massCrash, CancellationToken cancellationToken)
+    {
+        var open = incidents.Open.Where(i => i.Cluster == massCrash.Cluster).ToList();
+        if (
+            open.Exists(i =>
+                i
+                    is { State: IncidentState.Open or IncidentState.Acting or IncidentState.Verifying }
+                        or { State: IncidentState.Diagnosing, Blocked: null }
+            )
+        )
+        {
+            return;
+        }
+
+        var handled = open.SelectMany(i => i.Alerts).ToHashSet(StringComparer.Ordinal);
+        var waiting = alerts
+            .Active.Where(a => a.Cause == massCrash.Id && a.Kind is AlertKinds.GuestCrashed && !handled.Contains(a.Id))
+            .ToList();
+        if (await runbookResolver.FindAutomaticFixAsync(waiting, cancellationToken) is { } next)
+        {
+            await OpenAsync(next, massCrash.ProblemId, cancellationToken);
+        }
+    }
+
+    private async Task OpenAsync(Alert alert, string problemId, CancellationToken cancellationToken) =>
+        await incidents.OpenAsync(
+            new()
+            {
+                Id = incidents.NewId(),
+                State = IncidentState.Open,
+                Kind = alert.Kind,
+                Cluster = alert.Cluster,
+                Target = alert.Target,
+                Node = alert.Node,
+                Name = alert.Name,
+                Severity = alert.Severity,
+                Summary = alert.Summary,
+                Alerts = [alert.Id],
+                OpenedAt = time.GetUtcNow(),
+                ProblemId = problemId,
+            },
+            cancellationToken
+        );
 
     /// <summary>Repeated crashes of one guest belong to one incident.</summary>
     private static bool IsSameCrash(Incident incident, Alert alert) =>
         incident.Cluster == alert.Cluster
         && incident.Target == alert.Target
-        && IsCrashKind(incident.Kind)
-        && IsCrashKind(alert.Kind);
+        && AlertKinds.IsCrash(incident.Kind)
+        && AlertKinds.IsCrash(alert.Kind);
 
     /// <summary>An app and a service check of one guest share an incident, unless the later alert has a fix of its own.</summary>
     private bool IsSameService(Incident incident, Alert alert) =>
@@ -138,8 +174,6 @@ internal sealed partial class IncidentReconciler(
             || AlertKinds.IsApp(alert.Kind) && incident.Kind is AlertKinds.ServiceDown
         )
         && !runbookResolver.HasRunbook(alert);
-
-    private static bool IsCrashKind(string kind) => kind is AlertKinds.GuestCrashed or AlertKinds.GuestFlapping;
 
     private async Task ProcessAsync(IReadOnlyList<Incident> clusterIncidents, CancellationToken cancellationToken)
     {

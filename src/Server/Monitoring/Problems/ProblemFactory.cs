@@ -1,6 +1,7 @@
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Monitoring.Problems;
 
@@ -17,8 +18,11 @@ internal static class ProblemFactory
             .Alerts.OrderBy(alert => ProblemKind.Get(alert.Kind).Rank)
             .ThenByDescending(alert => alert.RaisedAt)
             .ToList();
+        // The incident of one guest says nothing about a mass crash.
+        var massCrash = alerts.Find(alert => alert.Kind is AlertKinds.MassCrash);
         var incident = group
-            .Incidents.OrderByDescending(incident => incident.State is IncidentState.Proposed)
+            .Incidents.Where(_ => massCrash is null)
+            .OrderByDescending(incident => incident.State is IncidentState.Proposed)
             .ThenByDescending(incident => incident.OpenedAt)
             .FirstOrDefault();
         var lead = alerts.FirstOrDefault() ?? ToAlert(incident!);
@@ -29,7 +33,10 @@ internal static class ProblemFactory
             .Select(alert => new AffectedResource(alert.Target, alert.Name) { Cluster = alert.Cluster })
             .DistinctBy(resource => (resource.Cluster, resource.Target))
             .ToList();
-        var title = ProblemTitles.Create(snapshot, lead.Kind, lead.Target);
+        var title = massCrash?.GetFacts<MassCrashFacts>() is { } facts
+            ? $"{Plural.Format(facts.Count, "guest")} stopped unexpectedly"
+            : ProblemTitles.Create(snapshot, lead.Kind, lead.Target);
+        var fix = CreateFix(ProblemKind.GetAdvice(lead.Kind, lead.Target, lead.Evidence, incident?.NextStep), incident);
         var lastToEnd = lead.IsOpen || alerts.Exists(a => a.IsOpen) ? null : alerts.MaxBy(alert => alert.ClearedAt);
         var problem = new Problem
         {
@@ -54,7 +61,7 @@ internal static class ProblemFactory
                 : null,
             TaskId = Evidence.FindTaskId(lead.Evidence),
             Fix = ProblemRemedies.AddForAlert(
-                CreateFix(ProblemKind.GetAdvice(lead.Kind, lead.Target, lead.Evidence, incident?.NextStep), incident),
+                massCrash is null ? fix : fix with { Offers = MassCrashOffer.Create(group.Dependents, snapshot) },
                 lead,
                 incident,
                 snapshot?.View

@@ -35,6 +35,9 @@ internal sealed class RemediationEngine(
     /// <summary>When each blocked incident is rechecked. Losing this state costs only one extra check.</summary>
     private readonly ConcurrentDictionary<string, DateTimeOffset> _nextCheckAt = new(StringComparer.Ordinal);
 
+    /// <summary>The time until the next plan of each incident whose last plan the gate refused.</summary>
+    private readonly ConcurrentDictionary<string, TimeSpan> _refusalDelays = new(StringComparer.Ordinal);
+
     /// <summary>The start of the attempt after which each incident's target was seen to be fixed.</summary>
     private readonly ConcurrentDictionary<string, DateTimeOffset> _fixedByAttemptAt = new(StringComparer.Ordinal);
 
@@ -219,6 +222,7 @@ internal sealed class RemediationEngine(
     {
         _nextCheckAt.TryRemove(id, out _);
         _fixedByAttemptAt.TryRemove(id, out _);
+        _refusalDelays.TryRemove(id, out _);
         previews.Delete(id);
     }
 
@@ -250,7 +254,7 @@ internal sealed class RemediationEngine(
             null,
             cancellationToken
         );
-        if (updated is not null)
+        if (updated is not null && !alert.IsPartOfMassCrash)
         {
             investigator.Enqueue(updated);
         }
@@ -347,9 +351,15 @@ internal sealed class RemediationEngine(
         var verdict = preview.Verdict;
         if (verdict is { Allows: false, Waits: false })
         {
+            // Every plan makes API calls, and a missing privilege or an empty answer rarely changes within seconds.
+            var delay = _refusalDelays.AddOrUpdate(incident.Id, RecheckInterval, static (_, last) =>
+                last * 2 < ProposalRecheckInterval ? last * 2 : ProposalRecheckInterval
+            );
+            _nextCheckAt[incident.Id] = time.GetUtcNow() + delay;
             return await BlockAsync(incident, verdict.Why, cancellationToken);
         }
 
+        _refusalDelays.TryRemove(incident.Id, out _);
         call = call with { Description = plannedCall.Describe(preview.Plan) };
         previews.Save(incident.Id, preview, call.Description, caller);
         return verdict.Allows && level >= AutonomyLevel.Act

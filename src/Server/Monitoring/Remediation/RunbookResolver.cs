@@ -2,6 +2,7 @@ using System.Data.Common;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Runbooks;
 using Jarvis.Server.Monitoring.Runbooks.Custom;
@@ -93,7 +94,7 @@ internal sealed class RunbookResolver(
         {
             ReadAsync = async (tool, arguments, cancellationToken) =>
             {
-                // Reads for a fix are not polling, and must not wait for the polling budget.
+                // Reads for a fix use the reserve, and do not wait behind the periodic checks.
                 rights.ExemptFromPollingBudget(live);
                 return await invoker.ReadAsync(
                     tool,
@@ -134,10 +135,40 @@ internal sealed class RunbookResolver(
 
     public bool HasRunbook(Alert alert) => CreateContext(alert) is { } context && FindRunbook(context) is not null;
 
-    /// <summary>Whether an alert needs an incident: it is critical, or a runbook handles it as a warning.</summary>
+    /// <summary>
+    /// Whether an alert needs an incident: it is critical, or a runbook handles it as a warning. A mass crash has no
+    /// diagnosis or runbook of its own.
+    /// </summary>
     public bool NeedsIncident(Alert alert) =>
-        alert.Severity is AlertSeverity.Critical
+        alert is { Severity: AlertSeverity.Critical, Kind: not AlertKinds.MassCrash }
         || CreateContext(alert) is { } context && FindRunbook(context) is { HandlesWarnings: true };
+
+    /// <summary>Returns the first proven crash among the alerts of one cluster that a runbook may fix without approval.</summary>
+    /// <exception cref="DbException">The autonomy rules cannot be read.</exception>
+    public async Task<Alert?> FindAutomaticFixAsync(IReadOnlyList<Alert> crashes, CancellationToken cancellationToken)
+    {
+        if (crashes is not [var first, ..] || CreateContext(first) is not { } shared)
+        {
+            return null;
+        }
+
+        var autonomyRules = await rules.GetRulesAsync(first.Cluster, cancellationToken);
+        var isDemo = clusters.Find(first.Cluster)?.Entry.IsDemo is true;
+        return crashes.FirstOrDefault(alert =>
+        {
+            var context = shared with
+            {
+                Target = alert.Target,
+                Node = alert.Node,
+                Facts = alert.Facts,
+                Severity = alert.Severity,
+            };
+            return FindRunbook(context) is { } runbook
+                && AutonomyResolver.Resolve(autonomyRules, isDemo, runbook.Name, context.Tags).Level
+                    >= AutonomyLevel.Act
+                && alert.GetFacts<GuestStopFacts>()?.ProofOfCrash is not null;
+        });
+    }
 
     /// <summary>
     /// Returns how long the autonomy level silences a new alert: indefinitely at the record-only level, and briefly if

@@ -45,6 +45,9 @@ internal sealed class NotificationAggregator(
     /// <summary>The new or more severe notifications, which voice clients speak immediately or not at all.</summary>
     public List<Notification> ToSpeak { get; } = [];
 
+    /// <summary>The channels of users with a scope. Needed for a <see cref="Notification.IsGroupMember"/>.</summary>
+    public IReadOnlyCollection<long> ScopedChannels { get; set; } = [];
+
     private TimeSpan ReminderInterval =>
         _settings.ReminderHours > 0 ? TimeSpan.FromHours(_settings.ReminderHours) : NoReminderInterval;
 
@@ -52,6 +55,11 @@ internal sealed class NotificationAggregator(
     {
         var row = context.Find<NotificationThreadEntity>(update.Thread);
         var previous = row is null ? null : Deserialize(row.NotificationJson);
+        if (update.IsGroupMember)
+        {
+            AddGroupMember(update, hasThread: previous is not null);
+        }
+
         if (ThreadParts.Combine(previous, update, now) is not { } notification)
         {
             return;
@@ -174,19 +182,41 @@ internal sealed class NotificationAggregator(
             : notification;
     }
 
-    private void Enqueue(Notification thread, bool shouldAlert, bool isFollowUp = false)
+    private void AddGroupMember(Notification member, bool hasThread)
     {
-        var notification = thread with { Parts = null };
-        foreach (
-            var path in NotificationRouter.GetPaths(
-                _settings,
-                [.. channels.Select(c => c.Key)],
-                notification,
-                getTags(notification),
-                now,
-                isCluster
-            )
-        )
+        var covered = GetPaths(member, []).Where(path => !ScopedChannels.Contains(path.Channels[0])).ToList();
+        if (hasThread && !member.IsResolved)
+        {
+            // The guest was reported alone just before the others stopped.
+            foreach (var path in covered.Where(path => !WasSent(member.Thread, path.Key)))
+            {
+                if (FindPending(member.Thread, path.Key) is { } pending)
+                {
+                    pending.Drop(now, "The message about all stopped guests includes this one.");
+                    context.Save(pending);
+                }
+            }
+        }
+        else if (!hasThread && !(member.SilencedUntil > now))
+        {
+            var paths = GetPaths(member, getTags(member))
+                .ExceptBy(covered.Select(path => path.Channels[0]), path => path.Channels[0])
+                .Select(path =>
+                    ScopedChannels.Contains(path.Channels[0]) ? path with { Channels = [path.Channels[0]] } : path
+                );
+            Enqueue(member, paths, shouldAlert: member.IsNews, isFollowUp: false);
+        }
+    }
+
+    private IReadOnlyList<DeliveryPath> GetPaths(Notification notification, IReadOnlyList<string> tags) =>
+        NotificationRouter.GetPaths(_settings, [.. channels.Select(c => c.Key)], notification, tags, now, isCluster);
+
+    private void Enqueue(Notification thread, bool shouldAlert, bool isFollowUp = false) =>
+        Enqueue(thread with { Parts = null }, GetPaths(thread, getTags(thread)), shouldAlert, isFollowUp);
+
+    private void Enqueue(Notification notification, IEnumerable<DeliveryPath> paths, bool shouldAlert, bool isFollowUp)
+    {
+        foreach (var path in paths)
         {
             // A message that is delayed by quiet hours states when the event occurred.
             var message = path.QuietUntil is null

@@ -15,6 +15,7 @@ internal sealed partial class NotificationEventConsumer(
     ChannelSender sender,
     LiveClusters clusters,
     SimulatedSources demo,
+    IEnumerable<IRecipientPolicy> recipientPolicies,
     TimeProvider time,
     ILogger<NotificationEventConsumer> log,
     WorkerSupervisor supervisor,
@@ -126,7 +127,16 @@ internal sealed partial class NotificationEventConsumer(
         var last = rows[^1].Id;
         if (notifications.Count > 0)
         {
-            await EnqueueAsync(a => notifications.ForEach(a.Add), last, cancellationToken);
+            var scoped = notifications.Exists(n => n.IsGroupMember) ? await ListScopedAsync(cancellationToken) : [];
+            await EnqueueAsync(
+                aggregator =>
+                {
+                    aggregator.ScopedChannels = scoped;
+                    notifications.ForEach(aggregator.Add);
+                },
+                last,
+                cancellationToken
+            );
         }
         else if (last - _savedCursor >= CursorSaveInterval)
         {
@@ -168,6 +178,23 @@ internal sealed partial class NotificationEventConsumer(
             LogInvalidEvent(row.Id, row.Event.Type, e.Message);
             return [];
         }
+    }
+
+    private async Task<List<long>> ListScopedAsync(CancellationToken cancellationToken)
+    {
+        List<long> scoped = [];
+        foreach (var channel in await store.ReadAsync(cancellationToken))
+        {
+            foreach (var policy in recipientPolicies)
+            {
+                if (await policy.HasScopeAsync(channel, cancellationToken))
+                {
+                    scoped.Add(channel.Id);
+                }
+            }
+        }
+
+        return scoped;
     }
 
     private Notification AddOrigin(Notification notification, NewEvent source) =>

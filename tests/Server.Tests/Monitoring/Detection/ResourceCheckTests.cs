@@ -48,7 +48,7 @@ public sealed class ResourceCheckTests
 
         // A stop followed by a start has the same gap. Then the node is asked.
         var analysis = await lab.Get<GuestStopAnalyzer>()
-            .AnalyzeAsync(lab.Cluster, lab.Cluster.Current.Guest(102)!, null, CheckHarness.Cancellation);
+            .AnalyzeAsync(lab.Cluster, lab.Cluster.Current.Guest(102)!, null, null, CheckHarness.Cancellation);
         Assert.True(analysis.IsRunningAgain);
     }
 
