@@ -13,8 +13,8 @@ namespace Jarvis.Bench.Scenarios;
 /// </summary>
 internal static class AlertLatencyBench
 {
-    /// <summary>About as many guests as one node of a small lab runs.</summary>
-    private const int GuestsPerRound = 6;
+    /// <summary>The most guests that each get an alert of their own. More would be one mass crash.</summary>
+    private const int GuestsPerRound = 4;
     private static readonly TimeSpan RoundTimeout = TimeSpan.FromSeconds(40);
 
     public static IEnumerable<Scenario> Scenarios => [new("toast", ["toast-max", "toast-p50"], RunAsync)];
@@ -74,6 +74,7 @@ internal static class AlertLatencyBench
                 await Rig.PauseAsync(TimeSpan.FromMilliseconds(50), timeout.Token);
             }
 
+            await RestartAsync(simulator, server, targets, cancellationToken);
             if (round == 0)
             {
                 continue;
@@ -87,6 +88,35 @@ internal static class AlertLatencyBench
             new("toast-max", toastLatencies.Max(), $"{toastLatencies.Count} rounds of {GuestsPerRound} guests"),
             new("toast-p50", toastLatencies.Median()),
         ];
+    }
+
+    /// <summary>Ends the crashes of a round, which would otherwise be grouped with those of the next.</summary>
+    private static async Task RestartAsync(
+        SimulatorProcess simulator,
+        ServerProcess server,
+        List<string> targets,
+        CancellationToken cancellationToken
+    )
+    {
+        var rows = await simulator.CallApiAsync(HttpMethod.Get, "/cluster/resources?type=vm", cancellationToken);
+        foreach (var row in rows.AsArray().Where(row => targets.Contains($"guest/{row!["vmid"]}")))
+        {
+            var path = $"/nodes/{row!["node"]}/{row["id"]}/status/start";
+            await simulator.CallApiAsync(HttpMethod.Post, path, cancellationToken);
+        }
+
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        timeout.CancelAfter(RoundTimeout);
+        while (await HasCrashAlertAsync())
+        {
+            await Rig.PauseAsync(TimeSpan.FromSeconds(1), timeout.Token);
+        }
+
+        async Task<bool> HasCrashAlertAsync()
+        {
+            var alerts = await server.Http.GetFromJsonAsync<JsonNode>("/api/alerts?active=true", timeout.Token);
+            return alerts!["items"]!.AsArray().Any(alert => $"{alert!["kind"]}" is "guest-crashed");
+        }
     }
 
     /// <summary>Returns when the page first showed a toast that names one of the guests.</summary>
