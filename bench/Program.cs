@@ -44,6 +44,7 @@ IReadOnlyList<Scenario> scenarios =
     .. PowerBench.Scenarios,
     .. HostileInputBench.Scenarios,
     .. AlertLatencyBench.Scenarios,
+    .. StormBench.Scenarios,
     .. ServiceCheckBench.Scenarios,
     .. ExternalBench.Scenarios,
     .. BackupCoverageBench.Scenarios,
