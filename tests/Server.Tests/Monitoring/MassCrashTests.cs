@@ -15,11 +15,11 @@ namespace Jarvis.Server.Tests.Monitoring;
 
 public sealed class MassCrashTests : IAsyncLifetime
 {
-    private FakeWebhookServer _webhook = null!;
+    private FakeWebhookServer? _webhook;
 
     private List<string> Messages =>
         [
-            .. _webhook
+            .. _webhook!
                 .Requests.Select(request => request.Body!)
                 .Where(body => $"{body["title"]}".Contains("stopped unexpectedly", StringComparison.Ordinal))
                 .Select(body => $"{(body["over"]!.GetValue<bool>() ? "over" : "open")} {body["title"]}"),
@@ -27,7 +27,7 @@ public sealed class MassCrashTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync() => _webhook = await FakeWebhookServer.StartAsync();
 
-    public ValueTask DisposeAsync() => _webhook.DisposeAsync();
+    public ValueTask DisposeAsync() => _webhook!.DisposeAsync();
 
     [Fact]
     public async Task A_start_and_a_hundred_crashes_stay_within_the_budget_and_send_one_message()
@@ -223,7 +223,7 @@ public sealed class MassCrashTests : IAsyncLifetime
         {
             kind = "webhook",
             name = "Hook",
-            values = new { url = _webhook.Address },
+            values = new { url = _webhook!.Address },
         };
         await rig.SendAsync(HttpMethod.Post, "/api/notifications/channels", channel);
         return rig;
