@@ -53,6 +53,7 @@ public sealed class TypeConventionTests
         "ReadScope.Ambient",
         "ScopedState.Cache",
         "SettingsClass.ByAssembly",
+        "BackgroundWork.Current",
         "TaskProgressText.CurrentItem",
         "ToolCatalogue.ByPolicy",
     ];
