@@ -60,7 +60,7 @@ public sealed class AccessTests(SharedServers shared) : IClassFixture<SharedServ
                 "/api/watchers/authority",
                 "/api/watchers/check-in",
                 "/api/watchers/pair",
-                "/openapi/{documentName}.json",
+                "/openapi/v1.json",
             ],
             anonymous
         );

@@ -75,7 +75,13 @@ internal static class OpenApiSetup
 
     public static void Map(WebApplication app)
     {
-        app.MapOpenApi("/openapi/{documentName}.json").AllowAnonymous();
+        // Generating it takes a second of CPU time, which anyone could otherwise demand again and again.
+        var document = new Lazy<Task<string>>(() => GenerateAsync(app.Services));
+        app.MapGet("/openapi/v1.json", async () =>
+                TypedResults.Text(await document.Value, "application/json; charset=utf-8")
+            )
+            .AllowAnonymous()
+            .ExcludeFromDescription();
         app.MapGet("/docs", () => TypedResults.Text(DocsPage, "text/html; charset=utf-8"))
             .AllowAnonymous()
             .ExcludeFromDescription();
@@ -83,5 +89,12 @@ internal static class OpenApiSetup
             .AllowAnonymous()
             .ExcludeFromDescription();
         app.MapScalarApiReference("/docs").AllowAnonymous();
+    }
+
+    private static async Task<string> GenerateAsync(IServiceProvider services)
+    {
+        var provider = services.GetRequiredKeyedService<IOpenApiDocumentProvider>(DocumentName);
+        var document = await provider.GetOpenApiDocumentAsync();
+        return await document.SerializeAsJsonAsync(OpenApiSpecVersion.OpenApi3_1);
     }
 }
