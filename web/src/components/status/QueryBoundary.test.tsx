@@ -35,20 +35,6 @@ it('retries a failed request', async () => {
   expect(await screen.findByText('2 backups')).toBeTruthy()
 })
 
-it('retries automatically while it is rate limited', async ({ onTestFinished }) => {
-  vi.useFakeTimers()
-  onTestFinished(() => void vi.useRealTimers())
-  const error = new ApiError(429, { code: 'OBSERVER_BUDGET', detail: 'The budget is used up.' })
-  const load = vi.fn().mockRejectedValueOnce(error).mockResolvedValue(['a', 'b'])
-  renderWithProviders(<Backups load={load} />)
-  await act(() => vi.advanceTimersByTimeAsync(1_000))
-  expect(screen.getByText('Rate limited; retrying…')).toBeTruthy()
-  await act(() => vi.advanceTimersByTimeAsync(11_000))
-  expect(screen.getByText('2 backups')).toBeTruthy()
-  await act(() => vi.advanceTimersByTimeAsync(60_000))
-  expect(load).toHaveBeenCalledTimes(2)
-})
-
 it('keeps cached data when a refetch fails, and says so', async () => {
   const load = vi.fn().mockResolvedValueOnce(['a', 'b']).mockRejectedValue(new Error('The node timed out.'))
   const { queryClient } = renderWithProviders(<Backups load={load} />)

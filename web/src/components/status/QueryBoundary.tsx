@@ -1,12 +1,8 @@
 import type { UseQueryResult } from '@tanstack/react-query'
-import { type ReactNode, useCallback } from 'react'
-import { useInterval } from '../../hooks/useInterval.ts'
+import type { ReactNode } from 'react'
 import { describeError } from '../../lib/api/errors.ts'
 import { CommandSnippet } from '../CommandSnippet.tsx'
 import { Loading, Notice } from './Notice.tsx'
-
-/** The server's budget for Proxmox calls refills within a minute. */
-const RATE_LIMIT_RETRY_MS = 10_000
 
 interface Props<T> {
   /** What is loaded, as it reads in "Cannot load backups". */
@@ -23,11 +19,8 @@ interface Props<T> {
 export function QueryBoundary<T>({ subject, query, lines = 4, errorAction, children }: Props<T>) {
   const { data, isFetching, refetch } = query
   const error = query.error ? describeError(query.error) : null
-  const isRateLimited = error?.code === 'OBSERVER_BUDGET'
-  const retry = useCallback(() => void refetch(), [refetch])
-  useInterval(retry, RATE_LIMIT_RETRY_MS, isRateLimited)
   const retryButton = (
-    <button type="button" className="btn btn-small" disabled={isFetching} onClick={retry}>
+    <button type="button" className="btn btn-small" disabled={isFetching} onClick={() => void refetch()}>
       {isFetching ? 'Retrying…' : 'Retry'}
     </button>
   )
@@ -45,14 +38,6 @@ export function QueryBoundary<T>({ subject, query, lines = 4, errorAction, child
   }
   if (!error) {
     return <Loading subject={subject} lines={lines} />
-  }
-  if (isRateLimited) {
-    return (
-      <Notice title="Rate limited; retrying…" tone="warn">
-        <p>{error.message}</p>
-        {retryButton}
-      </Notice>
-    )
   }
   const forbidden = error.code === 'PROXMOX_FORBIDDEN'
   return (
