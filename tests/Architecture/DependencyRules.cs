@@ -25,19 +25,21 @@ internal static class DependencyRules
         ["Cli"],
     ];
 
-    /// <summary>File => the one tool of a higher layer that it may name.</summary>
-    public static readonly Dictionary<string, string> UpwardToolNames = new()
+    /// <summary>File => the tools of higher layers that it may name.</summary>
+    public static readonly Dictionary<string, string[]> UpwardToolNames = new()
     {
         // A hint for models in a description. No code depends on it.
-        ["src/Server/Cameras/CameraTools.cs"] = "analyze_camera_snapshot",
+        ["src/Server/Cameras/CameraTools.cs"] = ["analyze_camera_snapshot"],
         // The tables of that tool are here, because Activity and the search of the schema read them.
-        ["src/Server/Clusters/Settings/SettingCall.cs"] = "proxmox_change",
-        ["src/Server/Clusters/ProxmoxApi/ApiSearch.cs"] = "proxmox_change",
-        ["src/Server/Clusters/ProxmoxApi/ProxmoxReadTools.cs"] = "proxmox_change",
+        ["src/Server/Clusters/Settings/SettingCall.cs"] = ["proxmox_change"],
+        ["src/Server/Clusters/ProxmoxApi/ApiSearch.cs"] = ["proxmox_change"],
+        ["src/Server/Clusters/ProxmoxApi/ProxmoxReadTools.cs"] = ["proxmox_change"],
         // The fix of a recommendation about an excluded disk. The tool refreshes the backup coverage.
-        ["src/Server/Monitoring/HealthChecks/Audit/HardwareFixes.cs"] = "include_disk_in_backup",
+        ["src/Server/Monitoring/HealthChecks/Audit/HardwareFixes.cs"] = ["include_disk_in_backup"],
+        // The button of a mass crash. The gate plans the call like any other.
+        ["src/Server/Monitoring/Problems/MassCrashOffer.cs"] = ["bulk_guests", "run_job"],
         // The undo of a new guest. The deletion is above the provisioning because it takes a final backup.
-        ["src/Server/Operations/UndoCall.cs"] = "delete_guest",
+        ["src/Server/Operations/UndoCall.cs"] = ["delete_guest"],
     };
 
     /// <summary>

@@ -75,7 +75,7 @@ public sealed partial class DependencyTests
             from match in ToolName.Matches(line.Text)
             let target = folderByTool.GetValueOrDefault(match.Value)
             where target is not null && target != line.Folder && GetLayer(target) >= GetLayer(line.Folder)
-            where UpwardToolNames.GetValueOrDefault(line.File) != match.Value
+            where !UpwardToolNames.GetValueOrDefault(line.File, []).Contains(match.Value)
             select $"{line.File}: {match.Value} belongs to {target}. Declare the fact on the tool instead."
         );
     }

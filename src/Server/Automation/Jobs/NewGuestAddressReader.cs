@@ -1,4 +1,3 @@
-using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;

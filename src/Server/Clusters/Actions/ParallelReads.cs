@@ -1,5 +1,3 @@
-using Jarvis.Safety;
-
 namespace Jarvis.Server.Clusters.Actions;
 
 /// <summary>Reads many nodes or guests for a user who is waiting. The first exception ends all reads.</summary>

@@ -1,4 +1,3 @@
-using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using StorageReading = Jarvis.Proxmox.Wire.StorageStatus;
 

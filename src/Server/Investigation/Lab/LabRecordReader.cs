@@ -95,7 +95,7 @@ internal sealed class LabRecordReader(
 
     private static LabTable CreateUnread(string title, string reason) => new(title, [], []) { Gaps = [reason] };
 
-    private List<LabGuest> CreateGuests(LiveCluster cluster, List<GuestView> guests, GuestAddressList known)
+    private static List<LabGuest> CreateGuests(LiveCluster cluster, List<GuestView> guests, GuestAddressList known)
     {
         var reported = known.Items.ToDictionary(item => item.Vmid, item => item.Addresses);
         return guests.ConvertAll(guest =>
