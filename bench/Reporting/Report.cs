@@ -55,6 +55,7 @@ internal sealed class Report(IReadOnlyList<Bound> bounds, IReadOnlyList<Figure> 
             - The server (published with ReadyToRun), the simulator and the benchmark share the cores.
             - On shared virtual CPUs, the same build can take twice as long in one run as in the next. The bounds allow for that.
             - The cluster sizes run concurrently, for two minutes after a 30 s warm-up. All other scenarios run one at a time.
+            - Private memory is the heaps and the runtime's code and type data. The rest of the resident memory is program files, which the kernel can reclaim.
             - Start times and page loads are medians of five runs. Chromium's own startup is not counted.
             - The first page load ends when the first node is shown. It excludes other pages and the overview's trends, which load after 2 s.
               Chromium does not report the files that pass through the service worker, such as the command palette. They add about 70 kB.

@@ -14620,10 +14620,6 @@ export interface components {
             readonly cursor: null | string;
         };
         readonly JsonElement: unknown;
-        readonly NewGuestAddress: {
-            readonly guest: string;
-            readonly address: string;
-        };
         readonly KeptGuest: {
             readonly cluster: string;
             /** Format: int32 */
@@ -15123,6 +15119,10 @@ export interface components {
             readonly secret: string;
             /** @description The parts of the scope that match nothing. */
             readonly warnings?: null | readonly string[];
+        };
+        readonly NewGuestAddress: {
+            readonly guest: string;
+            readonly address: string;
         };
         /** @description A newly added OAuth client with its secret, which is shown only once. */
         readonly NewOAuthClient: {
@@ -19267,6 +19267,7 @@ export type MonitorStatus = components['schemas']['MonitorStatus'];
 export type MonitoredCluster = components['schemas']['MonitoredCluster'];
 export type NamedTarget = components['schemas']['NamedTarget'];
 export type NewApiKey = components['schemas']['NewApiKey'];
+export type NewGuestAddress = components['schemas']['NewGuestAddress'];
 export type NewOAuthClient = components['schemas']['NewOAuthClient'];
 export type NewWallToken = components['schemas']['NewWallToken'];
 export type NewWatcherPairing = components['schemas']['NewWatcherPairing'];
