@@ -72,6 +72,19 @@ public sealed class LargeShutdownTests
         Assert.Equal(2, GetStage(readiness, Database));
     }
 
+    [Fact]
+    public async Task Guests_that_keep_timing_out_are_named_and_no_longer_pending()
+    {
+        await using var rig = await StartAsync();
+        await rig.FaultAsync("slow", "*", ("seconds", "2"));
+
+        Assert.True((await GetReadinessAsync(rig)).GetProperty("isPending").GetBoolean());
+        var second = await GetReadinessAsync(rig);
+
+        Assert.False(second.GetProperty("isPending").GetBoolean());
+        Assert.Contains("so the shutdown order may be wrong", second.GetRawText(), StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]

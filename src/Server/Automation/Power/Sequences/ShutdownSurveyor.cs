@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
@@ -58,6 +59,8 @@ internal sealed class ShutdownSurveyor(
     [Limit("Additional time for which a shutdown reads each 1,000 guests")]
     private static readonly TimeSpan RunTimeoutPerThousand = TimeSpan.FromSeconds(10);
 
+    private readonly ConditionalWeakTable<LiveCluster, StrongBox<int>> _timedOutCounts = [];
+
     /// <summary>Describes a shutdown for a plan or a page. With many guests, it relies on the poll and the caches.</summary>
     /// <param name="cluster">The cluster.</param>
     /// <param name="nodes">The nodes to shut down.</param>
@@ -74,7 +77,7 @@ internal sealed class ShutdownSurveyor(
         var maxAge = GuestConfigCache.GetOverviewAge(request.Guests.Count);
         if (maxAge > TimeSpan.Zero)
         {
-            request = request with { MaxTargetAge = maxAge, GuestTimeout = PreviewTimeout };
+            request = request with { MaxTargetAge = maxAge, MaxAddressAge = maxAge, GuestTimeout = PreviewTimeout };
         }
 
         var client = resolver.GetClient(cluster);
@@ -123,7 +126,7 @@ internal sealed class ShutdownSurveyor(
         var guests = cluster
             .Current.View.Guests.Where(g => !g.Missing && !g.Template && names.Contains(g.Node))
             .ToList();
-        return new(guests, MapParts.Dns) { MaxAddressAge = GuestConfigCache.GetOverviewAge(guests.Count) };
+        return new(guests, MapParts.Dns);
     }
 
     private async Task<ShutdownSurvey> ReadAsync(
@@ -187,7 +190,8 @@ internal sealed class ShutdownSurveyor(
             .OrderBy(node => node.RunsJarvis)
             .ThenBy(node => cephState?.Status.QuorumNames?.Contains(node.Name) is true);
 
-        var pending = usesCaches ? map.Gaps.TimedOutGuests : [];
+        var pending =
+            usesCaches && HasProgressed(cluster, map.Gaps.TimedOutGuests.Count) ? map.Gaps.TimedOutGuests : [];
         var unread = map
             .Gaps.UnreadGuests.Union(map.Gaps.TimedOutGuests)
             .Except(pending)
@@ -216,6 +220,10 @@ internal sealed class ShutdownSurveyor(
             IsPending = pending.Count > 0,
         };
     }
+
+    /// <summary>If a preview gets no further than the last one, as with a node that hangs, waiting does not help.</summary>
+    private bool HasProgressed(LiveCluster cluster, int timedOut) =>
+        Interlocked.Exchange(ref _timedOutCounts.GetOrCreateValue(cluster).Value, timedOut) != timedOut;
 
     private static SequenceGuest CreateGuest(
         LiveCluster cluster,

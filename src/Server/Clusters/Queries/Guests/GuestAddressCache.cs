@@ -26,7 +26,7 @@ internal sealed class GuestAddressCache(GuestSystemReader reader, ClusterClients
     [Limit("Time for which a guest's IP addresses are reused")]
     private static readonly TimeSpan CacheDuration = TimeSpan.FromMinutes(5);
 
-    [Limit("Time for which a shutdown of many guests does not ask a guest that reported no IP address again")]
+    [Limit("Time for which a shutdown plan of many guests does not ask a guest that reported no IP address again")]
     private static readonly TimeSpan MaxEmptyAge = TimeSpan.FromHours(1);
     private static readonly TimeSpan BootTime = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan RetryWhileBooting = TimeSpan.FromSeconds(20);
@@ -154,7 +154,18 @@ internal sealed class GuestAddressCache(GuestSystemReader reader, ClusterClients
         );
     }
 
-    private async Task<Entry> ReadAsync(ClusterConnection connection, ClusterCache cache, GuestView guest)
+    /// <summary>Joins a read that a caller has stopped waiting for, so that a dead agent is not asked twice at once.</summary>
+    private Task<Entry> ReadAsync(ClusterConnection connection, ClusterCache cache, GuestView guest)
+    {
+        lock (_lock)
+        {
+            return cache.Reads.GetValueOrDefault(guest.Vmid) is { IsCompleted: false } running
+                ? running
+                : cache.Reads[guest.Vmid] = FetchAsync(connection, cache, guest);
+        }
+    }
+
+    private async Task<Entry> FetchAsync(ClusterConnection connection, ClusterCache cache, GuestView guest)
     {
         var (addresses, reason) = await reader.ReadAddressesAsync(cache.Cluster, connection.Client, guest);
         var isBooting = addresses.Count == 0 && clock.GetUtcNow() - guest.StartedAt < BootTime;
@@ -179,6 +190,8 @@ internal sealed class GuestAddressCache(GuestSystemReader reader, ClusterClients
         public LiveCluster Cluster => cluster;
 
         public ConcurrentDictionary<int, Entry> Entries { get; } = new();
+
+        public Dictionary<int, Task<Entry>> Reads { get; } = [];
 
         public Task Batch { get; set; } = Task.CompletedTask;
 
