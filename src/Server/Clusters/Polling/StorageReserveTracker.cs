@@ -19,6 +19,7 @@ internal sealed class StorageReserveTracker(TimeProvider clock)
     private static readonly string[] FileTypes = ["dir", "btrfs", "nfs", "cifs", "glusterfs", "pbs"];
 
     private readonly Dictionary<string, Freshness> _ages = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, long?> _totals = new(StringComparer.Ordinal);
     private readonly Dictionary<string, long> _reserves = new(StringComparer.Ordinal);
 
     /// <summary>Returns the storages to read now. One whose read fails is due again after a short time.</summary>
@@ -27,11 +28,17 @@ internal sealed class StorageReserveTracker(TimeProvider clock)
         var due = view
             .Storages.Where(storage => storage is { Status: StorageStatus.Available, QueryNode: not null })
             .Where(storage => FileTypes.Contains(storage.Type))
-            .Where(storage => _ages.GetValueOrDefault(storage.Id)?.IsWithin(MaxAge) is not true)
+            .Where(storage => IsResized(storage) || _ages.GetValueOrDefault(storage.Id)?.IsWithin(MaxAge) is not true)
             .Take(MaxReadsPerPoll)
             .ToList();
         foreach (var storage in due)
         {
+            if (IsResized(storage))
+            {
+                _reserves.Remove(storage.Id);
+            }
+
+            _totals[storage.Id] = storage.Total;
             _ages[storage.Id] = new(clock);
             _ages[storage.Id].Touch(MaxAge - RetryInterval);
         }
@@ -57,5 +64,9 @@ internal sealed class StorageReserveTracker(TimeProvider clock)
             };
 
     private long GetReserve(StorageView storage) =>
-        FileTypes.Contains(storage.Type) ? _reserves.GetValueOrDefault(storage.Id) : 0;
+        FileTypes.Contains(storage.Type) && !IsResized(storage) ? _reserves.GetValueOrDefault(storage.Id) : 0;
+
+    /// <summary>Whether this can be another file system under the same name. The size of a ZFS dataset always varies a little.</summary>
+    private bool IsResized(StorageView storage) =>
+        storage.Total / (double?)_totals.GetValueOrDefault(storage.Id) is < 0.9 or > 1.1;
 }

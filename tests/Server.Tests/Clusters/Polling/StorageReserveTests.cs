@@ -1,12 +1,66 @@
+using Jarvis.Server.Clusters.Polling;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Tests.Automation.Jobs;
 using Jarvis.Server.Tests.Operations;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Jarvis.Server.Tests.Clusters.Polling;
 
 public sealed class StorageReserveTests
 {
     private const long Gib = 1L << 30;
+
+    [Fact]
+    public void The_reserve_of_a_replaced_file_system_is_dropped_and_read_again()
+    {
+        var tracker = new StorageReserveTracker(new FakeTimeProvider());
+        var large = CreateView(8000 * Gib);
+        Assert.Single(tracker.TakeDue(large));
+        tracker.Record(
+            "tank",
+            new()
+            {
+                Total = 8000 * Gib,
+                Used = 0,
+                Avail = 7600 * Gib,
+            }
+        );
+        Assert.Equal(7600 * Gib, tracker.ApplyTo(large).Storages[0].Free);
+        Assert.Empty(tracker.TakeDue(large));
+
+        var small = CreateView(250 * Gib);
+
+        Assert.Equal(250 * Gib, tracker.ApplyTo(small).Storages[0].Free);
+        Assert.Single(tracker.TakeDue(small));
+        Assert.Equal(250 * Gib, tracker.ApplyTo(small).Storages[0].Free);
+        Assert.Empty(tracker.TakeDue(small));
+
+        static ClusterView CreateView(long total) =>
+            new()
+            {
+                Key = "lab",
+                Header = null!,
+                Nodes = [],
+                Guests = [],
+                Tasks = [],
+                Storages =
+                [
+                    new()
+                    {
+                        Id = "tank",
+                        Name = "tank",
+                        Node = null,
+                        QueryNode = "pve1",
+                        Shared = true,
+                        Type = "nfs",
+                        Status = StorageStatus.Available,
+                        Used = 0,
+                        Total = total,
+                    },
+                ],
+            };
+    }
 
     [Fact]
     public async Task The_free_space_is_what_Proxmox_reports_as_available()
