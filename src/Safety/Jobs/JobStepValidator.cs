@@ -170,7 +170,8 @@ internal sealed class JobStepValidator(KernelContext context, CallAuthorizer aut
 
         // No plan exists yet for a guest that the job creates, and nobody uses that guest yet.
         var interruptsOwnGuest =
-            effect is Effect.Interrupts && job.Steps.Any(creation => creation.NewGuest == state.Target);
+            effect is Effect.Interrupts
+            && job.Steps.Take(job.Results.Count).Any(earlier => earlier.NewGuest == state.Target);
         if (effect > approved.Effect && !interruptsOwnGuest)
         {
             return Outdated($"The step would now {GetVerb(effect)} {name}, a stronger effect than the plan showed.");
