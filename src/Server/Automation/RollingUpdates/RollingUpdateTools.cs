@@ -33,7 +33,8 @@ internal sealed class RollingUpdateTools(
             Outside = true,
             Scope = ScopeAccess.WholeClusters,
             TimeoutSeconds = Day,
-            Plan = nameof(PlanRollingUpdateAsync)
+            Plan = nameof(PlanRollingUpdateAsync),
+            PlansManyGuests = true
         ),
         ClusterWide
     ]

@@ -29,7 +29,7 @@ internal sealed class GuestChangeRunner(
     private const int MaxQuotedLength = 500;
     private const int MaxQuotedRestoreLength = 150;
     private const string NotRecreated =
-        "No checked container was recreated, so the changed Compose file may not apply. Run docker compose up -d.";
+        "No checked container was recreated, so the checks do not show that the changed Compose file applies.";
 
     private static readonly LongRunKind RunKind = new("guest change");
 
