@@ -205,6 +205,13 @@ public sealed class SettingsTests
         var row = (await rig.GetAsync(guest + "/pending")).FindRow("key", key);
         Assert.Equal(value, row.GetProperty(pending ? "pending" : "value").ToString());
         await WriteAsync(rig, "PUT", guest + "/config", "delete=" + key);
+        if (guest == Container && pending)
+        {
+            // As in Proxmox VE 8.4, only a revert removes a value that a container has only as pending.
+            Assert.Equal(value, (await rig.GetAsync(guest + "/config")).Data.GetProperty(key).ToString());
+            await WriteAsync(rig, "PUT", guest + "/config", "revert=" + key);
+        }
+
         Assert.False((await rig.GetAsync(guest + "/config")).Data.TryGetProperty(key, out _));
     }
 
