@@ -6,6 +6,7 @@ using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Backups.Pbs;
 
@@ -34,6 +35,7 @@ internal sealed class PbsStorageStateSource(
         }
 
         // Thresholds must not wait for the call budget.
+        BackgroundWork.Leave();
         pacing.BeginBurst(cluster);
         var locations = BackupLocation.FromStorages(
             await configReader.GetStoragesAsync(cluster, BackupStatusReader.CacheDuration, cancellationToken)

@@ -251,6 +251,8 @@ internal sealed class GuestTracker(
         CancellationToken cancellationToken
     )
     {
+        // The actions of users wait for these reads, which are one call per node.
+        BackgroundWork.Leave();
         var due = cluster.Unfiltered.View.Nodes.Where(node =>
             node.Status is NodeStatus.Online && !tracking.HasHistory(node.Name)
         );

@@ -7,6 +7,7 @@ using Jarvis.Server.Clusters.Identity;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Workers;
 using TaskState = Jarvis.Server.Clusters.State.TaskState;
 
 namespace Jarvis.Server.Clusters.Polling;
@@ -361,6 +362,7 @@ internal sealed partial class ClusterPoller(
     private async Task<PollerMessage> ReadReserveAsync(StorageView storage, CancellationToken cancellationToken)
     {
         // Plans need it from the start, and it is too rare to displace a health check.
+        BackgroundWork.Leave();
         _budget.MarkAsBurst();
         var (status, _) = await TryReadAsync(
             $"free space of {storage.Id}",

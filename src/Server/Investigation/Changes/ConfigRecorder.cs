@@ -4,15 +4,21 @@ using System.Runtime.CompilerServices;
 using Jarvis.Proxmox;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Activities;
+using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Workers;
 using AmbientScope = Jarvis.Safety.AmbientScope;
 using Caller = Jarvis.Safety.Caller;
 
 namespace Jarvis.Server.Investigation.Changes;
 
 /// <summary>Reads a configuration and stores a new version if it differs from the latest one.</summary>
-internal sealed class ConfigRecorder(ChangeSourceReader reader, ConfigVersionStore store, TimeProvider clock)
-    : IGuestEditObserver
+internal sealed class ConfigRecorder(
+    ClusterClients clients,
+    ChangeSourceReader reader,
+    ConfigVersionStore store,
+    TimeProvider clock
+) : IGuestEditObserver
 {
     /// <summary>The read, and the cluster log if there is a change.</summary>
     public const int MaxCallsPerRecording = 2;
@@ -34,6 +40,13 @@ internal sealed class ConfigRecorder(ChangeSourceReader reader, ConfigVersionSto
     {
         using var unscoped = AmbientScope.Enter(null);
         var state = GetState(cluster, subject);
+        // The wait for the call budget precedes the lock, which a user's edit needs too.
+        if (BackgroundWork.IsActive && clients.Find(cluster)?.Budget is { } budget)
+        {
+            await budget.AdmitAsync(1, cancellationToken);
+            budget.MarkAsAdmitted();
+        }
+
         // One read at a time, or an older response could be stored after a newer one.
         await state.Lock.WaitAsync(cancellationToken);
         try

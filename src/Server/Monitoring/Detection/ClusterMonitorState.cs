@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Checks;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Monitoring.Detection;
 
@@ -23,6 +24,9 @@ internal sealed class ClusterMonitorState(
     private const int MaxConcurrentProbes = 3;
     private static readonly TimeSpan MaxProbeSlotTime = TimeSpan.FromSeconds(1);
     private readonly SemaphoreSlim _probeSlots = new(MaxConcurrentProbes);
+
+    /// <summary>For single stops and proven crashes, which must not wait behind many clean shutdowns.</summary>
+    private readonly SemaphoreSlim _priorityProbeSlots = new(MaxConcurrentProbes);
     private readonly ConcurrentQueue<Action> _probeResults = new();
     private readonly CancellationTokenSource _disposed = new();
 
@@ -93,11 +97,21 @@ internal sealed class ClusterMonitorState(
         var isIntentional = false;
         try
         {
-            await _probeSlots.WaitAsync(cancellationToken);
+            var slots = _probeSlots;
+            if (
+                shared is null
+                || await stopAnalyzer.HasProofOfCrashAsync(cluster, request.Guest, shared, cancellationToken)
+            )
+            {
+                slots = _priorityProbeSlots;
+                BackgroundWork.Leave();
+            }
+
+            await slots.WaitAsync(cancellationToken);
             var probe = QueryNodeAsync();
             // Release the slot early, so that an unresponsive node does not block other probes.
             await Task.WhenAny(probe, Task.Delay(MaxProbeSlotTime, timeoutClock, cancellationToken));
-            _probeSlots.Release();
+            slots.Release();
             await probe;
         }
         catch (OperationCanceledException)

@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Commands;
 using Jarvis.Server.Hosts.Ssh;
@@ -115,8 +116,40 @@ internal sealed partial class GuestStopAnalyzer(
             return analysis;
         }
 
+        if (startsOnBoot is null && cluster.Configs.Find(guest.Vmid, GuestOptions.MaxAge) is { } cached)
+        {
+            return analysis with { StartsOnBoot = cached.OnBoot };
+        }
+
         startsOnBoot ??= ReadStartsOnBootAsync(cluster, guest, cancellationToken);
         return analysis with { StartsOnBoot = await startsOnBoot };
+    }
+
+    /// <summary>Whether the latest journal lines show a crash of one of many stopped guests. Reads once per node.</summary>
+    public async Task<bool> HasProofOfCrashAsync(
+        LiveCluster cluster,
+        GuestView guest,
+        MassStopReads shared,
+        CancellationToken cancellationToken
+    )
+    {
+        pacing.BeginUrgentReads(cluster);
+        var lines = await ReadLatestLinesAsync(cluster, guest.Node, shared, cancellationToken);
+        return AnalyzeJournal(lines ?? [], guest.Vmid) is (GuestStopCause.Crashed, _);
+    }
+
+    private Task<IReadOnlyList<string>?> ReadLatestLinesAsync(
+        LiveCluster cluster,
+        string node,
+        MassStopReads? shared,
+        CancellationToken cancellationToken
+    )
+    {
+        var lineCount = JournalLineCount + (LinesBeforeStop * (shared?.CountGuests(node) ?? 0));
+        return shared?.ShareAsync(node, "journal", ReadAsync) ?? ReadAsync();
+
+        Task<IReadOnlyList<string>?> ReadAsync() =>
+            ReadJournalAsync(cluster, node, Math.Min(lineCount, MaxJournalLineCount), cancellationToken);
     }
 
     private async Task<bool?> ReadStartsOnBootAsync(
@@ -150,11 +183,7 @@ internal sealed partial class GuestStopAnalyzer(
         CancellationToken cancellationToken
     )
     {
-        var lineCount = JournalLineCount + (LinesBeforeStop * (shared?.CountGuests(guest.Node) ?? 0));
-        Task<IReadOnlyList<string>?> ReadLatestLinesAsync() =>
-            ReadJournalAsync(cluster, guest.Node, Math.Min(lineCount, MaxJournalLineCount), cancellationToken);
-
-        var journal = shared?.ShareAsync(guest.Node, "journal", ReadLatestLinesAsync) ?? ReadLatestLinesAsync();
+        var journal = ReadLatestLinesAsync(cluster, guest.Node, shared, cancellationToken);
         var tasks = await FindTasksAsync(cluster, guest.Node, guest.Vmid, lastRunning, shared, cancellationToken);
         if (lastRunning is not null && lastRunning.Node != guest.Node)
         {
@@ -226,7 +255,7 @@ internal sealed partial class GuestStopAnalyzer(
             : ReplaceTaskTypes.Contains(task.Type) && isAfterSighting;
     }
 
-    /// <summary>Takes the guest's tasks from the shared list of its node, unless that list may end before its stop.</summary>
+    /// <summary>Takes the guest's tasks from the shared list of its node, unless it is unreadable or may end before the stop.</summary>
     private async Task<IReadOnlyList<ClusterTask>> FindTasksAsync(
         LiveCluster cluster,
         string node,
@@ -236,9 +265,8 @@ internal sealed partial class GuestStopAnalyzer(
         CancellationToken cancellationToken
     )
     {
-        if (shared is not null)
+        if (shared is not null && (await shared.ShareAsync(node, "tasks", ReadAllAsync)).Value is { } all)
         {
-            var all = (await shared.ShareAsync(node, "tasks", ReadAllAsync)).Value ?? [];
             var id = vmid.ToString(CultureInfo.InvariantCulture);
             List<ClusterTask> own = [.. all.Where(task => task.Id == id)];
             if (

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Monitoring.Detection;
 
@@ -12,5 +13,12 @@ internal sealed class MassStopReads(IEnumerable<GuestProbeRequest> requests)
 
     /// <summary>Runs the first read of a subject. All later callers get its result, even if that is a failure.</summary>
     public Task<T> ShareAsync<T>(string node, string subject, Func<Task<T>> read) =>
-        (Task<T>)_reads.GetOrAdd((node, subject), _ => new(read)).Value;
+        (Task<T>)_reads.GetOrAdd((node, subject), _ => new(() => ReadAtOnceAsync(read))).Value;
+
+    /// <summary>A proven crash needs these reads too, so they do not wait for the call budget.</summary>
+    private static async Task<T> ReadAtOnceAsync<T>(Func<Task<T>> read)
+    {
+        BackgroundWork.Leave();
+        return await read();
+    }
 }

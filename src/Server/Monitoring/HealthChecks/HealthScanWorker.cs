@@ -40,6 +40,10 @@ internal sealed class HealthScanWorker(
     /// <summary>Complete it to end a health check that follows the call budget. Null unless one is running.</summary>
     private volatile TaskCompletionSource? _replacement;
 
+    /// <summary>A user's request has not started yet. The channel drops it if a scheduled check is already waiting.</summary>
+    private volatile bool _isRequested;
+    private int _waitingRechecks;
+
     /// <summary>When the last health check finished.</summary>
     public DateTimeOffset? LastCompletedAt { get; private set; }
 
@@ -136,22 +140,46 @@ internal sealed class HealthScanWorker(
         );
 
     /// <summary>Updates a cluster's recommendations after a user's fix. It writes no report, and so needs no language model.</summary>
-    public Task RecheckAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
-        RunInTurnAsync(
-            () =>
-                CanScan(cluster)
-                    ? ScanAsync(cluster, requested: true, writesReport: false, cancellationToken)
-                    : Task.CompletedTask,
-            cancellationToken
-        );
+    /// <remarks>It interrupts a check that waits for the call budget, which then starts again.</remarks>
+    public async Task RecheckAsync(LiveCluster cluster, CancellationToken cancellationToken)
+    {
+        Interlocked.Increment(ref _waitingRechecks);
+        try
+        {
+            var turn = _scanLock.WaitAsync(cancellationToken);
+            _replacement?.TrySetResult();
+            await turn;
+        }
+        finally
+        {
+            Interlocked.Decrement(ref _waitingRechecks);
+        }
+
+        try
+        {
+            if (CanScan(cluster))
+            {
+                await ScanAsync(cluster, requested: true, writesReport: false, cancellationToken);
+            }
+        }
+        finally
+        {
+            _scanLock.Release();
+        }
+    }
 
     /// <summary>Queues a health check to run in the background. Returns false if a requested one is already running.</summary>
     public bool TryRequestScan()
     {
-        var replacement = _replacement;
-        var isQueued = (replacement is not null || _scanLock.CurrentCount > 0) && _requests.Writer.TryWrite(true);
-        replacement?.TrySetResult();
-        return isQueued;
+        if (_replacement is null && _scanLock.CurrentCount == 0)
+        {
+            return false;
+        }
+
+        _isRequested = true;
+        _requests.Writer.TryWrite(true);
+        _replacement?.TrySetResult();
+        return true;
     }
 
     public override void Dispose()
@@ -167,11 +195,22 @@ internal sealed class HealthScanWorker(
         await using var timer = time.CreateTimer(_ => _requests.Writer.TryWrite(false), null, interval, interval);
         await foreach (var requested in _requests.Reader.ReadAllAsync(stoppingToken))
         {
-            await RunStepAsync(
-                token => RunInTurnAsync(() => ScanUnlessReplacedAsync(clusters.All, requested, token), token),
-                stoppingToken
-            );
+            await RunStepAsync(token => RunInTurnAsync(() => ScanIfDueAsync(!requested, token), token), stoppingToken);
         }
+    }
+
+    /// <summary>The caller must hold the lock. An earlier turn may have served the request.</summary>
+    private Task ScanIfDueAsync(bool isScheduled, CancellationToken cancellationToken)
+    {
+        var requested = _isRequested;
+        if (requested)
+        {
+            _isRequested = false;
+        }
+
+        return requested || isScheduled
+            ? ScanUnlessReplacedAsync(clusters.All, requested, cancellationToken)
+            : Task.CompletedTask;
     }
 
     private async Task RunInTurnAsync(Func<Task> scan, CancellationToken cancellationToken)
@@ -197,6 +236,11 @@ internal sealed class HealthScanWorker(
         using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var replacement = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         _replacement = requested ? null : replacement;
+        if (_isRequested || Volatile.Read(ref _waitingRechecks) > 0)
+        {
+            _replacement?.TrySetResult();
+        }
+
         try
         {
             var scan = ScanEachAsync();
@@ -209,7 +253,11 @@ internal sealed class HealthScanWorker(
         }
         catch (OperationCanceledException) when (replacement.Task.IsCompleted)
         {
-            // The requested check covers all clusters.
+            // A requested check covers all clusters, but a recheck does not.
+            if (!_isRequested && Volatile.Read(ref _waitingRechecks) > 0)
+            {
+                _requests.Writer.TryWrite(false);
+            }
         }
         finally
         {

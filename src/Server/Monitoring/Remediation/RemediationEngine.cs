@@ -11,6 +11,7 @@ using Jarvis.Server.Monitoring.Storage;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Scheduling;
 using Jarvis.Server.Platform.Tools;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Monitoring.Remediation;
 
@@ -347,6 +348,12 @@ internal sealed class RemediationEngine(
                 : AutonomyLevel.Propose;
         var caller = RunbookToolInvoker.CreateCaller(runbook, incident.Id, level);
         var call = RunbookToolInvoker.CreateCall(runbook, plannedCall, incident.Cluster);
+        if (level >= AutonomyLevel.Act)
+        {
+            // A wait for the call budget would count against the plan's timeout.
+            BackgroundWork.Leave();
+        }
+
         var preview = await invoker.PreviewAsync(call, caller, incident.Id, cancellationToken);
         var verdict = preview.Verdict;
         if (verdict is { Allows: false, Waits: false })
