@@ -87,6 +87,10 @@ internal sealed record Notification
     /// <summary>An operator is needed now, so notify even if the severity is unchanged.</summary>
     public bool Urgent { get; init; }
 
+    /// <summary>The problem affects more guests, and may soon affect still more. Even if urgent, its message is held.</summary>
+    [JsonIgnore]
+    public bool IsGrowing { get; init; }
+
     /// <summary>A fix is running, and its result is expected soon.</summary>
     public bool IsBeingFixed { get; init; }
 

@@ -51,6 +51,11 @@ internal sealed class LinkedChatPolicy(IServiceProvider services, MessengerLinkS
             || await links.IsOwnerDeletedAsync(chatId, cancellationToken)
         );
 
+    public async Task<bool> HasPartialScopeAsync(StoredChannel channel, CancellationToken cancellationToken) =>
+        FindChatId(channel) is { } chatId
+        && await links.FindRecipientAsync(chatId, cancellationToken) is { Scope: { } scope }
+        && !scope.HasWholeClusters();
+
     private string? FindChatId(StoredChannel channel) =>
         Connection.FindMessenger(channel) is { } messenger && Connection.FindValues(channel) is { } values
             ? messenger.GetChatId(values)

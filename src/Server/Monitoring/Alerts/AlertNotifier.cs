@@ -76,6 +76,7 @@ internal sealed class AlertNotifier() : EventNotifier("alert")
             Urgent =
                 row.Event is { Type: "alert.changed", Actor: null }
                 && row.At - alert.GetFacts<MassCrashFacts>()?.GrewAt < TimeSpan.FromMinutes(1),
+            IsGrowing = true,
         };
 
     private static Notification Create(EventRow row, Alert alert) =>

@@ -90,6 +90,7 @@ internal sealed class AlertReconciler(
                     {
                         ProblemId = FindAdoptedProblem(condition, children, active) ?? created.Id,
                         ThresholdDigest = thresholds,
+                        SilencedUntil = await GetSilenceAsync(created, children[condition.Key], cancellationToken),
                     },
                     cleared,
                     cancellationToken
@@ -113,6 +114,7 @@ internal sealed class AlertReconciler(
                     && !currentKeys.Contains((parent.Kind, parent.Target))
                         ? parent
                         : null;
+                var silence = await ShortenSilenceAsync(alert, condition, children[condition.Key], cancellationToken);
                 await alerts.ChangeAsync(
                     alert.Id,
                     a =>
@@ -124,7 +126,7 @@ internal sealed class AlertReconciler(
                                     alerts.Active,
                                     time.GetUtcNow()
                                 )
-                                : RenewAttention(a, condition)
+                                : RenewAttention(ApplySilence(a, alert, silence), condition)
                         ) with
                         {
                             Severity = condition.Severity,
@@ -216,19 +218,74 @@ internal sealed class AlertReconciler(
             .FirstOrDefault(alert => alert is { Cause: null } && alert.Kind == parent.Kind)
             ?.ProblemId;
 
+    /// <summary>A mass crash stands for its guests, so it has the shortest of their silences.</summary>
+    private async Task<DateTimeOffset?> GetSilenceAsync(
+        Alert alert,
+        IEnumerable<AlertCondition> members,
+        CancellationToken cancellationToken
+    )
+    {
+        if (alert.Kind is not AlertKinds.MassCrash)
+        {
+            return await silencePolicy.GetSilencedUntilAsync(alert, cancellationToken);
+        }
+
+        DateTimeOffset? shortest = null;
+        foreach (var member in members)
+        {
+            var until = await silencePolicy.GetSilencedUntilAsync(
+                CreateAlert(alert.Cluster, member, alert.Id),
+                cancellationToken
+            );
+            // A limited silence waits for an automatic restart, which only a proven crash gets.
+            var isProven = member.GetFacts<GuestStopFacts>()?.ProofOfCrash is not null;
+            if (until is null || (until < DateTimeOffset.MaxValue && !isProven))
+            {
+                return null;
+            }
+
+            shortest = shortest < until ? shortest : until;
+        }
+
+        return shortest;
+    }
+
+    /// <summary>A guest that joins a mass crash may have a shorter silence than the others. A user's silence stays.</summary>
+    private async Task<DateTimeOffset?> ShortenSilenceAsync(
+        Alert alert,
+        AlertCondition condition,
+        IEnumerable<AlertCondition> members,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            alert is not { Kind: AlertKinds.MassCrash, SilencedBy: null, SilencedUntil: not null }
+            || alert.Summary == condition.Summary
+        )
+        {
+            return alert.SilencedUntil;
+        }
+
+        var until = await GetSilenceAsync(alert, members, cancellationToken);
+        return until > alert.SilencedUntil ? alert.SilencedUntil : until;
+    }
+
+    /// <summary>A user may have changed the silence since the alert was read.</summary>
+    private static Alert ApplySilence(Alert current, Alert read, DateTimeOffset? until) =>
+        current.SilencedUntil == read.SilencedUntil ? current with { SilencedUntil = until } : current;
+
     private async Task<Alert> RaiseAsync(Alert alert, IReadOnlyList<Alert> cleared, CancellationToken cancellationToken)
     {
-        var raised = alert with { SilencedUntil = await silencePolicy.GetSilencedUntilAsync(alert, cancellationToken) };
         if (alert.Cause is not null)
         {
-            return await alerts.RaiseAsync(raised, cancellationToken);
+            return await alerts.RaiseAsync(alert, cancellationToken);
         }
 
         await _raiseLock.WaitAsync(cancellationToken);
         try
         {
             var open = alerts.Active.Where(a => a.Cluster == alert.Cluster).ToList();
-            return await alerts.RaiseAsync(ProblemLinker.Link(raised, open, cleared), cancellationToken);
+            return await alerts.RaiseAsync(ProblemLinker.Link(alert, open, cleared), cancellationToken);
         }
         finally
         {

@@ -1,3 +1,5 @@
+using Jarvis.Server.Platform.Formatting;
+
 namespace Jarvis.Server.Monitoring.Alerts;
 
 /// <summary>The facts of a <see cref="AlertKinds.MassCrash"/> alert. They include the guests that have recovered.</summary>
@@ -10,4 +12,11 @@ internal sealed record MassCrashFacts(
     IReadOnlyList<string> Nodes,
     DateTimeOffset BeganAt,
     DateTimeOffset GrewAt
-);
+)
+{
+    /// <summary>The operations after which the guests did not restart. Null if any guest stopped without one.</summary>
+    public IReadOnlyList<string>? Interruptions { get; init; }
+
+    public string CreateTitle() =>
+        $"{Plural.Format(Count, "guest")} {(Interruptions is null ? "stopped unexpectedly" : "did not restart")}";
+}

@@ -111,23 +111,51 @@ internal sealed class MassCrashTracker
         _members.UnionWith(crashes.Select(crash => crash.Target));
         _isCritical |= crashes.Exists(crash => crash.Severity is AlertSeverity.Critical);
         _grewAt = context.Elapsed;
+        var interruptions = crashes.Select(FindInterruption).OfType<string>().ToList();
+        var areAllInterrupted = interruptions.Count == crashes.Count && _facts is not { Interruptions: null };
         _facts = new(
             (_facts?.Count ?? 0) + crashes.Count(crash => _counted.Add(crash.Target)),
             [.. crashes.Select(crash => crash.Node!).Union(_facts?.Nodes ?? []).Order(StringComparer.Ordinal)],
             isGrowing ? _facts!.BeganAt : context.Now,
             context.Now
-        );
+        )
+        {
+            Interruptions = areAllInterrupted
+                ? [.. interruptions.Union(_facts?.Interruptions ?? []).Order(StringComparer.Ordinal)]
+                : null,
+        };
     }
+
+    /// <summary>Returns the operation after which the guest did not restart, unless it crashed during a task.</summary>
+    private static string? FindInterruption(AlertCondition crash) =>
+        crash.GetFacts<GuestStopFacts>() is { } stop && (stop.IsAfterNodeBoot || stop.ProofOfCrash is null)
+            ? stop.InterruptedBy
+            : null;
 
     private AlertCondition CreateParent(MassCrashFacts facts, List<AlertCondition> members, string cluster)
     {
-        var proofs = members.ConvertAll(member => member.GetFacts<GuestStopFacts>()?.ProofOfCrash);
+        var byInterruption = members.ToLookup(FindInterruption);
+        var proofs = byInterruption[null].Select(member => member.GetFacts<GuestStopFacts>()?.ProofOfCrash).ToList();
         List<Evidence> evidence = [new("guests", NameList.Format(members.ConvertAll(m => m.Name), MaxNames))];
         if (members.Count < facts.Count)
         {
             evidence.Add(
                 new("running again or intentionally off", Plural.Format(facts.Count - members.Count, "guest"))
             );
+        }
+
+        var interruptions = byInterruption.Select(group => group.Key).OfType<string>().ToList();
+        if (interruptions.Count > 0)
+        {
+            var guests = Plural.Format(members.Count - proofs.Count, "guest");
+            evidence.Add(
+                new("did not restart", $"{guests}, after {NameList.Format(interruptions, MaxNodesInSummary)}")
+            );
+        }
+
+        if (facts.Interruptions is not null)
+        {
+            evidence.Add(Evidence.ForAdvice("Start the guests. If a start fails, its task log names the cause."));
         }
 
         if (proofs.Count(proof => proof is null) is > 0 and var unproven)
@@ -146,8 +174,9 @@ internal sealed class MassCrashTracker
             null,
             cluster,
             _isCritical ? AlertSeverity.Critical : AlertSeverity.Warning,
-            $"{Plural.Format(facts.Count, "guest")} stopped unexpectedly on "
-                + $"{NameList.Format(facts.Nodes, MaxNodesInSummary)}.",
+            facts.Interruptions is null
+                ? $"{facts.CreateTitle()} on {NameList.Format(facts.Nodes, MaxNodesInSummary)}."
+                : $"{facts.CreateTitle()} after {NameList.Format(facts.Interruptions, MaxNodesInSummary)}.",
             evidence
         )
         {

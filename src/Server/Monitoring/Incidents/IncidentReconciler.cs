@@ -117,13 +117,8 @@ internal sealed partial class IncidentReconciler(
     private async Task OpenNextRestartAsync(Alert massCrash, CancellationToken cancellationToken)
     {
         var open = incidents.Open.Where(i => i.Cluster == massCrash.Cluster).ToList();
-        if (
-            open.Exists(i =>
-                i
-                    is { State: IncidentState.Open or IncidentState.Acting or IncidentState.Verifying }
-                        or { State: IncidentState.Diagnosing, Blocked: null }
-            )
-        )
+        var notChecked = alerts.Active.Where(a => a.IsNotChecked).Select(a => a.Id).ToHashSet(StringComparer.Ordinal);
+        if (open.Exists(i => DelaysRestarts(i, notChecked.Contains(i.Alerts[0]), time.GetUtcNow())))
         {
             return;
         }
@@ -137,6 +132,12 @@ internal sealed partial class IncidentReconciler(
             await OpenAsync(next, massCrash.ProblemId, cancellationToken);
         }
     }
+
+    /// <summary>Whether the incident's fix is in progress or about to start. One that is not checked does not advance.</summary>
+    internal static bool DelaysRestarts(Incident incident, bool isNotChecked, DateTimeOffset now) =>
+        incident is { State: IncidentState.Open } or { State: IncidentState.Diagnosing, Blocked: null }
+            ? !isNotChecked && (now - incident.OpenedAt).Duration() < Guardrails.StaleAttemptAge
+            : Guardrails.IsFixInProgress(incident, now);
 
     private async Task OpenAsync(Alert alert, string problemId, CancellationToken cancellationToken) =>
         await incidents.OpenAsync(

@@ -1,7 +1,6 @@
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
-using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Monitoring.Problems;
 
@@ -34,7 +33,7 @@ internal static class ProblemFactory
             .DistinctBy(resource => (resource.Cluster, resource.Target))
             .ToList();
         var title = massCrash?.GetFacts<MassCrashFacts>() is { } facts
-            ? $"{Plural.Format(facts.Count, "guest")} stopped unexpectedly"
+            ? facts.CreateTitle()
             : ProblemTitles.Create(snapshot, lead.Kind, lead.Target);
         var fix = CreateFix(ProblemKind.GetAdvice(lead.Kind, lead.Target, lead.Evidence, incident?.NextStep), incident);
         var lastToEnd = lead.IsOpen || alerts.Exists(a => a.IsOpen) ? null : alerts.MaxBy(alert => alert.ClearedAt);

@@ -42,7 +42,7 @@ internal static class Guardrails
 
     [Limit("Period in which the attempts to fix one target are counted")]
     private static readonly TimeSpan FlappingWindow = TimeSpan.FromMinutes(10);
-    private static readonly TimeSpan StaleAttemptAge = TimeSpan.FromMinutes(10);
+    public static readonly TimeSpan StaleAttemptAge = TimeSpan.FromMinutes(10);
 
     public static GuardrailViolation? Check(GuardrailContext context) =>
         CheckKillSwitch(context)
@@ -55,12 +55,12 @@ internal static class Guardrails
 
     /// <summary>Returns another incident whose fix is running or being verified.</summary>
     public static Incident? FindConcurrentFix(Incident incident, IEnumerable<Incident> recent, DateTimeOffset now) =>
-        recent.FirstOrDefault(other =>
-            other.Id != incident.Id
-            && other.State is (IncidentState.Acting or IncidentState.Verifying)
-            && other.Attempts is [.., var last]
-            && (now - last.At).Duration() < StaleAttemptAge
-        );
+        recent.FirstOrDefault(other => other.Id != incident.Id && IsFixInProgress(other, now));
+
+    public static bool IsFixInProgress(Incident incident, DateTimeOffset now) =>
+        incident.State is (IncidentState.Acting or IncidentState.Verifying)
+        && incident.Attempts is [.., var last]
+        && (now - last.At).Duration() < StaleAttemptAge;
 
     private static GuardrailViolation? CheckKillSwitch(GuardrailContext context) =>
         context switch

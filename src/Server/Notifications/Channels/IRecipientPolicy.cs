@@ -22,4 +22,7 @@ internal interface IRecipientPolicy
 
     /// <summary>Whether the channel may get only some of the problems.</summary>
     Task<bool> HasScopeAsync(StoredChannel channel, CancellationToken cancellationToken);
+
+    /// <summary>Whether the channel's scope has only parts of clusters, so that it gets no problem of a whole cluster.</summary>
+    Task<bool> HasPartialScopeAsync(StoredChannel channel, CancellationToken cancellationToken);
 }

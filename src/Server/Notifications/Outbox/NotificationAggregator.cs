@@ -45,7 +45,7 @@ internal sealed class NotificationAggregator(
     /// <summary>The new or more severe notifications, which voice clients speak immediately or not at all.</summary>
     public List<Notification> ToSpeak { get; } = [];
 
-    /// <summary>The channels of users with a scope. Needed for a <see cref="Notification.IsGroupMember"/>.</summary>
+    /// <summary>The channels of users who see no whole cluster. Needed for a <see cref="Notification.IsGroupMember"/>.</summary>
     public IReadOnlyCollection<long> ScopedChannels { get; set; } = [];
 
     private TimeSpan ReminderInterval =>
@@ -197,14 +197,38 @@ internal sealed class NotificationAggregator(
                 }
             }
         }
-        else if (!hasThread && !(member.SilencedUntil > now))
+        else if (!hasThread)
         {
             var paths = GetPaths(member, getTags(member))
                 .ExceptBy(covered.Select(path => path.Channels[0]), path => path.Channels[0])
                 .Select(path =>
                     ScopedChannels.Contains(path.Channels[0]) ? path with { Channels = [path.Channels[0]] } : path
                 );
-            Enqueue(member, paths, shouldAlert: member.IsNews, isFollowUp: false);
+            if (member.SilencedUntil is { } until && until > now)
+            {
+                EnqueueAfterSilence(member, paths, until);
+            }
+            else
+            {
+                Enqueue(member, paths, shouldAlert: member.IsNews, isFollowUp: false);
+            }
+        }
+    }
+
+    /// <summary>A member has no thread, and so no reminder that would report it when its silence ends.</summary>
+    private void EnqueueAfterSilence(Notification member, IEnumerable<DeliveryPath> paths, DateTimeOffset until)
+    {
+        foreach (var path in paths)
+        {
+            if (member.IsNews && until < now + NoReminderInterval)
+            {
+                Insert(member, path, shouldAlert: true, path.QuietUntil > until ? path.QuietUntil.Value : until);
+            }
+            else if (member.IsResolved && FindPending(member.Thread, path.Key) is { } pending)
+            {
+                pending.Drop(now, "The problem ended while it was silenced.");
+                context.Save(pending);
+            }
         }
     }
 
@@ -228,6 +252,7 @@ internal sealed class NotificationAggregator(
             var updateMode = channels.First(c => c.Key == path.Channels[0]).Value;
             var isDecided = notification is { Kind: NotificationKind.Approval, IsResolved: true };
             var heldUntil = now + GetHold(notification, updateMode);
+            var skipsHold = notification.Urgent && !notification.IsGrowing;
             var canChange = updateMode is MessageUpdateMode.Live or MessageUpdateMode.Replaced;
 
             // Where a message cannot be changed, only a fix to approve is worth a second one so soon.
@@ -250,8 +275,7 @@ internal sealed class NotificationAggregator(
                 }
                 else
                 {
-                    var due =
-                        notification.IsResolved || notification.Urgent ? now : now.AddSeconds(_settings.GroupSeconds);
+                    var due = notification.IsResolved || skipsHold ? now : now.AddSeconds(_settings.GroupSeconds);
                     UpdatePending(pending, message, shouldAlert && !isUpdate, path.QuietUntil ?? heldUntil ?? due);
                 }
             }
@@ -262,7 +286,7 @@ internal sealed class NotificationAggregator(
                     notification.Kind is NotificationKind.Approval
                     || notification.Kind is NotificationKind.Problem or NotificationKind.Visitor
                         && updateMode is MessageUpdateMode.Immutable
-                        && !notification.Urgent;
+                        && !skipsHold;
                 var due = isDelayed ? now.AddSeconds(_settings.GroupSeconds) : heldUntil ?? now;
                 Insert(message, path, shouldAlert, path.QuietUntil > due ? path.QuietUntil.Value : due);
             }

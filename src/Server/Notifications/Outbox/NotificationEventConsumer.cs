@@ -187,7 +187,7 @@ internal sealed partial class NotificationEventConsumer(
         {
             foreach (var policy in recipientPolicies)
             {
-                if (await policy.HasScopeAsync(channel, cancellationToken))
+                if (await policy.HasPartialScopeAsync(channel, cancellationToken))
                 {
                     scoped.Add(channel.Id);
                 }

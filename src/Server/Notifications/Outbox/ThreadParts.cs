@@ -41,6 +41,7 @@ internal static class ThreadParts
         return combined with
         {
             Urgent = update.Urgent,
+            IsGrowing = update.IsGrowing,
             IsNews = update.IsNews,
             IsAfterFix = update.IsAfterFix,
             Parts = [.. parts.Where(part => part.IsResolved).TakeLast(MaxResolvedParts), .. open],
