@@ -2,11 +2,16 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Jarvis.Server.Clusters.Identity;
 using Jarvis.Server.Clusters.Polling;
+using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.HealthChecks;
+using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Problems;
+using Jarvis.Server.Platform.Workers;
 using Jarvis.Server.Tests.Consistency;
 using Jarvis.Server.Tests.Notifications;
 using Microsoft.Extensions.DependencyInjection;
@@ -169,6 +174,224 @@ public sealed class MassCrashTests : IAsyncLifetime
             9 * Nodes
         );
         Assert.InRange(calls.Single(c => c.Key.EndsWith("/permissions", StringComparison.Ordinal)).Value, 1, 30);
+    }
+
+    [Theory]
+    [InlineData(0, 2, 1)]
+    [InlineData(2, 0, 0)]
+    public async Task The_level_of_the_guests_decides_about_the_message(int clusterLevel, int tagLevel, int messages)
+    {
+        await using var rig = await StartAsync(clusterLevel, nodes: 3, guests: 30);
+        await TagAsync(rig, ListRunning(rig).Take(5), tagLevel);
+
+        await CrashAsync(rig, 5);
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(1), 3);
+
+        Assert.Single(await ListCrashesAsync(rig));
+        Assert.Equal(Enumerable.Repeat("open 5 guests", messages), Messages.Select(Shorten));
+    }
+
+    [Fact]
+    public async Task A_guest_that_is_not_only_recorded_ends_the_silence_of_the_others()
+    {
+        await using var rig = await StartAsync(level: 2, nodes: 3, guests: 30);
+        await TagAsync(rig, ListRunning(rig).Take(5), level: 0);
+        await CrashAsync(rig, 5);
+        await rig.AdvanceAsync(TimeSpan.FromSeconds(40), 2);
+        Assert.Empty(Messages);
+
+        await CrashAsync(rig, 1);
+        await rig.AdvanceAsync(TimeSpan.FromSeconds(40), 2);
+
+        Assert.Equal(["open 6 guests"], Messages.Select(Shorten));
+    }
+
+    [Fact]
+    public async Task A_route_by_tag_gets_only_the_guest_whose_quiet_fix_is_blocked()
+    {
+        await using var rig = await StartAsync(level: 4, nodes: 3, guests: 30);
+        var guests = ListRunning(rig).Take(2).ToList();
+        await TagAsync(rig, guests, level: 4);
+        var route = new { name = "Mine", tags = (string[])["mine"] };
+        await rig.SendAsync(HttpMethod.Put, "/api/notifications/settings", new { routes = new[] { route } });
+        await rig.FaultAsync("errors", "*", ("path", $"{GetPath(guests[0])}/status/current"));
+
+        await CrashAsync(rig, 6);
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(14), 5);
+        Assert.Empty(Messages);
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(2), 5);
+
+        Assert.Equal([$"open {guests[0].DisplayName}"], Messages.Select(Shorten));
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(6)]
+    public async Task A_proven_crash_does_not_wait_behind_other_urgent_reads(int crashes)
+    {
+        await using var rig = await StartAsync(level: 2, nodes: 3, guests: 30);
+        using var cancellation = new CancellationTokenSource();
+        UseUpReserve(rig, cancellation.Token);
+
+        await CrashAsync(rig, crashes);
+        await rig.AdvanceAsync(TimeSpan.FromSeconds(40), 2);
+
+        Assert.Equal(crashes, rig.Alerts.Active.Count(alert => alert.Kind is AlertKinds.GuestCrashed));
+        await cancellation.CancelAsync();
+    }
+
+    [Fact]
+    public async Task A_live_read_does_not_wait_for_task_histories_when_the_reserve_is_used_up()
+    {
+        await using var rig = await StartAsync(level: 2, nodes: 3, guests: 30);
+        var services = rig.Cluster.Server.Services;
+        var cluster = rig.Cluster.Clusters.Find(rig.Lab)!;
+        var guest = ListRunning(rig).First();
+        var client = services.GetRequiredService<ClusterClients>().Find(cluster)!.Client;
+        var config = await cluster.Configs.GetAsync(client, guest, TimeSpan.Zero, RemediationRig.Cancellation);
+        using var cancellation = new CancellationTokenSource();
+        UseUpReserve(rig, cancellation.Token);
+
+        // After a gap between two polls, the histories are read again.
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(6), step: 360);
+        await rig.AdvanceAsync(TimeSpan.FromSeconds(20), 2);
+        var read = services
+            .GetRequiredService<GuestTracker>()
+            .IdentifyAsync(cluster, guest.Vmid, config, cancellation.Token);
+        await rig.AdvanceAsync(TimeSpan.FromSeconds(4), 2);
+
+        Assert.True(read.IsCompletedSuccessfully);
+        await cancellation.CancelAsync();
+    }
+
+    [Fact]
+    public async Task A_recheck_and_a_request_do_not_wait_for_a_paced_health_check()
+    {
+        await using var rig = await StartAsync(level: 2, nodes: 10, guests: 500);
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(4), 5);
+        var scans = rig.Cluster.Server.Services.GetRequiredService<HealthScanWorker>();
+        Assert.Null(scans.LastCompletedAt);
+
+        var recheck = scans.RecheckAsync(rig.Cluster.Clusters.Find(rig.Lab)!, RemediationRig.Cancellation);
+        await rig.Cluster.Server.Time.WaitUntilIdleAsync();
+        Assert.True(recheck.IsCompletedSuccessfully);
+
+        Assert.True(scans.TryRequestScan());
+        await rig.Cluster.Server.Time.WaitUntilIdleAsync();
+        Assert.NotNull(scans.LastCompletedAt);
+    }
+
+    [Theory]
+    [InlineData(IncidentState.Open, false, 1, true)]
+    [InlineData(IncidentState.Open, true, 1, false)]
+    [InlineData(IncidentState.Diagnosing, false, 11, false)]
+    [InlineData(IncidentState.Verifying, false, 9, true)]
+    [InlineData(IncidentState.Verifying, false, 11, false)]
+    [InlineData(IncidentState.Proposed, false, 1, false)]
+    public void Only_an_incident_that_advances_delays_the_restarts(
+        IncidentState state,
+        bool isNotChecked,
+        int minutes,
+        bool delays
+    )
+    {
+        var openedAt = DateTimeOffset.UnixEpoch;
+        var incident = new Incident
+        {
+            Id = "1",
+            State = state,
+            Kind = AlertKinds.Disk,
+            Cluster = "lab",
+            Target = "node/pve1",
+            Name = "pve1",
+            Severity = AlertSeverity.Critical,
+            Summary = "The disk is full.",
+            Alerts = ["2"],
+            OpenedAt = openedAt,
+            Attempts = [new(openedAt, "fix", null, null)],
+        };
+
+        Assert.Equal(delays, IncidentReconciler.DelaysRestarts(incident, isNotChecked, openedAt.AddMinutes(minutes)));
+    }
+
+    [Theory]
+    [InlineData(5, "5 guests did not restart after the boot of pve1.", null)]
+    [InlineData(3, "5 guests stopped unexpectedly on pve1.", "2 guests")]
+    public void Guests_that_a_boot_left_stopped_are_not_called_unproven(int afterBoot, string summary, string? unproven)
+    {
+        var conditions = Enumerable
+            .Range(0, 5)
+            .Select(i => new AlertCondition(
+                AlertKinds.GuestCrashed,
+                $"guest/{100 + i}",
+                "pve1",
+                $"vm{i}",
+                AlertSeverity.Critical,
+                "",
+                []
+            )
+            {
+                Facts = AlertFacts.Write(new GuestStopFacts(null, true, i < afterBoot ? "the boot of pve1" : null)),
+            })
+            .ToList();
+
+        new MassCrashTracker([]).Group(
+            conditions,
+            new HashSet<(string, string)>(),
+            0,
+            "lab",
+            new(TimeSpan.Zero, DateTimeOffset.UnixEpoch)
+        );
+
+        var parent = conditions.Single(condition => condition.Kind is AlertKinds.MassCrash);
+        Assert.Equal(summary, parent.Summary);
+        var facts = parent.Evidence.Select(item => item.Value).ToList();
+        Assert.Contains($"{afterBoot} guests, after the boot of pve1", facts);
+        Assert.Equal(unproven, facts.Find(value => value.EndsWith(" guests", StringComparison.Ordinal)));
+    }
+
+    private static string GetPath(GuestView guest) =>
+        $"/nodes/{guest.Node}/{(guest.Type is GuestType.Vm ? "qemu" : "lxc")}/{guest.Vmid}";
+
+    private static async Task TagAsync(RemediationRig rig, IEnumerable<GuestView> guests, int level)
+    {
+        foreach (var guest in guests)
+        {
+            await rig.Tools.SendToProxmoxAsync(HttpMethod.Put, $"{GetPath(guest)}/config", ("tags", "mine"));
+        }
+
+        await rig.SendAsync(
+            HttpMethod.Put,
+            "/api/monitor/autonomy",
+            new
+            {
+                level,
+                cluster = rig.Lab,
+                tag = "mine",
+            }
+        );
+        await rig.AdvanceAsync(TimeSpan.FromSeconds(20), 5);
+    }
+
+    /// <summary>Keeps 200 urgent reads waiting, as after that many shutdowns.</summary>
+    private static void UseUpReserve(RemediationRig rig, CancellationToken cancellationToken)
+    {
+        var clients = rig.Cluster.Server.Services.GetRequiredService<ClusterClients>();
+        var budget = clients.Find(rig.Cluster.Clusters.Find(rig.Lab)!)!.Budget;
+        for (var caller = 0; caller < 200; caller++)
+        {
+            _ = CallAsync();
+        }
+
+        async Task CallAsync()
+        {
+            BackgroundWork.Enter();
+            budget.MarkAsUrgent();
+            while (true)
+            {
+                await budget.AdmitAsync(1, cancellationToken);
+            }
+        }
     }
 
     private static string Shorten(string message) => message[..message.IndexOf(" stopped", StringComparison.Ordinal)];
