@@ -21,7 +21,7 @@ internal static class GuestConfigLookup
             return cached;
         }
 
-        var result = await lookups.RunInBackgroundAsync(
+        return await lookups.RunInBackgroundAsync(
             cluster,
             () =>
                 lookups.QueryAsync(
@@ -34,12 +34,6 @@ internal static class GuestConfigLookup
                 ),
             cancellationToken
         );
-        if (result.Value is { } config)
-        {
-            cluster.Ledger.Recognize(guest.Vmid, config.Settings);
-        }
-
-        return result;
     }
 
     public static async Task<(GuestOptions? Options, ApiError? Error)> GetOptionsAsync(
@@ -55,6 +49,12 @@ internal static class GuestConfigLookup
         }
 
         var result = await lookups.GetConfigInBackgroundAsync(cluster, guest, GuestOptions.MaxAge, cancellationToken);
-        return result.Value is { } config ? (GuestOptions.From(config), null) : (null, result.Error);
+        if (result.Value is not { } config)
+        {
+            return (null, result.Error);
+        }
+
+        cluster.Ledger.Recognize(guest.Vmid, config.Settings);
+        return (GuestOptions.From(config), null);
     }
 }

@@ -23,9 +23,6 @@ internal sealed class AuditReader(LiveCluster cluster, LookupService lookups)
     /// <summary>After this many failures in a row a node is skipped, so that timeouts do not add up for each guest.</summary>
     private const int MaxConsecutiveFailures = 5;
 
-    /// <summary>An older configuration is not the one that the audit has just read.</summary>
-    private static readonly TimeSpan MaxConfigAge = TimeSpan.FromSeconds(10);
-
     private readonly ClusterView _view = cluster.Current.View;
     private readonly Dictionary<string, ApiValue> _responses = [];
     private readonly Dictionary<string, UnreadAuditData> _unread = [];
@@ -60,12 +57,6 @@ internal sealed class AuditReader(LiveCluster cluster, LookupService lookups)
                 [guest.Node, guest.Vmid.ToString(CultureInfo.InvariantCulture)],
                 cancellationToken
             );
-
-            // The audit has filled the cache, so no other background read would show this guest to the ledger.
-            if (cluster.Configs.Find(guest.Vmid, MaxConfigAge) is { } config)
-            {
-                cluster.Ledger.Recognize(guest.Vmid, config.Settings);
-            }
         }
 
         return facts with
