@@ -10,7 +10,9 @@ internal sealed class RequestCounts
 
     public long Total => Interlocked.Read(ref total);
 
-    public IReadOnlyList<KeyValuePair<string, long>> ByPath => [.. byPath.OrderBy(p => p.Key, StringComparer.Ordinal)];
+    // Only the dictionary's own ToArray is safe while requests arrive.
+    public IReadOnlyList<KeyValuePair<string, long>> ByPath =>
+        [.. byPath.ToArray().OrderBy(p => p.Key, StringComparer.Ordinal)];
 
     public void Add(string path)
     {
