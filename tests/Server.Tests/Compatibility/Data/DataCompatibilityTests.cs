@@ -2,6 +2,7 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json.Nodes;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Outbound;
 using Jarvis.Server.Platform.Tls;
 using Jarvis.Simulator;
@@ -29,6 +30,7 @@ public sealed class DataCompatibilityTests : IDisposable
     [InlineData("73268ed3")]
     [InlineData("1e896eb7")]
     [InlineData("42d17ce2")]
+    [InlineData("0.4.0")]
     public async Task A_released_data_folder_opens_with_all_its_data(string release)
     {
         var data = new ReleasedData(release);
@@ -42,10 +44,11 @@ public sealed class DataCompatibilityTests : IDisposable
     [InlineData("73268ed3")]
     [InlineData("1e896eb7")]
     [InlineData("42d17ce2")]
+    [InlineData("0.4.0")]
     public async Task A_released_backup_restores_with_all_its_data(string release)
     {
         var data = new ReleasedData(release);
-        (await JarvisCommand.RunAsync("restore", data.BackupArchive, "--data", DataFolder)).AssertExitCode(0);
+        await RestoreAsync(data);
 
         await VerifyAsync(data);
     }
@@ -53,6 +56,7 @@ public sealed class DataCompatibilityTests : IDisposable
     [Theory]
     [InlineData("1e896eb7")]
     [InlineData("42d17ce2")]
+    [InlineData("0.4.0")]
     public async Task The_runs_of_a_killed_release_are_recovered_and_its_power_plan_finishes_the_shutdown(
         string release
     )
@@ -73,10 +77,11 @@ public sealed class DataCompatibilityTests : IDisposable
     [Trait(TestLevel.Name, TestLevel.Full)]
     [InlineData("1e896eb7")]
     [InlineData("42d17ce2")]
+    [InlineData("0.4.0")]
     public async Task The_runs_in_a_released_backup_are_recovered(string release)
     {
         var data = new ReleasedData(release).Interrupted;
-        (await JarvisCommand.RunAsync("restore", data.BackupArchive, "--data", DataFolder)).AssertExitCode(0);
+        await RestoreAsync(data);
         await using var restarted = await InterruptedInstallation.StartAsync(
             data,
             DataFolder,
@@ -84,6 +89,23 @@ public sealed class DataCompatibilityTests : IDisposable
         );
 
         await restarted.VerifyRecoveryAsync();
+    }
+
+    private async Task RestoreAsync(ReleasedData data)
+    {
+        string[] restore = ["restore", data.BackupArchive, "--data", DataFolder];
+        if (data.ReadExpected()["recoveryKey"] is { } recoveryKey)
+        {
+            var refused = await JarvisCommand.RunAsync(restore);
+            Assert.NotEqual(0, refused.ExitCode);
+            Assert.Contains("needs the recovery key", refused.Output, StringComparison.Ordinal);
+
+            var file = _folder.File("recovery-key");
+            await File.WriteAllTextAsync(file, $"{recoveryKey}", Cancellation);
+            restore = [.. restore, "--recovery-key-file", file];
+        }
+
+        (await JarvisCommand.RunAsync(restore)).AssertExitCode(0);
     }
 
     private async Task VerifyAsync(ReleasedData data)
@@ -130,6 +152,8 @@ public sealed class DataCompatibilityTests : IDisposable
 
         var storedWork = data.Format >= 4 ? new StoredWorkChecks(expected, proxmox, time) : null;
         storedWork?.PrepareCluster();
+        var undos = data.Format >= 5 ? new UndoChecks(expected, proxmox, time) : null;
+        undos?.PrepareCluster();
 
         await File.WriteAllTextAsync(_folder.File("ssh-key"), "never used to connect", Cancellation);
 
@@ -181,6 +205,12 @@ public sealed class DataCompatibilityTests : IDisposable
         if (data.Format >= 3)
         {
             await VerifyWatcherAsync(expected["watcherCredential"]!, new(server.Http));
+        }
+
+        if (undos is not null)
+        {
+            VerifyReusedVmid(expected["reusedVmid"]!, server);
+            await undos.VerifyAsync(admin);
         }
 
         if (storedWork is not null)
@@ -282,13 +312,28 @@ public sealed class DataCompatibilityTests : IDisposable
         var status = await anonymous.WithToken(expected["apiKeys"]!["status"]).GetAsync("/api/status?cluster=lab");
         Assert.Equal(3, (int)status["nodesOnline"]!);
 
-        // The event log names the deleted administrator who created this link.
+        // The administrator who created this link was deleted. In format 4, only the event log names the link's owner.
         using var wall = await anonymous.SendAsync(
             HttpMethod.Post,
             "/api/auth/wall",
             new { token = expected["formerAdminWallToken"] }
         );
         Assert.Equal(HttpStatusCode.Unauthorized, wall.StatusCode);
+    }
+
+    /// <summary>Both guests are gone, so the API shows nothing of their record.</summary>
+    private static void VerifyReusedVmid(JsonNode expected, TestServer server)
+    {
+        var record = server
+            .Services.GetRequiredService<LiveClusters>()
+            .Find("lab")!
+            .Ledger.Find((int)expected["vmid"]!);
+
+        Assert.NotNull(record);
+        Assert.Equal(
+            expected["names"]!.AsArray().Select(name => $"{name}"),
+            record.Tenures.Select(guest => guest.Name)
+        );
     }
 
     private static async Task VerifyWatcherAsync(JsonNode credential, JsonClient anonymous) =>

@@ -69,8 +69,15 @@ internal sealed class InterruptedInstallation : IAsyncDisposable
         if (_expected["job"] is { } job)
         {
             var report = (await Admin.GetAsync($"/api/jobs/{job}"))["report"]!;
-            Assert.NotEmpty($"{report["stopReason"]}");
-            Assert.Contains("did not record the state", $"{report["noUndoReason"]}", StringComparison.Ordinal);
+            if ((int)_expected["format"]! == 4)
+            {
+                Assert.NotEmpty($"{report["stopReason"]}");
+                Assert.Contains("did not record the state", $"{report["noUndoReason"]}", StringComparison.Ordinal);
+            }
+            else
+            {
+                Assert.NotNull(report["undo"]);
+            }
         }
     }
 

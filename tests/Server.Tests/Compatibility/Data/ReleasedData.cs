@@ -11,7 +11,7 @@ internal sealed class ReleasedData(string release)
     public static ReleasedData Baseline { get; } = new("bfa64d9");
 
     /// <summary>The data format; see docs/development/releasing.md.</summary>
-    public int Format => ReadExpected()["format"]?.GetValue<int>() ?? 1;
+    public int Format => GetFormat(ReadExpected());
 
     /// <summary>A second installation, whose server was killed during several runs. A fixture has it from format 3.</summary>
     public ReleasedData Interrupted => new(Path.Combine(release, "interrupted"));
@@ -22,13 +22,19 @@ internal sealed class ReleasedData(string release)
     public JsonNode ReadExpected()
     {
         var expected = JsonNode.Parse(File.ReadAllText(PathOf("expected.json")))!;
-        RenamedFields.Apply(expected);
+        if (GetFormat(expected) < 5)
+        {
+            RenamedFields.Apply(expected);
+        }
+
         return expected;
     }
 
     public void ExtractDataFolder(string target) => Extract("data-folder.tar.gz", target);
 
     public void ExtractSimulatorCertificates(string target) => Extract("simulator-certificates.tar.gz", target);
+
+    private static int GetFormat(JsonNode expected) => expected["format"]?.GetValue<int>() ?? 1;
 
     private void Extract(string archive, string target)
     {

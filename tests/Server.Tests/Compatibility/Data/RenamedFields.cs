@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace Jarvis.Server.Tests.Compatibility.Data;
 
-/// <summary>Gives the fields in the responses of an earlier release their current names.</summary>
+/// <summary>Gives the fields in the responses of a release before format 5 their current names.</summary>
 internal static class RenamedFields
 {
     public static void Apply(JsonNode? node, string? parent = null)

@@ -14,11 +14,16 @@ internal sealed class StoredSecrets
     {
         _folder = folder;
         var sent = expected["outgoing"]!.AsArray().Select(call => call!["sends"]![0]);
-        JsonNode?[] signIn = [expected["singleSignOn"]?["clientSecret"], expected["secondFactors"]?["totpSecret"]];
+        JsonNode?[] others =
+        [
+            expected["singleSignOn"]?["clientSecret"],
+            expected["secondFactors"]?["totpSecret"],
+            expected["notesChange"]?["password"],
+        ];
         string[] texts =
         [
             .. sent.Concat(expected["sentUnprompted"]!.AsArray())
-                .Concat(signIn)
+                .Concat(others)
                 .OfType<JsonNode>()
                 .Select(secret => $"{secret}"),
             $"{expected["proxmox"]!["token"]}".Split('=')[1],

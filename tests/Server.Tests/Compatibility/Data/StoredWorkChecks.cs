@@ -8,20 +8,36 @@ internal sealed class StoredWorkChecks(JsonNode expected, SimulatorHost proxmox,
 {
     private static readonly TimeSpan Step = TimeSpan.FromSeconds(5);
 
-    /// <summary>Gives the VM of the scheduled job its creation time, which is part of its identity.</summary>
-    public void PrepareCluster() =>
-        proxmox.Cluster.Read(cluster => cluster.Guests[104].Config["meta"] = "creation-qemu=10.1.2,ctime=1763078106");
+    private bool IsFormat4 => (int)expected["format"]! == 4;
+
+    /// <summary>Gives the VM of the scheduled job its creation time, which is part of its identity. Later formats list it.</summary>
+    public void PrepareCluster()
+    {
+        if (IsFormat4)
+        {
+            proxmox.Cluster.Read(cluster =>
+                cluster.Guests[104].Config["meta"] = "creation-qemu=10.1.2,ctime=1763078106"
+            );
+        }
+    }
 
     /// <summary>Needs the kill switch to be off.</summary>
     public async Task VerifyAsync(JsonClient admin, JsonClient secondPerson)
     {
-        await VerifyUndoAsync(admin);
+        if (IsFormat4)
+        {
+            await VerifyUndoAsync(admin);
+        }
+
         await VerifyStandingRequestAsync(admin);
         foreach (var id in expected["pausedSchedules"]!.AsArray())
         {
             await VerifyScheduleAsync(admin, $"{id}");
-            await VerifySnapshotLimitAsync(admin, secondPerson, $"{id}");
-            await VerifyScheduleAsync(admin, $"{id}");
+            if (IsFormat4)
+            {
+                await VerifySnapshotLimitAsync(admin, secondPerson, $"{id}");
+                await VerifyScheduleAsync(admin, $"{id}");
+            }
         }
     }
 

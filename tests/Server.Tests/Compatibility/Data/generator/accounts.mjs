@@ -4,6 +4,7 @@ import { api, getCookies, request, signIn } from './api.mjs'
 import { ISSUER, SSO_CLAIMS, SSO_CLIENT } from './mock.mjs'
 import { KEYWORD, passwords, SERVER, secret } from './settings.mjs'
 
+/** Needs the cluster, which a scope names. Returns the token of a wall link. */
 export async function createAccounts() {
   await signIn('admin')
   await api('POST', '/api/users', { name: 'olga', role: 'operator', password: passwords.olga })
@@ -17,6 +18,13 @@ export async function createAccounts() {
   const wall = await api('POST', '/api/wall', { name: 'Hallway', days: 365 })
   await api('POST', '/api/auth/wall', { token: wall.token })
   return wall.token
+}
+
+/** Leaves a key that an administrator has confirmed as stored. */
+export async function storeRecoveryKey() {
+  await signIn('admin')
+  const { id } = await api('POST', '/api/recovery-key/reveal')
+  await api('POST', '/api/recovery-key/confirm', { id })
 }
 
 export async function createApiKeys() {

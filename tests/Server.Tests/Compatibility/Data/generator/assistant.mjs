@@ -25,7 +25,7 @@ export async function createAssistantData(received) {
     maxOutputTokens: 512,
     callsTools: false,
     hideNames: true,
-    untried: true,
+    skipTest: true,
     inputPerMillion: 3,
     outputPerMillion: 15,
   })
@@ -44,8 +44,10 @@ export async function createAssistantData(received) {
   return { path: '/api/chat', body: { ...question, sessionId }, sends: [secret('model'), alias] }
 }
 
-/** Leaves a paid model at a public address. Nothing has used it, because the generator has no network. */
-export async function addHostedModel() {
+/** Leaves a provider's preset, and a paid model at a public address, which the generator cannot reach. */
+export async function addUnusedModels() {
+  const preset = { kind: 'openAi', provider: 'ollama', address: `${MOCK}/v1`, model: 'fixture-3b' }
+  await api('POST', '/api/models', { ...preset, skipTest: true })
   await api('POST', '/api/models', {
     kind: 'openAi',
     name: 'Hosted',
@@ -54,10 +56,13 @@ export async function addHostedModel() {
     key: secret('hosted'),
     contextTokens: 200000,
     callsTools: true,
-    untried: true,
+    skipTest: true,
     inputPerMillion: 5,
     outputPerMillion: 25,
-    dailyTokens: 500000,
+    cacheReadPerMillion: 0.5,
+    dailyTokens: 400000,
+    hideNames: false,
+    allowBackground: true,
   })
 }
 

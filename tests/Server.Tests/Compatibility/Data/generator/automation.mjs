@@ -16,8 +16,8 @@ export async function runUpdates() {
 }
 
 /**
- * Leaves a schedule with a selector, which can never run again because its creator was deleted, and that account's wall
- * link, which never expires. Returns the link's token.
+ * Leaves a schedule with a selector, which can never run again because its creator was deleted. Returns the token of that
+ * account's wall link, which was revoked with it.
  */
 export async function createDisownedData() {
   await signIn('admin')
@@ -76,14 +76,15 @@ export async function createDefaultSchedules() {
   })
 }
 
-/** Leaves a snapshot schedule without `keep` and a scheduled job, both paused after two runs. Returns their IDs. */
-export async function createUnlimitedSnapshotSchedules() {
+/** Leaves a snapshot schedule and a scheduled job, both paused after a run. Returns their IDs. */
+export async function createPausedSchedules() {
   const job = createJob(
     'Snapshot ci',
     step('create_snapshot', { guest: 104 }),
     step('wait_seconds', { seconds: 1 }),
   )
-  const calls = { create_snapshot: { cluster: 'lab', guest: 101 }, run_job: job }
+  // A guest with the tag prod would come under the two-person rule, which ends a schedule's approval.
+  const calls = { create_snapshot: { cluster: 'lab', guest: 105 }, run_job: job }
   const ids = []
   for (const [tool, args] of Object.entries(calls)) {
     const known = (await get('/api/schedules')).items.map(({ id }) => id)
@@ -91,10 +92,7 @@ export async function createUnlimitedSnapshotSchedules() {
     const { id } = (await get('/api/schedules')).items.find((schedule) => !known.includes(schedule.id))
     const getRuns = async () =>
       (await get('/api/schedules/runs')).items.filter((run) => run.scheduleId === id)
-    await until(
-      'two runs',
-      async () => (await getRuns()).filter(({ status }) => status === 'succeeded').length >= 2,
-    )
+    await until('a run', async () => (await getRuns()).some(({ status }) => status === 'succeeded'))
     await api('PATCH', `/api/schedules/${id}`, { paused: true })
     await until('the last run', async () => (await getRuns()).every((run) => run.finishedAt))
     ids.push(id)

@@ -54,24 +54,21 @@ export async function runRestoreDrill() {
   )
 }
 
-/** Leaves a deleted template, and a VM that lost a disk in its deletion, was restored and was deleted again. */
+/**
+ * Leaves a deleted template, and a VM that was deleted, restored and deleted again. Another VM then had its ID, and was
+ * deleted in Proxmox. Returns that ID with the names of both VMs.
+ */
 export async function deleteGuests(simulator) {
   const vmid = 107
-  const waitForGuest = () =>
+  const waitForGuest = (name = 'scratch') =>
     until('the guest', async () =>
-      (await get('/api/clusters/lab')).guests.some(
-        (guest) => guest.vmid === vmid && guest.name === 'scratch',
-      ),
+      (await get('/api/clusters/lab')).guests.some((guest) => guest.vmid === vmid && guest.name === name),
     )
   const deleteScratch = () =>
     runApproved('delete_guest', { cluster: 'lab', guest: vmid, confirm_name: 'scratch' })
-  await runApproved('clone_guest', {
-    cluster: 'lab',
-    guest: 900,
-    name: 'scratch',
-    new_vmid: vmid,
-    full: true,
-  })
+  const clone = (name) =>
+    runApproved('clone_guest', { cluster: 'lab', guest: 900, name, new_vmid: vmid, full: true })
+  await clone('scratch')
   await callProxmox(simulator, 'PUT', '/pools/prod', { vms: `${vmid}` })
   await waitForGuest()
   await runApproved('add_disk', {
@@ -85,15 +82,13 @@ export async function deleteGuests(simulator) {
   const [{ id }] = (await get('/api/backups/deleted-guests?cluster=lab')).items
   await runApproved('restore_deleted_guest', { cluster: 'lab', id })
   await waitForGuest()
-  await runApproved('add_disk', {
-    cluster: 'lab',
-    guest: vmid,
-    size_gib: 1,
-    storage: 'local-lvm',
-    backup: false,
-  })
   await deleteScratch()
+  await clone('successor')
+  await waitForGuest('successor')
+  await runApproved('update_guest', { cluster: 'lab', guest: vmid, cores: 1 })
   await runApproved('delete_guest', { cluster: 'lab', guest: 900, confirm_name: 'debian-template' })
+  await callProxmox(simulator, 'DELETE', `/nodes/pve1/qemu/${vmid}`)
+  return { vmid, names: ['scratch', 'successor'] }
 }
 
 /** Leaves two versions. Needs a recent sign-in. */

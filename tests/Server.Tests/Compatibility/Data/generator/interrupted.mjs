@@ -20,7 +20,7 @@ import {
 import { APPROVAL_FIELDS, createReader } from './readBack.mjs'
 import { select } from './select.mjs'
 import { FORMAT, KEYWORD, NUT_PORT, PROXMOX, PROXMOX_TOKEN, passwords, SECOND_PROXMOX } from './settings.mjs'
-import { addFault } from './simulator.mjs'
+import { addFault, callProxmox } from './simulator.mjs'
 
 const SPEED = 5
 const GUEST_UPDATES = '/api/guest-updates?cluster=lab'
@@ -79,6 +79,12 @@ async function startRollingUpdate(lab) {
   const args = { cluster: 'lab', nodes: ['pve3', 'pve2'], upgrade: false, allow_shutdown: true }
   await startInBackground('rolling_update', args)
   await until('the reboot', async () => (await get(ROLLING_UPDATES)).items[0]?.nodes[0].rebootRequestedAt)
+  // The time of the request is stored before it is sent.
+  await until('the node to go down', async () =>
+    (await callProxmox(lab, 'GET', '/nodes')).some(
+      ({ node, status }) => node === 'pve3' && status !== 'online',
+    ),
+  )
   await addFault(lab, 'node-off', 'pve3')
 }
 
@@ -126,16 +132,16 @@ if (runs.length !== 4) {
 
 fs.mkdirSync(output, { recursive: true })
 saveFolders(output)
-saveBackup(output)
+const recoveryKey = saveBackup(output)
 
-// As in the tests, the simulators start in their initial state.
-setClock(killedAt, SPEED)
+// As in the tests, the simulators start in their initial state. The clock is faster, because the job repeats its wait.
+setClock(killedAt, 3 * SPEED)
 await startPrograms()
 await signIn('admin')
 await waitForClusters()
 await until('the runs to be settled', async () => {
   const settled = await Promise.all(runs.map(({ auditId }) => get(`/api/tools/runs/${auditId}`)))
-  return settled.every(({ outcome }) => outcome === 'failed')
+  return settled.every(({ outcome }) => !['running', 'unknown'].includes(outcome))
 })
 await until('the scheduled run', async () => (await get(SCHEDULE_RUNS)).items[0].finishedAt)
 const alert = await waitForAlert('shutdown-unfinished')
@@ -152,9 +158,8 @@ await read(
   ROLLING_UPDATES,
   'items. id cluster state requestedBy requesterId startedAt auditIds choices nodes message~',
 )
+// The job continues, so its later steps get new audit IDs at each restart.
 await read(`/api/jobs/${job}`, JOB_FIELDS)
-// How the wait ends depends on when the restarted server notices that the guest has its initial settings again.
-delete reads.at(-1).expected.report.steps[1].state
 await read(POWER, `${POWER_PLAN_FIELDS} refusal sequences`)
 await read(SCHEDULE_RUNS, 'items. id scheduleId dueAt status')
 await read('/api/approvals', APPROVAL_FIELDS)
@@ -166,6 +171,7 @@ saveExpected(output, {
   format: FORMAT,
   now: killedAt,
   password: passwords.admin,
+  recoveryKey,
   token: PROXMOX_TOKEN,
   simulators,
   job,

@@ -3,7 +3,8 @@ import { api, get, runApproved, startApproved } from './api.mjs'
 import { until } from './clock.mjs'
 import { callProxmox } from './simulator.mjs'
 
-export const JOB_FIELDS = 'args report. id title status startedAt steps. number tool state auditId summary~'
+export const JOB_FIELDS =
+  'args report. id title status startedAt steps. number tool state summary~'
 
 export const step = (tool, args) => ({ tool, args })
 export const createJob = (title, ...steps) => ({ title, cluster: 'lab', steps })

@@ -3,14 +3,20 @@ import { createHash } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
-import { configureSingleSignOn, createAccounts, createApiKeys, createOAuthGrant } from './accounts.mjs'
+import {
+  configureSingleSignOn,
+  createAccounts,
+  createApiKeys,
+  createOAuthGrant,
+  storeRecoveryKey,
+} from './accounts.mjs'
 import { api, cookies, get, request, signIn, tool } from './api.mjs'
-import { addHostedModel, chatInTelegram, createAssistantData, createStandingRequests } from './assistant.mjs'
+import { addUnusedModels, chatInTelegram, createAssistantData, createStandingRequests } from './assistant.mjs'
 import {
   createDefaultSchedules,
   createDisownedData,
+  createPausedSchedules,
   createSchedules,
-  createUnlimitedSnapshotSchedules,
   runUpdates,
 } from './automation.mjs'
 import {
@@ -20,6 +26,7 @@ import {
   failBackups,
   runRestoreDrill,
 } from './backups.mjs'
+import { changeGuestFiles, changePool, readGuestSettings, replaceNotes } from './changes.mjs'
 import { now, setClock, until } from './clock.mjs'
 import {
   addClusters,
@@ -97,8 +104,9 @@ await stop(server)
 setClock('2026-06-01T23:55:00Z', 10)
 const simulator = await startSimulator({ nutPort: NUT_PORT })
 server = await startServer('127.0.0.1', sshSettings)
-const wallToken = await createAccounts()
+await signIn('admin')
 await addClusters(simulator)
+const wallToken = await createAccounts()
 await backUpHostConfiguration()
 // The server refuses a health check while its own is running.
 await until('a health check', () => request('POST', '/api/findings/round').catch(() => null))
@@ -111,7 +119,7 @@ await setUpSsh()
 await armPowerPlan('lab')
 await discoverApps()
 const formerAdminWallToken = await createDisownedData()
-await deleteGuests(simulator)
+const reusedVmid = await deleteGuests(simulator)
 await chatInTelegram()
 await addServiceChecks()
 await createConfigurationHistory()
@@ -119,8 +127,11 @@ await runRestoreDrill()
 await runUpdates()
 const schedule = await createSchedules(simulator)
 await createDefaultSchedules()
-const pausedSchedules = await createUnlimitedSnapshotSchedules()
+const pausedSchedules = await createPausedSchedules()
 const jobs = await runJobs(simulator)
+const guestChanges = await changeGuestFiles()
+const poolChange = await changePool(simulator)
+const notesChange = await replaceNotes(simulator)
 const standingRequest = await createStandingRequests()
 const pastMoment = now()
 await recordConsoleSession()
@@ -138,7 +149,8 @@ const picture = await createSmartHomeData()
 const finding = await acceptFinding()
 const watcherCredential = await pairWatcher()
 const safety = await createSafetyData(apiKeys)
-await addHostedModel()
+await addUnusedModels()
+await storeRecoveryKey()
 await api('PATCH', '/api/clusters/demo', { paused: true })
 await api('PUT', '/api/monitor/killswitch', { active: true })
 // Reading host configuration backups needs a recent sign-in.
@@ -152,7 +164,8 @@ await until('the cluster', async () => (await get('/api/clusters')).some(({ gues
 // The kill switch blocks the open incidents. After that, they no longer change.
 await waitForIncident(101, 'diagnosing')
 await waitForIncident(102, 'diagnosing')
-const reads = await readBack(safety.idempotent.auditId, pastMoment, jobs.ids)
+const reads = await readBack([safety.idempotent, poolChange, notesChange], pastMoment, jobs.ids)
+const guestSettings = await readGuestSettings(simulator)
 const history = await readHistory()
 const openAlerts = await readOpenAlerts()
 const pictureBytes = Buffer.from(await (await request('GET', picture)).arrayBuffer())
@@ -161,7 +174,7 @@ const auditRows = (await get('/api/audit/verify')).rows
 const reminders = (await tool('list_reminders', {})).result
 
 fs.mkdirSync(output, { recursive: true })
-saveBackup(output)
+const recoveryKey = saveBackup(output)
 await stop(server)
 saveFolders(output)
 
@@ -179,13 +192,19 @@ const manifest = {
   mqttPort: Number(new URL(MQTT).port),
   pbsPort: PBS_PORT,
   nutPort: NUT_PORT,
+  guestSettings,
   passwords,
+  recoveryKey,
   secondFactors: { ...secondFactors, totpCode: getTotpCode(secondFactors.totpSecret, writtenAt) },
   singleSignOn,
   oauth,
   schedule,
   pausedSchedules,
   undoableJob: jobs.undoable,
+  guestChanges,
+  poolChange,
+  notesChange,
+  reusedVmid,
   standingRequest,
   openAlerts,
   proposals,

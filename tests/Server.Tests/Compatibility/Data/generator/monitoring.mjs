@@ -102,7 +102,7 @@ export async function createMonitoringData(simulator) {
     repeat: { schedule: '0 23 * * 6', timeZone: 'Europe/Berlin', durationMinutes: 240 },
   })
   await api('POST', '/api/monitor/windows', { cluster: 'lab', target: 'guest/105', reason: 'Not in use' })
-  await api('POST', '/api/monitor/windows', { cluster: 'demo' })
+  await api('POST', '/api/monitor/windows', { cluster: 'demo', target: 'cluster' })
   await addFault(simulator, 'guest-crash', '102')
   const incident = await waitForIncident(102, 'proposed')
   await api('POST', `/api/problems/${incident.id}/acknowledge`)

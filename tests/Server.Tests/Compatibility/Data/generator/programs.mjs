@@ -38,10 +38,12 @@ export function createDataFolder() {
   fs.writeFileSync(path.join(data, 'admin-password'), `${passwords.admin}\n`, { mode: 0o600 })
 }
 
+/** Returns the recovery key that the backup needs. */
 export function saveBackup(output) {
   const archive = path.join(output, 'backup.tar.gz')
   fs.rmSync(archive, { force: true })
   execFileSync(path.join(bin, 'Jarvis.Server'), ['backup', archive, '--data', data])
+  return fs.readFileSync(path.join(data, 'recovery.key'), 'utf8').trim()
 }
 
 export function saveFolders(output) {

@@ -1,4 +1,5 @@
 import { get } from './api.mjs'
+import { GUEST_CHANGES } from './changes.mjs'
 import { until } from './clock.mjs'
 import { CHANGES } from './clusters.mjs'
 import { JOB_FIELDS } from './jobs.mjs'
@@ -25,11 +26,12 @@ export function createReader() {
 }
 
 /** What the release itself returns for the stored data. */
-export async function readBack(auditId, pastMoment, jobIds) {
+export async function readBack(runs, pastMoment, jobIds) {
   const { reads, read } = createReader()
   await read('/api/users', 'name role scope createdAt passwordAt')
   await read('/api/auth/sessions?all=true', 'id user startedAt address agent wall')
-  await read('/api/wall', 'id name createdAt expiresAt')
+  await read('/api/wall', 'id name owner createdAt expiresAt isSuspended')
+  await read('/api/recovery-key')
   await read('/api/keys', 'id name owner role ceiling grants scope createdAt expiresAt')
   await read('/api/auth/factors', undefined, 'olga')
   await read('/api/auth/factor-policy')
@@ -41,6 +43,7 @@ export async function readBack(auditId, pastMoment, jobIds) {
   await read('/api/clusters', 'key paused origin')
   await read('/api/clusters/lab/settings', 'key name origin paused endpoints fingerprints tokenId')
   await read(`/api/clusters/lab/at?time=${pastMoment}`, 'cluster quorate nodes guestsByStatus guests')
+  await read('/api/clusters/lab/setting-families', 'families. family enabled')
   await read('/api/ssh/hosts', 'cluster node accepted acceptedBy acceptedAt')
   await read('/api/ssh/clusters', 'cluster keySource port addresses user')
   await read(
@@ -60,11 +63,19 @@ export async function readBack(auditId, pastMoment, jobIds) {
     'items. id at type severity source actor cluster node target summary data correlation',
   )
   await read('/api/audit?limit=200', 'items')
-  await read(`/api/tools/runs/${auditId}`, 'outcome verdict auditId upid verification. state')
+  for (const { auditId } of runs) {
+    await read(
+      `/api/tools/runs/${auditId}`,
+      'outcome verdict auditId upid verification. state summary. result undo',
+    )
+  }
+  for (const { id } of (await read(GUEST_CHANGES, 'items. id')).items) {
+    await read(`${GUEST_CHANGES}/${id}`)
+  }
   await read(
     '/api/approvals?all=true',
-    `${APPROVAL_FIELDS} id askedAt expiresAt decidedAt decidedBy reason auditId run why~ ` +
-      'undo~ warnings~ changes. what~ before~ after~ targets. text~ effect',
+    `${APPROVAL_FIELDS} id requestedAt expiresAt decidedAt decidedBy reason auditId run why~ ` +
+      'undo~ warningDetails. severity blocks changes. what~ before~ after~ targets. text~ effect',
   )
   await read('/api/policy', 'policy by at')
   await read('/api/keyword', 'set')
@@ -74,13 +85,13 @@ export async function readBack(auditId, pastMoment, jobIds) {
   await read('/api/monitor/windows', 'id cluster target from until reason by repeat')
   await read(
     '/api/alerts',
-    'items. id kind cluster target raisedAt acknowledgedBy clearedAt silencedUntil why. what~ seen~ ' +
+    'items. id kind cluster target raisedAt acknowledgedBy clearedAt silencedUntil problemId evidence. label~ value~ ' +
       'acknowledgeReason silencedBy silenceReason',
   )
   const incidentFields =
     'id state kind cluster target node name~ severity summary~ alerts openedAt resolvedAt ' +
-    'runbook approval blocked~ proposal. offers. tool arguments inWords~ ' +
-    'attempts. at auditId key outcome~ endedAt evidence. what~ seen~'
+    'runbook approval blocked~ proposal. offers. tool arguments description~ ' +
+    'attempts. at auditId key outcome~ endedAt evidence. label~ value~'
   for (const { id } of await listIncidents()) {
     await read(`/api/incidents/${id}`, `incident. ${incidentFields} events. type source actor correlation`)
     const investigation = `/api/incidents/${id}/investigation`
@@ -101,7 +112,7 @@ export async function readBack(auditId, pastMoment, jobIds) {
   )
   await read('/api/schedules/runs')
   for (const id of jobIds) {
-    await read(`/api/jobs/${id}`, JOB_FIELDS)
+    await read(`/api/jobs/${id}`, `${JOB_FIELDS} auditId undo undoneBy`)
   }
   await read('/api/voice/servers', 'speechToText. textToSpeech. address api model voice price hasKey')
   await read('/api/web-search', 'current. engine address hasKey')
@@ -127,19 +138,13 @@ export async function readBack(auditId, pastMoment, jobIds) {
   const [newest] = await get('/api/notifications/deliveries')
   await read(
     `/api/notifications/deliveries?before=${newest.id + 1}`,
-    'id channel at state attempts dueAt path title~ said~',
+    'id channel at state attempts dueAt path title~ response~',
   )
   await read(
     '/api/models',
-    'models. name kind address model contextTokens maxOutputTokens callsTools inputPerMillion outputPerMillion hasKey dailyTokens caps',
+    'models. name kind address model contextTokens maxOutputTokens callsTools inputPerMillion outputPerMillion ' +
+      'cacheReadPerMillion hasKey dailyTokens provider hideNames allowBackground caps',
   )
-  // Whether a hosted model hides names is a default, which can change.
-  const local = (await get('/api/models')).models.filter(({ name }) => name === 'Local')
-  reads.push({
-    user: 'admin',
-    path: '/api/models',
-    expected: { models: select(local, ['name', 'hideNames']) },
-  })
   await read('/api/spend', 'dailyCap monthlyCap lines')
   await read('/api/home/settings', 'address settings')
   await read('/api/home/presence')
@@ -174,8 +179,6 @@ export async function readOpenAlerts() {
 
 /** The incidents that propose a fix while the kill switch is off. */
 export async function readProposals() {
-  const incidents = (await listIncidents()).filter(
-    ({ state }) => state === 'proposed',
-  )
+  const incidents = (await listIncidents()).filter(({ state }) => state === 'proposed')
   return select(incidents, ['id', 'state', 'alerts', 'proposal.', 'tool', 'arguments'])
 }

@@ -19,7 +19,7 @@ export async function createSmartHomeData() {
     address: MOCK,
     user: 'jarvis',
     password: secret('frigate'),
-    untried: true,
+    skipTest: true,
     broker: {
       address: MQTT,
       user: 'jarvis',
@@ -34,5 +34,5 @@ export async function createSmartHomeData() {
     faces: false,
     cloud: ['yard'],
   })
-  return snapshot.result.picture
+  return snapshot.result.imageUrl
 }
