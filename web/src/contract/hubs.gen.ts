@@ -378,6 +378,7 @@ export interface StorageView {
   readonly used: number | null;
   readonly total: number | null;
   readonly missing: boolean;
+  readonly free: number | null;
 }
 
 export interface Suggested {

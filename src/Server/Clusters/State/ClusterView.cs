@@ -266,7 +266,7 @@ public sealed record StorageView
     internal long Reserved { get; init; }
 
     /// <summary>The space that <c>pvesm status</c> shows as available.</summary>
-    internal long? Free => Total - Used is { } unused ? Math.Max(0, unused - Reserved) : null;
+    public long? Free => Total - Used is { } unused ? Math.Max(0, unused - Reserved) : null;
 
     /// <summary>For a shared storage, its status on each node that it is configured for.</summary>
     internal IReadOnlyList<StorageOnNode> OnNodes { get; init; } = [];

@@ -84,6 +84,26 @@ it('has six panels, health first, and does not count templates as guests', () =>
   expect(within(screen.getByRole('list', { name: 'Key figures' })).getByText('plus 1 template')).toBeTruthy()
 })
 
+it('shows the free space of a storage without its reserved blocks', () => {
+  const gib = 2 ** 30
+  const storage = {
+    id: 'nfs',
+    name: 'nfs',
+    node: null,
+    shared: true,
+    type: 'nfs',
+    status: 'available',
+    content: [],
+    used: 25 * gib,
+    total: 100 * gib,
+    free: 70 * gib,
+    missing: false,
+  } as const
+  addCluster('a', { storages: [storage] })
+  renderOverview('a')
+  expect(panel('Storage').getByText(/70(\.0)?\sGiB free/)).toBeTruthy()
+})
+
 it('says nothing about clusters for one node, and names the nodes of a cluster', () => {
   renderOverview('a')
   expect(panel('Cluster map').getByRole('heading', { name: 'pve1' })).toBeTruthy()

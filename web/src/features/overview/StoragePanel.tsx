@@ -54,17 +54,13 @@ interface RowProps {
 
 function StorageRow({ row, showCluster, showNode }: RowProps) {
   const { cluster, item: storage } = row
-  const { used, total } = storage
+  const { used, total, free } = storage
   const status = storage.missing ? 'missing' : storage.status
   const available = status === 'available'
   const details = [
     showCluster && cluster.name,
     showNode && (storage.shared ? 'shared' : storage.node),
-    !showCluster &&
-      available &&
-      used !== null &&
-      total !== null &&
-      `${formatBytes(Math.max(0, total - used))} free`,
+    !showCluster && available && free !== null && `${formatBytes(free)} free`,
   ]
   return (
     <li className="overview-row" data-stale={cluster.live !== 'live'}>

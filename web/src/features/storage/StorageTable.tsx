@@ -19,8 +19,7 @@ import { useStorageRows } from './useStorageRows.ts'
 
 type Row = StorageRow & { readonly problems: readonly Problem[] | undefined }
 
-const getFreeBytes = ({ storage: { used, total }, usedFraction }: StorageRow) =>
-  usedFraction === null || used === null || total === null ? null : total - used
+const getFreeBytes = ({ storage, usedFraction }: StorageRow) => (usedFraction === null ? null : storage.free)
 
 function NodesCell({ row }: { readonly row: StorageRow }) {
   const { cluster, storage, outlook } = row

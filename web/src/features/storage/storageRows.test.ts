@@ -16,6 +16,7 @@ const buildStorage = (name: string, node: string | null): StorageView => ({
   content: [],
   used: 25,
   total: 100,
+  free: 70,
   missing: false,
 })
 
