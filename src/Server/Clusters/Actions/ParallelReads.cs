@@ -1,3 +1,5 @@
+using Jarvis.Server.Clusters.State;
+
 namespace Jarvis.Server.Clusters.Actions;
 
 /// <summary>Reads many nodes or guests for a user who is waiting. The first exception ends all reads.</summary>
@@ -23,6 +25,36 @@ internal static class ParallelReads
             new ParallelOptions { MaxDegreeOfParallelism = maxParallel, CancellationToken = cancellationToken },
             read
         );
+
+    /// <summary>Lets the nodes take turns, so that a node which hangs does not hold up the guests of the others.</summary>
+    public static async Task ForEachGuestAsync(
+        IEnumerable<GuestView> guests,
+        int maxParallel,
+        int maxPerNode,
+        Func<GuestView, CancellationToken, Task> read,
+        CancellationToken cancellationToken
+    )
+    {
+        using var slots = new SemaphoreSlim(maxParallel);
+        await Task.WhenAll(
+            guests
+                .GroupBy(guest => guest.Node)
+                .Select(onNode => ForEachAsync(onNode, maxPerNode, ReadAsync, cancellationToken))
+        );
+
+        async ValueTask ReadAsync(GuestView guest, CancellationToken token)
+        {
+            await slots.WaitAsync(token);
+            try
+            {
+                await read(guest, token);
+            }
+            finally
+            {
+                slots.Release();
+            }
+        }
+    }
 
     /// <summary>Returns the results in the order of the items.</summary>
     public static async Task<TResult[]> SelectAsync<T, TResult>(

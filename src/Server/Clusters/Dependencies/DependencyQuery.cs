@@ -48,7 +48,7 @@ internal sealed class DependencyQuery(
                 }
             }
 
-            return GuestFanOut.ForEachAsync(
+            return ParallelReads.ForEachGuestAsync(
                 wanted.Where(guest => !facts.Configs.ContainsKey(guest.Vmid)),
                 MaxParallelReads,
                 MaxParallelReadsPerNode,

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
@@ -114,7 +115,7 @@ internal sealed class GuestAddressCache(GuestSystemReader reader, ClusterClients
             }
         }
 
-        return GuestFanOut.ForEachAsync(
+        return ParallelReads.ForEachGuestAsync(
             due.OrderBy(guest => cache.Entries.ContainsKey(guest.Vmid)),
             MaxConcurrentReadsOnAllNodes,
             MaxConcurrentReads,
