@@ -190,7 +190,7 @@ internal sealed partial class TextValueReader(
         var time = parameter.Name switch
         {
             "from" => clock?.AddHours(-1) ?? period.GetStart(request.Now),
-            "to" => clock?.AddHours(1) ?? period.GetEnd(request.Now),
+            "to" => clock?.AddHours(1) ?? period.GetEnd(request.Now) ?? period.GetEndOfNight(request.Now),
             "time" => moment ?? period.GetStart(request.Now),
             _ => null,
         };

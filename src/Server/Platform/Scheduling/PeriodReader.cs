@@ -14,6 +14,8 @@ internal sealed partial class PeriodReader(IReadOnlyList<string> words)
 
     private bool NamesDay => Has("yesterday") || WeekdayName.IsMatch(_text);
 
+    private bool NamesLastNight => Has("last night", "last nights", "the night", "overnight");
+
     /// <summary>Returns the start of a period: "today", "last night", "in the last 3 hours", "since yesterday".</summary>
     public DateTimeOffset? GetStart(DateTimeOffset now) => GetClockRange(now)?.Start ?? GetNamedStart(now);
 
@@ -25,7 +27,7 @@ internal sealed partial class PeriodReader(IReadOnlyList<string> words)
         return GetDuration() switch
         {
             { } duration => now - duration,
-            _ when Has("last night", "last nights", "the night", "overnight") => midnight.AddHours(-6),
+            _ when NamesLastNight => midnight.AddHours(-6),
             _ when Has("tonight") => midnight.AddHours(now.Hour < 18 ? -6 : 18),
             _ when Has("yesterday", "yesterdays") => midnight.AddDays(-1),
             _ when Has("today", "todays", "this morning") => midnight,
@@ -44,6 +46,14 @@ internal sealed partial class PeriodReader(IReadOnlyList<string> words)
     {
         var isWholeDay = NamesDay && !Has("since", "from", "after", "last night") && GetDuration() is null;
         return GetClockRange(now)?.End ?? (isWholeDay ? GetNamedStart(now)?.AddDays(1) : null);
+    }
+
+    /// <summary>Returns 08:00 for a question about last night that is asked later, so that the day does not crowd it out.</summary>
+    public DateTimeOffset? GetEndOfNight(DateTimeOffset now)
+    {
+        var morning = new DateTimeOffset(now.Date, now.Offset).AddHours(8);
+        var isOnlyNight = NamesLastNight && !Has("since", "from", "after", "today", "morning") && GetDuration() is null;
+        return isOnlyNight && now > morning ? morning : null;
     }
 
     /// <summary>Returns a past time such as "at 03:12" or "2 hours ago". A time of day means its most recent occurrence.</summary>

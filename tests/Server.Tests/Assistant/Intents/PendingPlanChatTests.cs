@@ -16,6 +16,21 @@ public sealed class PendingPlanChatTests
         Assert.Empty((await rig.Cluster.RequestAsync("/api/approvals")).EnumerateArray());
     }
 
+    [Theory]
+    [InlineData("make it 6 GB", "create_snapshot update_guest restart_vm", 6144)]
+    [InlineData("skip the reboot", "create_snapshot update_guest", 3072)]
+    public async Task A_reply_edits_one_step_of_a_waiting_job_and_keeps_the_others(string reply, string tools, int mib)
+    {
+        await using var rig = await BuiltInChat.StartAsync("lab");
+
+        var edited = await rig.ChatAsync($"snapshot db as before, give it 3 GB of memory and reboot it >> {reply}");
+
+        Assert.StartsWith("Withdrew the request", edited.Text, StringComparison.Ordinal);
+        Assert.Equal(tools.Split(' '), edited.Proposals.Select(call => call.GetProperty("tool").GetString()));
+        Assert.Equal(mib, edited.Proposals.ElementAt(1).GetProperty("args").GetProperty("memory_mib").GetInt32());
+        Assert.Empty((await rig.Cluster.RequestAsync("/api/approvals")).EnumerateArray());
+    }
+
     [Fact]
     public async Task A_question_is_answered_from_the_plan_which_keeps_waiting()
     {
@@ -35,6 +50,17 @@ public sealed class PendingPlanChatTests
         var answer = await rig.ChatAsync("update db >> skip the reboot");
 
         Assert.False(Assert.Single(answer.Proposals).GetProperty("args").GetProperty("reboot").GetBoolean());
+    }
+
+    [Fact]
+    public async Task A_safe_update_of_a_container_is_not_the_plain_upgrade()
+    {
+        await using var rig = await BuiltInChat.StartAsync("lab");
+
+        var answer = await rig.ChatAsync("safely update dns");
+
+        Assert.Empty(answer.Tools);
+        Assert.Equal("safe_update_guest", Assert.Single(answer.Proposals).GetProperty("tool").GetString());
     }
 
     [Fact]

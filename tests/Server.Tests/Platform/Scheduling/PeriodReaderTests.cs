@@ -17,6 +17,17 @@ public sealed class PeriodReaderTests
             new PeriodReader(period.Split(' ')).GetStart(new(2027, 3, 10, hourNow, 0, 0, TimeSpan.Zero))
         );
 
+    [Theory]
+    [InlineData("last night", 20, 8)]
+    [InlineData("last night", 6, null)]
+    [InlineData("since last night", 20, null)]
+    [InlineData("last night and this morning", 20, null)]
+    public void Last_night_ends_in_the_morning(string period, int hourNow, int? endHour) =>
+        Assert.Equal(
+            endHour,
+            new PeriodReader(period.Split(' ')).GetEndOfNight(new(2027, 3, 10, hourNow, 0, 0, TimeSpan.Zero))?.Hour
+        );
+
     // The 10th is a Wednesday.
     [Theory]
     [InlineData("on sunday", "07 00:00", "08 00:00")]

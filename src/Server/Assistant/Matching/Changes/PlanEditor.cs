@@ -26,13 +26,41 @@ internal sealed class PlanEditor(CandidateRanker ranker)
             return edited;
         }
 
-        if (GetCall(pending) is not { } call)
-        {
-            return null;
-        }
-
         var request = new MatchRequest(message, message.NamedResources, HomeEntityNames.None, now);
-        if (ranker.Bind(call.Tool, request) is not { Tool: { } tool } change)
+        return pending is Intent.ToolCalls { Requests.Count: > 1 } steps
+            ? RemoveRestarts(request, steps) ?? EditSteps(request, steps)
+            : EditCall(request, pending);
+    }
+
+    private static Intent.ToolCalls? RemoveRestarts(MatchRequest request, Intent.ToolCalls plan)
+    {
+        var words = request.Mark("value.no-reboot").ToHashSet();
+        var kept = plan.Requests.Where(call => call.Tool is not ("restart_vm" or "restart_container")).ToList();
+        var isPartOfPlan = kept.Count > 0 && kept.Count < plan.Requests.Count;
+        return isPartOfPlan && words.Count > 0 && FindRemarks(request, words, []) is []
+            ? Replace(plan, kept, "New plan (no restart).")
+            : null;
+    }
+
+    /// <summary>Edits the steps that take the new value, and keeps the others. Null if it fits different tools.</summary>
+    private Intent.ToolCalls? EditSteps(MatchRequest request, Intent.ToolCalls plan)
+    {
+        var edits = plan
+            .Requests.Select(call => EditCall(request, plan with { Requests = [call] }) as Intent.ToolCalls)
+            .ToList();
+        var requests = plan.Requests.Zip(edits, (call, edit) => edit?.Requests[0] ?? call);
+        return edits.OfType<Intent.ToolCalls>().DistinctBy(edit => edit.Requests[0].Tool).ToList() is [var only]
+            ? only with
+            {
+                Requests = [.. requests],
+            }
+            : null;
+    }
+
+    private Intent? EditCall(MatchRequest request, Intent? pending)
+    {
+        var message = request.Message;
+        if (GetCall(pending) is not { } call || ranker.Bind(call.Tool, request) is not { Tool: { } tool } change)
         {
             return null;
         }
@@ -190,18 +218,22 @@ internal sealed class PlanEditor(CandidateRanker ranker)
         int GetClause(int index) => tokens.Take(index + 1).Count(token => token.Break is not ' ');
     }
 
+    private static Intent.ToolCalls Replace(Intent.ToolCalls plan, List<ToolCallRequest> requests, string summary) =>
+        plan with
+        {
+            Requests = requests,
+            IsExact = false,
+            Preamble = summary,
+            Template = null,
+            Notice = null,
+            IgnoredWords = null,
+            BypassesModel = true,
+        };
+
     private static Intent Propose(Intent pending, ToolCallRequest call, string summary, Utterance message) =>
         pending switch
         {
-            Intent.ToolCalls calls => calls with
-            {
-                Requests = [call],
-                IsExact = false,
-                Preamble = summary,
-                Template = null,
-                Notice = null,
-                IgnoredWords = null,
-            },
+            Intent.ToolCalls calls => Replace(calls, [call], summary),
             Intent.Suggestion { Offer: { } offer } => new Intent.Suggestion(
                 $"{summary} Nothing has changed yet: use the button to review and run it."
             )

@@ -22,6 +22,12 @@ internal static class UpgradeIntentParser
             return null;
         }
 
+        // The search offers the update with checks and a rollback.
+        if (target.Guest is not null && original.HasAny("safe", "safely"))
+        {
+            return null;
+        }
+
         var reboot = target.Guest is null
             ? Lexicon.Default.MarkWords("upgrade_node:reboot_if_needed", original.Words)
             : [];
