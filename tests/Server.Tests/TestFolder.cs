@@ -16,7 +16,8 @@ internal sealed class TestFolder : IDisposable
         new(
             Directory
                 .CreateDirectory(
-                    $"/tmp/jarvis-node-{System.IO.Path.GetRandomFileName()}",
+                    // No random extension, because the gate refuses some, such as .jks.
+                    $"/tmp/jarvis-node-{Guid.NewGuid().ToString("N")[..12]}",
                     UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute
                 )
                 .FullName
