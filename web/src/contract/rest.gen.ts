@@ -14578,6 +14578,8 @@ export interface components {
             /** @description Why the step was skipped or refused, or did not succeed. */
             readonly error?: null | string;
             readonly verification?: null | components["schemas"]["Verification"];
+            /** @description Whether the step was reversed afterwards. Its verification then describes an earlier state. */
+            readonly isUndone?: boolean;
             /** @description The start of the step's result, as text or JSON. */
             readonly result?: null | string;
             readonly auditId?: null | string;

@@ -89,6 +89,10 @@ public sealed record JobStepReport(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Verification? Verification { get; init; }
 
+    /// <summary>Whether the step was reversed afterwards. Its verification then describes an earlier state.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsUndone { get; init; }
+
     /// <summary>The start of the step's result, as text or JSON.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Result { get; init; }

@@ -69,6 +69,7 @@ internal sealed class JobReporter(Func<SafetyKernel> getKernel, JobUndoPlanner u
         var kept = job.IsFromModel || reader is not Caller.Operator ? deletions : [];
         var undo = undoPlanner.Plan(title, [.. undoSteps.Select(step => kept.Contains(step) ? null : step)]);
         var newGuests = deletions.Select(step => FindKeptGuest(step!["args"]!, job)).OfType<KeptGuest>().ToList();
+        var keepsGuests = kept.Count > 0 && newGuests.Count > 0;
         var undoRuns = job.Steps.Select(step => step.UndoneBy).OfType<string>().Distinct().ToList();
         var isBeingUndone = undoRuns.Exists(id => invoker.Find(id) is ToolOutcome.Running);
         var isUndone =
@@ -77,6 +78,7 @@ internal sealed class JobReporter(Func<SafetyKernel> getKernel, JobUndoPlanner u
         var noUndoReason = undo.Call switch
         {
             _ when isBeingUndone => "This job is being undone.",
+            null when undoRuns.Count > 0 && keepsGuests => "This job was undone, except for its new guests.",
             null when undoRuns.Count > 0 => "This job was undone.",
             null when isUnrecorded =>
                 "This job cannot be undone, because the version of Jarvis that ran it did not record the state that it left.",
@@ -87,11 +89,17 @@ internal sealed class JobReporter(Func<SafetyKernel> getKernel, JobUndoPlanner u
             where entry.Item is { AuditId: not null, UndoneBy: null } && !undo.ReversedSteps.Contains(entry.Index)
             where invoker.Catalogue.Find(entry.Item.Tool) is not { OnlyReads: true }
             select entry.Index + 1;
-        var steps = job.Steps.Select((step, index) => CreateStep(step, index + 1, outputs[index], status));
+        var steps = job.Steps.Select(
+            (step, index) =>
+                CreateStep(step, index + 1, outputs[index], status) with
+                {
+                    IsUndone = step.UndoneBy is not null && !isBeingUndone,
+                }
+        );
         var hasEnded = status is not JobStatus.Running;
         return new(job.Id, PlainText.Shown(title, JobTools.MaxTitleLength * 2), status, job.StartedAt, [.. steps])
         {
-            Result = isUndone ? RunResult.Undone : result,
+            Result = isUndone && !keepsGuests ? RunResult.Undone : result,
             StopReason =
                 status is JobStatus.Stopped
                     ? job.StopReason ?? "Jarvis restarted, and could not continue the job."
@@ -100,7 +108,7 @@ internal sealed class JobReporter(Func<SafetyKernel> getKernel, JobUndoPlanner u
             NoUndoReason = hasEnded ? noUndoReason : null,
             UndoneBy = undoRuns.FindLast(id => getKernel().Jobs.Exists(id)),
             StepsWithoutUndo = hasEnded ? [.. withoutUndo] : [],
-            KeptGuests = hasEnded && kept.Count > 0 && newGuests.Count > 0 ? newGuests : null,
+            KeptGuests = hasEnded && keepsGuests ? newGuests : null,
             NewGuests = hasEnded ? newGuests : [],
             Address = status is JobStatus.Completed ? FindAddress(job, outputs) : null,
         };

@@ -78,6 +78,12 @@ public sealed class NewAppJobTests
             (await ReadBackupGuestsAsync(rig), await CountChecksAsync(rig), await rig.GetPowerAsync(107))
         );
         Assert.False((await rig.GetReportAsync(outcome)).TryGetProperty("address", out _));
+        var undone = CreateReport(rig, outcome, User, isFromModel: true);
+        Assert.Equal((null, "This job was undone, except for its new guests."), (undone.Result, undone.NoUndoReason));
+        Assert.Equal(
+            ["add_service_check", "add_to_backup_job"],
+            undone.Steps.Where(step => step.IsUndone).Select(step => step.Tool)
+        );
     }
 
     [Fact]

@@ -31,15 +31,21 @@ export function CancelJobButton({ id }: { readonly id: string }) {
 
 const createUndoRequest = (
   { tool, args }: UndoCall,
-  { steps, stepsWithoutUndo }: JobReport,
+  { steps, stepsWithoutUndo, keptGuests }: JobReport,
 ): ToolRequest => ({
   title: 'Undo the job',
   tool,
   args: args as ToolRequest['args'],
   confirmLabel: 'Undo job',
-  warnings: steps
-    .filter(({ number }) => stepsWithoutUndo.includes(number))
-    .map(({ number, summary }) => `Step ${number} of the original job is not undone: ${summary}`),
+  warnings: [
+    ...steps
+      .filter(({ number }) => stepsWithoutUndo.includes(number))
+      .map(({ number, summary }) => `Step ${number} of the original job is not undone: ${summary}`),
+    ...(keptGuests ?? []).map(
+      ({ label }) =>
+        `${label} is kept, with the changes inside it. To remove it, use Delete guest in the report.`,
+    ),
+  ],
 })
 
 export function FinishedJobActions({ job: { report, args, hasReplacedGuest } }: { readonly job: JobView }) {
@@ -59,7 +65,7 @@ export function FinishedJobActions({ job: { report, args, hasReplacedGuest } }: 
       {undoNote && <p className="dim">{undoNote}</p>}
       {report.keptGuests?.map(({ cluster, vmid, label }) => (
         <div key={`${cluster}/${vmid}`} className="inline">
-          <span className="dim">Undoing the job keeps {label}.</span>
+          <span className="dim">An undo keeps {label} and the changes inside it.</span>
           <ActionButton cluster={cluster} dialog={{ kind: 'delete', cluster, vmid }} danger>
             Delete guest…
           </ActionButton>

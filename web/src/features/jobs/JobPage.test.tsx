@@ -69,8 +69,14 @@ it('ends with the address to open, and offers to delete a guest that the undo ke
   const keptGuests = [{ cluster: 'lab', vmid: 107, label: 'wiki (107)' }]
   await show(buildReport({ status: 'completed', address, keptGuests }, {}))
   expect(screen.getByRole('link', { name: address }).getAttribute('href')).toBe(address)
-  expect(screen.getByText('Undoing the job keeps wiki (107).')).toBeTruthy()
+  expect(screen.getByText('An undo keeps wiki (107) and the changes inside it.')).toBeTruthy()
   expect(getButtons()).toContain('Delete guest…')
+})
+
+it('marks an undone step, and no longer states what it verified', async () => {
+  await show(buildReport({ status: 'completed' }, { verification: verified, isUndone: true }))
+  expect(getSteps()[0]).toContain('Undone')
+  expect(screen.queryByText('The guest runs.')).toBeNull()
 })
 
 it('says why a job stopped between two steps', async () => {

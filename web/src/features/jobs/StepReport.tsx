@@ -23,7 +23,7 @@ export function StepReport({ step, job }: Props) {
     <StepItem number={number} summary={summary} aside={<Badge tone={tone}>{label}</Badge>}>
       {state === 'running' && <Progress jobId={job.id} />}
       {error && <p className={state === 'skipped' ? 'plan-text dim' : 'plan-text text-bad'}>{error}</p>}
-      {verification && <p className="plan-text dim">{capitalize(verification.detail)}.</p>}
+      {verification && !step.isUndone && <p className="plan-text dim">{capitalize(verification.detail)}.</p>}
       {step.result && <Result tool={step.tool} text={step.result} />}
       {step.auditId && isGuestChange(step.tool) && (
         <RunChange auditId={step.auditId} isActive={state === 'running'} />

@@ -24,7 +24,13 @@ const VERIFICATION_TONES: Readonly<Record<Verification['state'], BadgeTone>> = {
   unverifiable: 'neutral',
 }
 
-export function describeStep({ state, verification }: JobStepReport, job: JobReport): StatusDisplay {
+export function describeStep(
+  { state, verification, isUndone }: JobStepReport,
+  job: JobReport,
+): StatusDisplay {
+  if (isUndone) {
+    return RUN_RESULTS.undone
+  }
   if (state === 'pending' && job.status !== 'running') {
     return { label: 'Not run', tone: 'neutral' }
   }
