@@ -117,7 +117,7 @@ internal static class BackupCommands
             );
             await args.Console.Output.WriteLineAsync(
                 $"Restored {data.Path} from the backup of {Timestamps.FormatExact(manifest.CreatedAt)}: "
-                    + $"{Plural.Format(manifest.Files.Count, "file")}, created by version {manifest.Product}."
+                    + $"{Plural.Format(manifest.Files.Count, "file")}, archived by version {manifest.Product}."
             );
             if (previousDataFolder is not null)
             {
@@ -153,7 +153,7 @@ internal static class BackupCommands
                     owner.User == 0
                         ? $"warning: the restored files belong to root. If the server runs as another user, run: "
                             + $"chown -R USER: {data.Path}"
-                        : $"The restored files belong to user {owner.User}, the owner of the folder."
+                        : $"The restored files belong to the owner of the folder, user ID {owner.User}."
                 );
             }
 

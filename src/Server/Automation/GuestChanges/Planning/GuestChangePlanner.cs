@@ -132,7 +132,7 @@ internal sealed class GuestChangePlanner(FileWritePlanner files, GuestChangeStor
         return new()
         {
             Summary =
-                $"Undo “{change.Title}” inside {handle.DisplayName}: restore {Plural.Format(writes.Count, "file")}.",
+                $"Undo “{change.Title}” inside {handle.DisplayName}: revert {Plural.Format(writes.Count, "file")}.",
             Blocks = CreateUndoBlocks(writes, undo.Reload),
             Binds = id is null ? [change.Id.ToString()] : [],
             WarningDetails = undo.HadScript ? [$"The other effects of the change's script remain.{snapshot}"] : [],

@@ -18,6 +18,9 @@ interface OfferArguments {
   readonly add_gib?: number
 }
 
+/** Their titles, such as "Bulk action", do not say what the button does. */
+const GENERAL_TOOLS = ['bulk_guests', 'run_job']
+
 /** A value that users may want to change, or a result that they need to read, opens a dialog. */
 function findDialog(
   cluster: string,
@@ -52,6 +55,7 @@ export function OfferButton({ cluster, offer, label }: Props) {
     title: offer.description,
     tool: offer.tool,
     args: cluster === null ? args : { ...args, cluster },
+    ...(GENERAL_TOOLS.includes(offer.tool) && { confirmLabel: offer.description }),
   }
   return (
     <ActionButton

@@ -59,7 +59,7 @@ export function DiagnosisSection({ diagnosis }: { readonly diagnosis: DiagnosisR
       )}
       {failedChecks.map(({ name, error }) => (
         <p key={name} className="text-warn">
-          Not checked: {name}. {error}
+          Not checked: {name} ({error})
         </p>
       ))}
     </div>
