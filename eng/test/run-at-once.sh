@@ -28,13 +28,16 @@ run_at_once() {
 
   start_lane run_suite server run_dotnet_tests Server.Tests
   start_lane run_suite dotnet run_other_dotnet_tests
-  if [[ $level == default ]]; then start_lane run_suite journeys run_playwright --project=journeys; fi
   wait_for_lanes || record_error "a test suite was interrupted"
 
   # Alone, because it runs Jarvis in real time and with the product's own timeouts.
   if includes_full_level && matches_pattern contract; then pattern='' run_contract_suite; fi
 
-  # From the full level on, the .NET tests keep dozens of threads busy, which would leave the browser too little CPU time.
+  # After the .NET tests, which keep dozens of threads busy. Beside them, the dashboard's requests can time out.
+  if [[ $level == default ]]; then
+    start_lane run_suite journeys run_playwright --project=journeys
+    wait_for_lanes || record_error "the browser journeys were interrupted"
+  fi
   if includes_full_level; then run_playwright --project={package,newcomer,journeys,e2e}; fi
 
   if [[ $level == long ]]; then
