@@ -100,15 +100,15 @@ public sealed class BusyBackupCheckTests
             CheckHarness.Cancellation
         );
 
-    private static Task<IReadOnlyList<AlertCondition>?> EvaluateWithoutBudgetAsync(
+    private static async Task<IReadOnlyList<AlertCondition>?> EvaluateWithoutBudgetAsync(
         CheckHarness lab,
         BackupAlertCheck check
     )
     {
         UseUpBudget(lab.Rig);
         var evaluation = EvaluateAsync(lab, check);
-        lab.Rig.Server.Time.Advance(TimeSpan.FromSeconds(5));
-        return evaluation.WaitAsync(TestTimeout.Hang, TimeProvider.System, CheckHarness.Cancellation);
+        await lab.Rig.Server.Time.StepAsync(TimeSpan.FromSeconds(5));
+        return await evaluation.WaitAsync(TestTimeout.Hang, TimeProvider.System, CheckHarness.Cancellation);
     }
 
     private static async Task RunAsBurstAsync(CheckHarness lab, Func<Task> read)
