@@ -32,6 +32,21 @@ public sealed class PendingPlanChatTests
     }
 
     [Fact]
+    public async Task A_new_value_is_not_added_to_the_step_of_another_guest()
+    {
+        await using var rig = await BuiltInChat.StartAsync("lab");
+
+        var edited = await rig.ChatAsync("give db 3 GB of memory and give web 4 cores >> make it 6 GB");
+
+        Assert.Equal(
+            ["6144", null],
+            edited.Proposals.Select(call =>
+                call.GetProperty("args").TryGetProperty("memory_mib", out var mib) ? $"{mib}" : null
+            )
+        );
+    }
+
+    [Fact]
     public async Task A_question_is_answered_from_the_plan_which_keeps_waiting()
     {
         await using var rig = await BuiltInChat.StartAsync("lab");

@@ -85,13 +85,17 @@ internal static partial class ScheduleIntentParser
                 words is [TokenizedText.NamePlaceholder] || (words.Count > 0 && Vocabulary.StartsAction(words, 0))
             );
 
-    /// <summary>Parses the update of a VM and the restore drill, which the action parser does not know.</summary>
+    /// <summary>Parses the update with checks and the restore drill, which the action parser does not know.</summary>
     private static Intent.ToolCalls? ParseGuestTask(Utterance request)
     {
         if (
             request is not { NamedResources: [{ Guest: { Template: false } guest, Or: [] } target] }
             || FindGuestTool(request) is not { } tool
-            || (tool is UpdateTool && guest.Type is GuestType.Container)
+            || (
+                tool is UpdateTool
+                && guest.Type is GuestType.Container
+                && !UpgradeIntentParser.AsksForSafeUpdate(request.Tokenized)
+            )
         )
         {
             return null;
@@ -255,8 +259,8 @@ internal static partial class ScheduleIntentParser
     }
 
     [GeneratedRegex(
-        @"\A(?<polite>(?:can|could|would) you )?(?:(?<update>update|upgrade|patch)|(?:(?:run|do) )?(?:an? )?"
-            + @"(?:restore drill|restore test|test restore)(?: of| for| on)?)(?: the)?(?: vm| container| guest)? +·\z"
+        @"\A(?<polite>(?:can|could|would) you )?(?:(?:safely )?(?<update>update|upgrade|patch)|(?:(?:run|do) )?(?:an? )?"
+            + @"(?:restore drill|restore test|test restore)(?: of| for| on)?)(?: the)?(?: vm| container| guest)? +·(?: +safely)?\z"
     )]
     private static partial Regex GuestTask { get; }
 

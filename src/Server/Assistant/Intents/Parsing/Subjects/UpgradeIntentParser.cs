@@ -7,6 +7,8 @@ namespace Jarvis.Server.Assistant.Intents.Parsing.Subjects;
 /// <summary>Parses a request to upgrade the packages of one node or container, or to refresh those of a node.</summary>
 internal static class UpgradeIntentParser
 {
+    public static bool AsksForSafeUpdate(TokenizedText text) => text.HasAny("safe", "safely");
+
     /// <summary>Returns null if the message is a question or is about something else.</summary>
     /// <param name="original">The message with its names masked.</param>
     /// <param name="mentions">The resources that the message refers to.</param>
@@ -23,7 +25,7 @@ internal static class UpgradeIntentParser
         }
 
         // The search offers the update with checks and a rollback.
-        if (target.Guest is not null && original.HasAny("safe", "safely"))
+        if (target.Guest is not null && AsksForSafeUpdate(original))
         {
             return null;
         }
