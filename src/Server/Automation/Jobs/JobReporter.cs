@@ -93,7 +93,7 @@ internal sealed class JobReporter(Func<SafetyKernel> getKernel, JobUndoPlanner u
             (step, index) =>
                 CreateStep(step, index + 1, outputs[index], status) with
                 {
-                    IsUndone = step.UndoneBy is not null && !isBeingUndone,
+                    IsUndone = step.UndoneBy is { } run && invoker.Find(run) is ToolOutcome.Completed,
                 }
         );
         var hasEnded = status is not JobStatus.Running;
