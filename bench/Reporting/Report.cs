@@ -61,6 +61,8 @@ internal sealed class Report(IReadOnlyList<Bound> bounds, IReadOnlyList<Figure> 
               Chromium does not report the files that pass through the service worker, such as the command palette. They add about 70 kB.
             - App discovery runs beside the monitor on a clock that is {AppDiscoveryBench.Speed} times as fast. Its CPU cost is the difference to the same period without it.
               On 3 nodes, polls and checks leave discovery little of the call budget.
+            - Reads and plans are the GET routes, the tools that read (over REST and MCP), dry runs of the others, the hubs, chat questions and commands.
+              Those that need SSH, a backup server, a UPS or a model are not timed.
             - Power loss is not measured: the event log is synced to disk at checkpoints, not at every commit.
             - The last column shows Pulse 6.3.0, another Proxmox monitor, measured separately on a comparable machine and cluster.
 
