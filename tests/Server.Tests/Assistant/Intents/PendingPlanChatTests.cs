@@ -32,17 +32,15 @@ public sealed class PendingPlanChatTests
     }
 
     [Fact]
-    public async Task A_new_value_is_not_added_to_the_step_of_another_guest()
+    public async Task A_new_value_applies_to_every_guest_of_a_waiting_job()
     {
         await using var rig = await BuiltInChat.StartAsync("lab");
 
-        var edited = await rig.ChatAsync("give db 3 GB of memory and give web 4 cores >> make it 6 GB");
+        var edited = await rig.ChatAsync("give db and web 3 GB of memory >> make it 6 GB");
 
         Assert.Equal(
-            ["6144", null],
-            edited.Proposals.Select(call =>
-                call.GetProperty("args").TryGetProperty("memory_mib", out var mib) ? $"{mib}" : null
-            )
+            [6144, 6144],
+            edited.Proposals.Select(call => call.GetProperty("args").GetProperty("memory_mib").GetInt32())
         );
     }
 

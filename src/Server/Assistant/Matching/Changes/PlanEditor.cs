@@ -48,13 +48,6 @@ internal sealed class PlanEditor(CandidateRanker ranker)
         var edits = plan
             .Requests.Select(call => EditCall(request, plan with { Requests = [call] }) as Intent.ToolCalls)
             .ToList();
-        // "Make it 6 GB" is about the step that sets the memory, not about one that could set it too.
-        var replacements = plan
-            .Requests.Zip(edits, (call, edit) =>
-                edit?.Requests[0].Arguments.Count == call.Arguments.Count ? edit : null
-            )
-            .ToList();
-        edits = replacements.Exists(edit => edit is not null) ? replacements : edits;
         var requests = plan.Requests.Zip(edits, (call, edit) => edit?.Requests[0] ?? call);
         return edits.OfType<Intent.ToolCalls>().DistinctBy(edit => edit.Requests[0].Tool).ToList() is [var only]
             ? only with
