@@ -127,8 +127,10 @@ public sealed class SelfProtectionTests
         var locator = new SelfLocator(machine, rig.Cluster.Server.Services.GetRequiredService<LookupService>());
         if (hasUnreadGuest)
         {
+            // A read that is still under way would succeed.
+            await rig.Cluster.Server.Time.WaitUntilIdleAsync();
             await rig.FaultAsync("node-off", "pve3");
-            rig.Cluster.Server.Time.Advance(TimeSpan.FromSeconds(6));
+            await rig.Cluster.Server.Time.StepAsync(TimeSpan.FromSeconds(6));
             foreach (var guest in cluster.Current.View.Guests)
             {
                 cluster.Configs.Invalidate(guest.Vmid);
