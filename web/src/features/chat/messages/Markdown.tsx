@@ -45,7 +45,8 @@ const MarkdownLink = ({ href = '', children }: ComponentProps<'a'>) => {
 }
 
 const Table = ({ children }: ComponentProps<'table'>) => (
-  <div className="chat-table">
+  // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard
+  <div className="chat-table" tabIndex={0}>
     <table>{children}</table>
   </div>
 )
