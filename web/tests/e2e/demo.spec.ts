@@ -12,7 +12,7 @@ test.use({ viewport: { width: 1280, height: 800 } })
 
 test.beforeAll(async () => {
   server = await Server.start([], {
-    ...new FastClock().settings,
+    ...FastClock.atNoon().settings,
     ...withoutEncoder,
     // A rolling update reads every guest, which takes long on a busy machine.
     Jarvis__Safety__PlanSeconds: '120',

@@ -98,7 +98,7 @@ test('searches, reads, downloads, uploads and deletes files on a node', async ({
 
 test('refuses secret files, and leads to the setup for a node without SSH', async ({ page }) => {
   await signIn(page, server.url, '/c/lab/node/pve1/files/%2Fetc%2Fshadow')
-  await expect(page.getByText(/it contains secrets/)).toBeVisible()
+  await expect(page.getByText(/a path named shadow\* often contains secrets/)).toBeVisible()
   await page.goto(`${server.url}/c/lab/node/pve2/files/%2Fvar%2Flog`)
   await expect(page.getByText('SSH is not set up for pve2')).toBeVisible()
   await page.getByRole('button', { name: 'Set up SSH' }).click()

@@ -10,7 +10,7 @@ let server: Server
 
 test.beforeAll(async () => {
   server = await Server.start([], {
-    ...new FastClock().settings,
+    ...FastClock.atNoon().settings,
     ...withoutEncoder,
     Jarvis__Demo__First: 'homelab',
     Jarvis__Demo__Showcase: 'true',
