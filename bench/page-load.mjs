@@ -19,7 +19,7 @@ const { accessToken } = await json('/api/auth/login', {
 let nodes = []
 for (let tries = 0; nodes.length === 0 && tries < 100; tries++) {
   if (tries > 0) await new Promise((resolve) => setTimeout(resolve, 200))
-  nodes = (await json('/api/clusters/bench', { headers: { authorization: `Bearer ${accessToken}` } })).nodes
+  nodes = (await json('/api/cluster', { headers: { authorization: `Bearer ${accessToken}` } })).nodes
 }
 
 const browser = await launch()
