@@ -8,7 +8,7 @@ import { basename, join } from 'node:path'
 const VARIABLE = 'JARVIS_LONG'
 /** CSharpier starts only top-level declarations in the first column. */
 const TYPE = /^(?:[a-z]+ )*(?:class|struct|record|interface|enum) (\w+)/gm
-const EXTENSION_METHOD = /(\w+)(?:<[^()]*>)?\(\s*this \w/g
+const EXTENSION_METHOD = /(\w+)(?:<[\w, ]*>)?\(\s*this \w/g
 
 const findAll = (text, pattern) => [...text.matchAll(pattern)].map((match) => match[1])
 
