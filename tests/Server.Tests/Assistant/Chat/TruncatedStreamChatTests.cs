@@ -6,6 +6,8 @@ namespace Jarvis.Server.Tests.Assistant.Chat;
 
 public sealed class TruncatedStreamChatTests(ITestOutputHelper output)
 {
+    private const int CutsPerSignIn = 50;
+
     private static readonly int Step = Sampling.GetStep(41);
 
     [Theory]
@@ -33,6 +35,12 @@ public sealed class TruncatedStreamChatTests(ITestOutputHelper output)
         var cuts = 0;
         for (var position = 1; position < length; position += Step, cuts++)
         {
+            // The answers advance the clock, and all cuts together outlast an access token.
+            if (cuts % CutsPerSignIn == CutsPerSignIn - 1)
+            {
+                rig.Tools.Cluster.Signed = await rig.Tools.Cluster.Server.SignInDirectlyAsync();
+            }
+
             // A provider that failed would be skipped during its cooldown.
             ResetProviderHealth(rig);
             rig.Llm.Script.Clear();
