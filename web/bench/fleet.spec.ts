@@ -228,14 +228,15 @@ test('every page shows its data within a second of the click', async ({ page }) 
   const tour: Readonly<Record<string, Interaction>> = {
     Guest: { selector: GUEST_LINK, changes, requires: '.guest-summary' },
     Overview: navigate('Overview', 'main .card'),
-    Nodes: navigate('Nodes', tableRow),
+    // A closed group links to its first page.
+    Nodes: navigate('Datacenter', tableRow),
     Node: { selector: 'main tbody a[href*="/node/"]', changes, requires: 'main .card' },
     Storage: navigate('Storage', tableRow),
     Backups: navigate('Backups', tableRow),
-    Updates: navigate('Updates'),
+    Updates: navigate('Maintenance'),
+    Automation: navigate('Automation'),
     Problems: navigate('Problems'),
     Activity: navigate('Activity'),
-    Automation: navigate('Automation'),
     Settings: navigate('Settings'),
     Guests: navigate('Guests', GUEST_LINK),
   }
