@@ -12,6 +12,7 @@ import { statusAppearance } from '../../components/status/statusAppearance.ts'
 import type { HistoricalClusterState, HistoricalGuestState } from '../../contract/rest.gen.ts'
 import { useDebouncedValue } from '../../hooks/useDebouncedValue.ts'
 import { describeError } from '../../lib/api/errors.ts'
+import { compareText } from '../../lib/compareText.ts'
 import { capitalize, formatCount, formatTimestamp } from '../../lib/format.ts'
 import type { PageProps } from '../../lib/routing/pageProps.ts'
 import { guestPath, scopedPath } from '../../lib/routing/paths.ts'
@@ -102,7 +103,7 @@ function HistoricalState({
 }) {
   const { cluster, nodes, guests, guestsByStatus, quorate, unreachableSince, gaps, guestsNotShown } = state
   const nodeNames = [...new Set([...Object.keys(nodes), ...guests.map(({ node }) => node ?? '')])].sort(
-    (a, b) => a.localeCompare(b, 'en', { numeric: true }),
+    compareText,
   )
   const counts = Object.entries(guestsByStatus).map(
     ([status, count]) => `${count.toLocaleString('en')} ${status}`,

@@ -1,4 +1,5 @@
 import type { GuestView, NodeView, StorageView } from '../../contract/hubs.gen.ts'
+import { compareText } from '../../lib/compareText.ts'
 import { safeRatio } from '../../lib/format.ts'
 import type { Cluster } from '../clusters/clusterState.ts'
 import { getMemoryFraction } from '../clusters/resources/nodeMemory.ts'
@@ -11,8 +12,6 @@ export interface Row<T> {
 
 export const CONSUMER_METRICS = ['CPU', 'Memory', 'Network'] as const
 export type ConsumerMetric = (typeof CONSUMER_METRICS)[number]
-
-const collator = new Intl.Collator('en', { numeric: true })
 
 function listRows<T>(clusters: readonly ClusterStatus[], select: (state: Cluster) => Iterable<T>): Row<T>[] {
   return clusters.flatMap((cluster) =>
@@ -43,8 +42,8 @@ export function rankNodes(clusters: readonly ClusterStatus[], limit: number): Ro
     .sort(
       (a, b) =>
         compareStatus(a, b) ||
-        collator.compare(a.cluster.key, b.cluster.key) ||
-        collator.compare(a.item.name, b.item.name),
+        compareText(a.cluster.key, b.cluster.key) ||
+        compareText(a.item.name, b.item.name),
     )
 }
 

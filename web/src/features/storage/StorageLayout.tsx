@@ -1,4 +1,5 @@
 import { Panel } from '../../components/layout/Panel.tsx'
+import { compareText } from '../../lib/compareText.ts'
 import { formatCount } from '../../lib/format.ts'
 import type { Cluster } from '../clusters/clusterState.ts'
 import { useProblemLookup } from '../problems/useProblems.ts'
@@ -25,9 +26,7 @@ export function StorageLayout({ cluster, rows, showName }: Props) {
   const [onlyNode = null] = cluster.nodes.size === 1 ? cluster.nodes.keys() : []
   const getNode = ({ storage }: StorageRow) => storage.node ?? onlyNode
   const shared = rows.filter((row) => getNode(row) === null)
-  const nodes = [...new Set(rows.flatMap((row) => getNode(row) ?? []))].sort((a, b) =>
-    a.localeCompare(b, 'en', { numeric: true }),
-  )
+  const nodes = [...new Set(rows.flatMap((row) => getNode(row) ?? []))].sort(compareText)
   const renderPanel = (title: string, members: readonly StorageRow[]) => (
     <Panel key={title} title={showName ? `${title} (${cluster.header.name})` : title}>
       <ul className="storage-tiles">

@@ -1,5 +1,6 @@
 import type { StorageView } from '../../contract/hubs.gen.ts'
 import type { StorageOutlook } from '../../contract/rest.gen.ts'
+import { compareText } from '../../lib/compareText.ts'
 import { safeRatio } from '../../lib/format.ts'
 import type { Cluster } from '../clusters/clusterState.ts'
 import { compareByName, getResourceStatus } from '../clusters/resources/resourceStatus.ts'
@@ -17,7 +18,7 @@ export interface StorageRow {
 const sharedFirst = (a: StorageRow, b: StorageRow) =>
   Number(b.storage.shared) - Number(a.storage.shared) ||
   compareByName(a.storage, b.storage) ||
-  a.storage.id.localeCompare(b.storage.id, 'en', { numeric: true })
+  compareText(a.storage.id, b.storage.id)
 
 /** With `node`, returns the storages that this node uses, and their status on that node. */
 export function buildStorageRows(

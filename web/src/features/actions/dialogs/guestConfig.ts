@@ -1,4 +1,5 @@
 import type { GuestConfig } from '../../../contract/rest.gen.ts'
+import { compareText } from '../../../lib/compareText.ts'
 import { formatBytes } from '../../../lib/format.ts'
 
 export type Settings = Readonly<Record<string, string | undefined>>
@@ -56,10 +57,7 @@ export function parseProperties(text: string | undefined, defaultKey = 'volume')
 export const findDevices = (settings: Settings, keyPattern: RegExp): readonly Device[] =>
   Object.keys(settings)
     .filter((key) => keyPattern.test(key))
-    .sort(
-      (a, b) =>
-        Number(b === 'rootfs') - Number(a === 'rootfs') || a.localeCompare(b, 'en', { numeric: true }),
-    )
+    .sort((a, b) => Number(b === 'rootfs') - Number(a === 'rootfs') || compareText(a, b))
     .map((key) => ({ key, properties: parseProperties(settings[key]) }))
 
 export const isBindMount = (device: Device) =>

@@ -2,6 +2,7 @@ import type { UseQueryResult } from '@tanstack/react-query'
 import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
 import type { NodeView } from '../../../contract/hubs.gen.ts'
 import type { MediaOption, ProvisioningChoices, StorageOption } from '../../../contract/rest.gen.ts'
+import { compareText } from '../../../lib/compareText.ts'
 import { formatBytes } from '../../../lib/format.ts'
 import { getUsedMemory } from '../../clusters/resources/nodeMemory.ts'
 import { useClusterStore } from '../../clusters/store.ts'
@@ -18,7 +19,7 @@ export function useNodes(cluster: string): readonly NodeView[] {
   const nodes = useClusterStore(({ clusters }) => clusters[cluster]?.nodes)
   return [...(nodes?.values() ?? [])]
     .filter(({ missing }) => !missing)
-    .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
+    .sort((a, b) => compareText(a.name, b.name))
 }
 
 const getOnlineNodes = (nodes: readonly NodeView[]) => nodes.filter(({ status }) => status === 'online')

@@ -1,3 +1,5 @@
+import { compareText } from '../../../lib/compareText.ts'
+
 /** The status of a node or storage, or "missing" if Proxmox no longer lists it. */
 export const getResourceStatus = ({
   missing,
@@ -8,7 +10,7 @@ export const getResourceStatus = ({
 }): string => (missing ? 'missing' : status)
 
 export const compareByName = (a: { readonly name: string }, b: { readonly name: string }): number =>
-  a.name.localeCompare(b.name, 'en', { numeric: true })
+  compareText(a.name, b.name)
 
 /** Marks the table row of a node or storage that has a problem. */
 export function getStatusRowTone(status: string): 'warn' | 'bad' | undefined {

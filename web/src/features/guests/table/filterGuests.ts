@@ -1,5 +1,6 @@
 import type { Column, Sort } from '../../../components/table/columns.ts'
 import type { QueryParams } from '../../../hooks/useQueryParams.ts'
+import { compareText } from '../../../lib/compareText.ts'
 import { hasBackupState } from '../../backups/backupStates.ts'
 import { getGuestStatus } from '../../clusters/resources/guestFacts.ts'
 import type { GuestRow } from './guestRows.ts'
@@ -62,8 +63,6 @@ export function filterGuests(rows: readonly GuestRow[], filter: GuestFilter): re
   })
 }
 
-const collator = new Intl.Collator('en', { numeric: true })
-
 /** The values that occur in the rows. */
 export function getFilterOptions(rows: readonly GuestRow[]) {
   const statuses = new Set<string>()
@@ -80,6 +79,6 @@ export function getFilterOptions(rows: readonly GuestRow[]) {
       tags.add(tag)
     }
   }
-  const sorted = (values: Set<string>) => [...values].sort(collator.compare)
+  const sorted = (values: Set<string>) => [...values].sort(compareText)
   return { status: sorted(statuses), node: sorted(nodes), pool: sorted(pools), tag: sorted(tags) }
 }

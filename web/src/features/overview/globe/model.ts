@@ -1,4 +1,5 @@
 import type { GuestView, NodeView } from '../../../contract/hubs.gen.ts'
+import { compareText } from '../../../lib/compareText.ts'
 import { getMemoryFraction } from '../../clusters/resources/nodeMemory.ts'
 import type { ClusterStatus } from '../../clusters/useClusterStatuses.ts'
 import { FULL_CIRCLE } from './geometry.ts'
@@ -58,7 +59,7 @@ function getGuestState(
 function listNodes(cluster: ClusterStatus) {
   const problemTargets = new Set(cluster.health.problemTargets)
   const nodes = [...(cluster.state?.nodes.values() ?? [])]
-    .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
+    .sort((a, b) => compareText(a.name, b.name))
     .map((node) => ({ node, state: getNodeState(cluster, node), guests: [] as GuestView[], problemTargets }))
   const byName = new Map(nodes.map((entry) => [entry.node.name, entry]))
   for (const guest of cluster.state?.guests.values() ?? []) {

@@ -1,5 +1,6 @@
 import type { GuestView } from '../../../contract/hubs.gen.ts'
 import type { HealthDetails } from '../../../contract/rest.gen.ts'
+import { compareText } from '../../../lib/compareText.ts'
 import type { ClusterStatus } from '../../clusters/useClusterStatuses.ts'
 
 export interface MapGuest {
@@ -50,7 +51,7 @@ function groupByNode(cluster: ClusterStatus, health: HealthDetails | undefined):
   }
   return [...byNode]
     .map(([node, guests]) => ({ cluster, node, guests, total: guests.length }))
-    .sort((a, b) => a.node.localeCompare(b.node, 'en', { numeric: true }))
+    .sort((a, b) => compareText(a.node, b.node))
 }
 
 const getRank = ({ state }: MapGuest) => ({ problem: 0, unknown: 1 })[state] ?? 2

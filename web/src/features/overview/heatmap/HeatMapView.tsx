@@ -1,6 +1,7 @@
 import { type MouseEvent, useEffect, useMemo, useRef, useState } from 'react'
 import { ViewSwitch } from '../../../components/layout/ViewSwitch.tsx'
 import { onResize } from '../../../lib/browser/canvas.ts'
+import { compareText } from '../../../lib/compareText.ts'
 import { formatCount, formatPercent, safeRatio } from '../../../lib/format.ts'
 import { navigate } from '../../../lib/routing/navigation.ts'
 import { guestPath } from '../../../lib/routing/paths.ts'
@@ -30,9 +31,7 @@ function groupByNode({ key, state, live }: ClusterStatus, metric: Metric): HeatM
       usage: metric === 'CPU' ? guest.cpu : safeRatio(guest.memory, guest.maxMemory),
     })
   }
-  return [...groups]
-    .map(([name, cells]) => ({ name, cells }))
-    .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
+  return [...groups].map(([name, cells]) => ({ name, cells })).sort((a, b) => compareText(a.name, b.name))
 }
 
 function describeCell(cell: HeatMapCell | undefined, metric: Metric): string {
