@@ -62,6 +62,10 @@ internal sealed class TemperatureTools(
     )]
     [ShowList("ups", "Everything on {name} draws [{?estimated}about ]{watts} together.")]
     [ShowList("hints")]
+    [ShowText(
+        "{?sensors(mayBeUnconnected)}Mainboard inputs are unreliable if they are not connected.",
+        IsDetail = true
+    )]
     [ShowTable("sensors(mayBeUnconnected)", "Mainboard input: sensor | Temperature: celsius", IsDetail = true)]
     public async Task<NodeTemperature> GetNodeTemperatureAsync(
         NodeName node,

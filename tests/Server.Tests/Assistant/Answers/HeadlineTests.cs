@@ -92,7 +92,10 @@ public sealed class HeadlineTests
         Temperature[] sensors = [new("AUXTIN1", 127) { MayBeUnconnected = true }, new("Tctl", 42)];
         var result = new NodeTemperature("lab", "pve1", hasCpu ? sensors : sensors[..1]);
 
-        Assert.Equal(expected, ReadAnswer.Present("get_node_temperature", result).Views[0].Headline);
+        var answer = ReadAnswer.Present("get_node_temperature", result);
+
+        Assert.Equal(expected, answer.Views[0].Headline);
+        Assert.Contains("Mainboard inputs are unreliable", answer.Text, StringComparison.Ordinal);
     }
 
     [Fact]
