@@ -75,8 +75,15 @@ internal sealed class FixApprovals(
             Run: null
         )
         {
-            BareReason = fix.Verdict.BareReason,
+            BareReason = GetCaution(fix) ?? fix.Verdict.BareReason,
         };
+
+    /// <summary>The gate knows only that a runbook asks, so the request of a fix gets the runbook's reason here.</summary>
+    public ApprovalView CreateView(Approval approval)
+    {
+        var fix = approval.Channel is Channel ? Fixes.FirstOrDefault(fix => fix.ApprovalId == approval.Id) : null;
+        return ApprovalView.From(approval) with { BareReason = GetCaution(fix) ?? approval.BareReason };
+    }
 
     /// <summary>Creates the real request, and binds an approval to the plan that the user has read.</summary>
     public async Task<Result<BoundDecision, ApiError>> BindDecisionAsync(
@@ -140,6 +147,8 @@ internal sealed class FixApprovals(
 
         return new BoundDecision(ApprovalId: null, deny);
     }
+
+    private string? GetCaution(ProposedFix? fix) => fix?.Caution is { } caution ? Sanitize(caution) : null;
 
     private string Sanitize(string text) => PlainText.Shown(kernel.Redacted(text), MaxTextLength);
 

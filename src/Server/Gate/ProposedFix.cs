@@ -3,6 +3,7 @@ using Jarvis.Safety;
 namespace Jarvis.Server.Gate;
 
 /// <summary>A fix that a runbook has proposed. <c>ApprovalId</c> is set once a user has opened it.</summary>
+/// <remarks><c>Caution</c> is the runbook's own reason for an approval, such as a crash without proof.</remarks>
 internal sealed record ProposedFix(
     string IncidentId,
     string? ApprovalId,
@@ -11,5 +12,6 @@ internal sealed record ProposedFix(
     IReadOnlyList<Touched> Targets,
     string Description,
     string Actor,
-    DateTimeOffset ProposedAt
+    DateTimeOffset ProposedAt,
+    string? Caution
 );

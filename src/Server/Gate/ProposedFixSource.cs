@@ -33,7 +33,8 @@ internal sealed class ProposedFixSource(
                 preview.Targets,
                 preview.Description,
                 preview.Caller.Actor,
-                preview.ProposedAt
+                preview.ProposedAt,
+                incident.Blocked
             ),
         ];
 

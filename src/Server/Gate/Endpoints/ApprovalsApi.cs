@@ -73,7 +73,7 @@ internal static class ApprovalsApi
             .. kernel
                 .Approvals.List(!all, limit)
                 .Where(approval => IsVisible(approval, user))
-                .Select(ApprovalView.From)
+                .Select(fixes.CreateView)
                 .Concat(fixes.List())
                 .OrderByDescending(approval => approval.RequestedAt)
                 .Take(Math.Clamp(limit, 1, MaxListed)),
@@ -88,7 +88,7 @@ internal static class ApprovalsApi
         }
 
         return (kernel.Approvals.Find(fix?.ApprovalId ?? id) ?? fixes.FindLatestRequest(id)) is { } approval
-            ? TypedResults.Ok(ApprovalView.From(approval))
+            ? TypedResults.Ok(fixes.CreateView(approval))
             : NotFound();
     }
 

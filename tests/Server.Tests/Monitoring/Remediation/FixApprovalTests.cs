@@ -110,6 +110,27 @@ public sealed class FixApprovalTests
         }
     }
 
+    [Fact]
+    public async Task The_approval_of_a_start_says_that_nothing_proves_a_crash()
+    {
+        await using var rig = await RemediationRig.StartAsync(level: 2);
+        await rig.FaultAsync("guest-poweroff", "102");
+        var incident = await rig.WaitForIncidentAsync("guest/102", i => i.State is IncidentState.Proposed);
+
+        var proposal = await GetAsync(rig, incident.Id);
+        await rig.SendAsync(HttpMethod.Post, $"/api/incidents/{incident.Id}/plan");
+        var request = Assert.Single((await rig.SendAsync(HttpMethod.Get, "/api/approvals")).EnumerateArray());
+
+        Assert.Equal(rig.LatestIncident("guest/102")!.Approval, request.GetProperty("id").GetString());
+        Assert.All([proposal, request, await GetAsync(rig, incident.Id)], approval =>
+            Assert.StartsWith(
+                "Nothing proves that db (102) crashed",
+                approval.GetProperty("bareReason").GetString(),
+                StringComparison.Ordinal
+            )
+        );
+    }
+
     private static Task<JsonElement> GetAsync(RemediationRig rig, string incident) =>
         rig.SendAsync(HttpMethod.Get, $"/api/approvals/fix-{incident}");
 
