@@ -41,6 +41,10 @@ internal static class CloseReasons
             AlertKinds.GuestCrashed or AlertKinds.GuestFlapping when isGuestDown => OffOnPurpose,
             AlertKinds.GuestPaused or AlertKinds.GuestDiskError or AlertKinds.GuestInternalError when isGuestDown =>
                 guest!.Status is GuestStatus.Stopped ? Stopped : OffOnPurpose,
+            AlertKinds.GuestCrashed
+            or AlertKinds.GuestPaused
+            or AlertKinds.GuestDiskError
+            or AlertKinds.GuestInternalError when guest?.Status is GuestStatus.Unknown => Unmonitored,
             AlertKinds.NodeOffline or AlertKinds.NodeNotReporting when node?.Status is NodeStatus.Offline =>
                 OffOnPurpose,
             AlertKinds.StorageOffline when storage?.Status is StorageStatus.Unavailable => OffOnPurpose,

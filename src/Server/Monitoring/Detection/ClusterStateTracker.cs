@@ -30,28 +30,16 @@ internal sealed record EvaluationResult(
 /// <see cref="GuestCrashDetector"/> for each guest. It does no I/O and reads no clock, so the same inputs give the same
 /// results.
 /// </summary>
-[AlertKind(
-    AlertKinds.GuestCrashed,
-    "stopped unexpectedly",
-    Cleared = "{name} is running again or is intentionally off."
-)]
+[AlertKind(AlertKinds.GuestCrashed, "stopped unexpectedly", Cleared = "{name} is running again.")]
 [AlertKind(
     AlertKinds.MassCrash,
     "has many guests that stopped unexpectedly",
     Cleared = "The guests are running again or are intentionally off."
 )]
 [AlertKind(AlertKinds.GuestFlapping, "keeps crashing", Cleared = "{name} has not crashed recently.")]
-[AlertKind(AlertKinds.GuestPaused, "is paused", Cleared = "{name} is running again or is intentionally off.")]
-[AlertKind(
-    AlertKinds.GuestDiskError,
-    "is halted by an I/O error",
-    Cleared = "{name} is running again or is intentionally off."
-)]
-[AlertKind(
-    AlertKinds.GuestInternalError,
-    "is halted by an internal error",
-    Cleared = "{name} is running again or is intentionally off."
-)]
+[AlertKind(AlertKinds.GuestPaused, "is paused", Cleared = "{name} is running again.")]
+[AlertKind(AlertKinds.GuestDiskError, "is halted by an I/O error", Cleared = "{name} is running again.")]
+[AlertKind(AlertKinds.GuestInternalError, "is halted by an internal error", Cleared = "{name} is running again.")]
 [AlertKind(
     AlertKinds.GuestMissing,
     "is no longer listed by Proxmox",
