@@ -187,6 +187,30 @@ public sealed class IntentParserTests(ITestOutputHelper output)
         Assert.True(mismatches.Count <= rows.Count / 20, string.Join('\n', mismatches));
     }
 
+    [Theory]
+    [InlineData(
+        "give web 3 GB of memory and give db 4 cores",
+        """update_guest {"guest":"web","memory_mib":3072} ; update_guest {"guest":"db","cores":4}"""
+    )]
+    [InlineData(
+        "give web 4 cores and give it 3 GB of memory",
+        """update_guest {"guest":"web","memory_mib":3072,"cores":4}"""
+    )]
+    [InlineData(
+        "rename web to www, then rename db to sql",
+        """update_guest {"guest":"web","name":"www"} ; update_guest {"guest":"db","name":"sql"}"""
+    )]
+    [InlineData(
+        "migrate web to pve2 and migrate nas to pve3",
+        """migrate_guest {"guest":"web","target_node":"pve2"} ; migrate_guest {"guest":"nas","target_node":"pve3"}"""
+    )]
+    [InlineData(
+        "migrate web and migrate nas to pve3",
+        """migrate_guest {"guest":"web","target_node":"pve3"} ; migrate_guest {"guest":"nas","target_node":"pve3"}"""
+    )]
+    public void A_repeated_verb_has_its_own_value(string message, string expected) =>
+        Assert.Equal(expected, Describe(Parse(message)));
+
     [Fact]
     public void A_guest_is_found_by_name_among_5_000_guests()
     {

@@ -113,15 +113,20 @@ internal static class ActionRequestParser
             // In "snapshot db, stop it and start web", the stop has a target of its own.
             var refersBack =
                 parts.Count > 1 && !namesTarget && previous.Exists(word => word is "it" or "them" or "both");
+            var namesNextTarget = input.Words.Skip(index).Contains(TokenizedText.NamePlaceholder);
             var isRestart =
                 parts[^1].Action is ActionKind.Shutdown or ActionKind.Stop
                 && next.Action is ActionKind.Start or ActionKind.Restart
-                && (!input.Words.Skip(index).Contains(TokenizedText.NamePlaceholder) || !(namesTarget || refersBack));
+                && (!namesNextTarget || !(namesTarget || refersBack));
             if (isRestart)
             {
                 parts[^1] = (ActionKind.Restart, parts[^1].At);
             }
-            else if (next.Action != parts[^1].Action || refersBack)
+            else if (
+                next.Action != parts[^1].Action
+                || refersBack
+                || (namesTarget && namesNextTarget && HasOwnValue(next.Action, previous))
+            )
             {
                 parts.Add(next);
             }
@@ -137,6 +142,11 @@ internal static class ActionRequestParser
 
         return parts;
     }
+
+    // The first clause has a value in "give web 3 GB and give db 4 cores", but not in "move web and move db to pve2".
+    private static bool HasOwnValue(ActionKind action, List<string> clause) =>
+        action is ActionKind.Change or ActionKind.Resize or ActionKind.Rename or ActionKind.Clone or ActionKind.Migrate
+        && clause.Skip(1).Count(word => word is not ("" or "and" or "then" or "the")) > 1;
 
     // "All but db", "web, not db", "restart plex but don't stop nas".
     private static bool IsExcluded(TokenizedText input, int actionIndex, Mention mention) =>
