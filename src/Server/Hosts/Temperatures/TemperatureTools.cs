@@ -63,7 +63,7 @@ internal sealed class TemperatureTools(
     [ShowList("ups", "Everything on {name} draws [{?estimated}about ]{watts} together.")]
     [ShowList("hints")]
     [ShowText(
-        "{?sensors(mayBeUnconnected)}Mainboard inputs are unreliable if they are not connected.",
+        "{?sensors(mayBeUnconnected)}{?sensors(!mayBeUnconnected)}Mainboard inputs are unreliable if they are not connected.",
         IsDetail = true
     )]
     [ShowTable("sensors(mayBeUnconnected)", "Mainboard input: sensor | Temperature: celsius", IsDetail = true)]

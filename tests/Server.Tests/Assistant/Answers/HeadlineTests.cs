@@ -95,7 +95,7 @@ public sealed class HeadlineTests
         var answer = ReadAnswer.Present("get_node_temperature", result);
 
         Assert.Equal(expected, answer.Views[0].Headline);
-        Assert.Contains("Mainboard inputs are unreliable", answer.Text, StringComparison.Ordinal);
+        Assert.Equal(2, answer.Text.Split("unreliable if they are not connected").Length);
     }
 
     [Fact]
