@@ -1,7 +1,7 @@
 import { Stat, StatRow } from '../../components/layout/Stat.tsx'
 import { formatBytes, formatCount, formatPercent } from '../../lib/format.ts'
 import { storagePath } from '../../lib/routing/paths.ts'
-import type { StorageRow } from './storageRows.ts'
+import { type StorageRow, sumUsage } from './storageRows.ts'
 import { describeForecast, getUsageTone, MAX_FORECAST_DAYS } from './storageText.ts'
 
 const getPath = (row: StorageRow | undefined) => row && storagePath(row.cluster, row.storage)
@@ -38,14 +38,13 @@ export function StorageFigures({ rows }: { readonly rows: readonly StorageRow[] 
   const available = rows.filter(({ status }) => status === 'available')
   const measured = rows.filter(({ usedFraction }) => usedFraction !== null)
   const [fullest] = measured.toSorted((a, b) => (b.usedFraction ?? 0) - (a.usedFraction ?? 0))
-  const sum = (field: 'used' | 'total') =>
-    measured.reduce((bytes, { storage }) => bytes + (storage[field] ?? 0), 0)
+  const { used, total } = sumUsage(rows)
   return (
     <StatRow>
       <Stat
         label="Used"
-        value={fullest ? formatBytes(sum('used')) : 'Unknown'}
-        note={fullest && `of ${formatBytes(sum('total'))}`}
+        value={fullest ? formatBytes(used) : 'Unknown'}
+        note={fullest && `of ${formatBytes(total)}`}
       />
       <Stat
         label="Fullest"

@@ -3,7 +3,7 @@ import { buildClusterView } from '../../../tests/support/clusterFixtures.ts'
 import type { StorageView } from '../../contract/hubs.gen.ts'
 import type { StorageOutlook } from '../../contract/rest.gen.ts'
 import { clusterFromView } from '../clusters/clusterState.ts'
-import { buildStorageRows } from './storageRows.ts'
+import { buildStorageRows, sumUsage } from './storageRows.ts'
 import { describeForecast } from './storageText.ts'
 
 const buildStorage = (name: string, node: string | null): StorageView => ({
@@ -35,6 +35,23 @@ const outlook: StorageOutlook = {
 
 const summarize = (node?: string) =>
   buildStorageRows(cluster, [outlook], node).map((row) => [row.storage.id, row.status, row.usedFraction])
+
+it.each([
+  ['a directory in the same file system', buildStorage('isos', 'pve1'), 25, { used: 25, total: 100 }],
+  ['a directory on another node', buildStorage('isos', 'pve2'), 25, { used: 50, total: 200 }],
+  [
+    'a pool of the same size',
+    { ...buildStorage('tank', 'pve1'), type: 'zfspool' },
+    25,
+    { used: 50, total: 200 },
+  ],
+  ['a second new disk', buildStorage('disk2', 'pve1'), 1, { used: 2, total: 200 }],
+])('sums the usage with %s', (_, other, used, expected) => {
+  const pair = [buildStorage('local', 'pve1'), other].map((storage) => ({ ...storage, used }))
+  const rows = buildStorageRows(clusterFromView({ ...buildClusterView('lab', []), storages: pair }, 1), [])
+
+  expect(sumUsage(rows)).toEqual(expected)
+})
 
 it('lists shared storage first', () => {
   expect(summarize().map(([id]) => id)).toEqual(['nfs', 'pve1/local', 'pve3/local'])

@@ -53,3 +53,19 @@ export function buildStorageRows(
 /** The nodes on which the storage is not available. */
 export const getProblemNodes = ({ outlook }: StorageRow) =>
   outlook?.nodes.filter(({ status }) => status !== 'available') ?? []
+
+/** Below this, two new disks of one model can report the same figures. */
+const MIN_FRACTION_TO_COMPARE = 0.02
+
+/** Proxmox reports the whole file system for each directory in it, so equal figures on a node count once. */
+export function sumUsage(rows: readonly StorageRow[]): { readonly used: number; readonly total: number } {
+  const byFileSystem = new Map<string, StorageView>()
+  for (const { cluster, storage, usedFraction } of rows.filter((row) => row.usedFraction !== null)) {
+    const isComparable = storage.type === 'dir' && (usedFraction ?? 0) >= MIN_FRACTION_TO_COMPARE
+    const key = isComparable ? [storage.node, storage.used, storage.total] : [storage.id]
+    byFileSystem.set(JSON.stringify([cluster, ...key]), storage)
+  }
+  const sum = (field: 'used' | 'total') =>
+    [...byFileSystem.values()].reduce((bytes, storage) => bytes + (storage[field] ?? 0), 0)
+  return { used: sum('used'), total: sum('total') }
+}
