@@ -4,6 +4,7 @@ import { StatusIcon } from '../../components/status/StatusIcon.tsx'
 import { statusAppearance } from '../../components/status/statusAppearance.ts'
 import { useSessionStore } from '../../features/auth/store.ts'
 import { useClusterStore } from '../../features/clusters/store.ts'
+import { compareText } from '../../lib/compareText.ts'
 import { capitalize } from '../../lib/format.ts'
 import { navigate } from '../../lib/routing/navigation.ts'
 import { closeOverlay, useOverlayStore } from '../overlayStore.ts'
@@ -28,7 +29,7 @@ const KEY_MOVES: Readonly<Record<string, (index: number, lastIndex: number) => n
 function getClusters() {
   const scope = getScope()
   return Object.values(useClusterStore.getState().clusters).sort(
-    (a, b) => Number(b.key === scope) - Number(a.key === scope) || a.key.localeCompare(b.key),
+    (a, b) => Number(b.key === scope) - Number(a.key === scope) || compareText(a.key, b.key),
   )
 }
 

@@ -11,6 +11,7 @@ import { liveStatusAppearance } from '../../features/clusters/liveStatusAppearan
 import { useClusterStore } from '../../features/clusters/store.ts'
 import { formatProblemCount } from '../../features/problems/problemDisplay.ts'
 import { useProblems } from '../../features/problems/useProblems.ts'
+import { compareText } from '../../lib/compareText.ts'
 import { capitalize } from '../../lib/format.ts'
 import { usePathname } from '../../lib/routing/navigation.ts'
 import { scopedPath } from '../../lib/routing/paths.ts'
@@ -27,10 +28,7 @@ export function ClusterSelector() {
     return <span className="cluster-name truncate">{clusters[0]?.name}</span>
   }
   const name = scope === '' ? ALL_CLUSTERS : (clusters.find(({ key }) => key === scope)?.name ?? scope)
-  const options = [
-    { key: '', name: ALL_CLUSTERS },
-    ...clusters.toSorted((a, b) => a.key.localeCompare(b.key)),
-  ]
+  const options = [{ key: '', name: ALL_CLUSTERS }, ...clusters.toSorted((a, b) => compareText(a.key, b.key))]
   return (
     <Popover
       label={`Cluster: ${name}`}

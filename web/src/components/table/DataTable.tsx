@@ -1,4 +1,5 @@
 import { type ReactNode, useMemo, useState } from 'react'
+import { compareText } from '../../lib/compareText.ts'
 import { Toolbar } from '../layout/Toolbar.tsx'
 import { EmptyState } from '../status/EmptyState.tsx'
 import { ColumnChooser } from './ColumnChooser.tsx'
@@ -6,7 +7,7 @@ import type { Column, RowTone, Sort } from './columns.ts'
 import { DataRow } from './DataRow.tsx'
 import { HeaderCell } from './HeaderCell.tsx'
 import { useRowSelection } from './useRowSelection.ts'
-import { collator, useSortedRows } from './useSortedRows.ts'
+import { useSortedRows } from './useSortedRows.ts'
 import { useVisibleColumns } from './useVisibleColumns.ts'
 import { type MeasureRow, VirtualBody } from './VirtualBody.tsx'
 import './data-table.css'
@@ -61,7 +62,7 @@ function toLines<T>(
   return [...groups]
     .sort(
       ([left], [right]) =>
-        Number(left === lastGroup) - Number(right === lastGroup) || collator.compare(left, right),
+        Number(left === lastGroup) - Number(right === lastGroup) || compareText(left, right),
     )
     .flatMap(([group, members]) => [{ group, count: members.length }, ...members])
 }

@@ -6,12 +6,10 @@ import {
   useTable,
 } from '@tanstack/react-table'
 import { useMemo } from 'react'
+import { compareText } from '../../lib/compareText.ts'
 import type { Column, Sort } from './columns.ts'
 
 const features = tableFeatures({ rowSortingFeature, sortedRowModel: createSortedRowModel() })
-
-// Shared, because `localeCompare` with options creates a collator for each comparison.
-export const collator = new Intl.Collator('en', { numeric: true, sensitivity: 'base' })
 
 interface Entry {
   readonly row: object
@@ -38,8 +36,8 @@ function rankTexts(texts: readonly string[]): ReadonlyMap<string, number> {
   const ranks = new Map<string, number>()
   let first: string | undefined
   let rank = 0
-  for (const text of [...new Set(texts)].sort(collator.compare)) {
-    if (first === undefined || collator.compare(first, text) !== 0) {
+  for (const text of [...new Set(texts)].sort(compareText)) {
+    if (first === undefined || compareText(first, text) !== 0) {
       first = text
       rank++
     }

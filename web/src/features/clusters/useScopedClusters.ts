@@ -1,4 +1,5 @@
 import { useShallow } from 'zustand/react/shallow'
+import { compareText } from '../../lib/compareText.ts'
 import type { Cluster } from './clusterState.ts'
 import { useClusterStore } from './store.ts'
 
@@ -8,7 +9,7 @@ export function useScopedClusters(cluster: string): readonly Cluster[] {
     useShallow(({ clusters }) =>
       Object.values(clusters)
         .filter(({ key }) => cluster === '' || key === cluster)
-        .sort((a, b) => a.key.localeCompare(b.key)),
+        .sort((a, b) => compareText(a.key, b.key)),
     ),
   )
 }

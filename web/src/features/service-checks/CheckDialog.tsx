@@ -6,6 +6,7 @@ import { Form } from '../../components/forms/Form.tsx'
 import { Select } from '../../components/forms/Select.tsx'
 import { TitledDialog } from '../../components/overlays/TitledDialog.tsx'
 import type { ServiceCheckItem, ServiceCheckKind } from '../../contract/rest.gen.ts'
+import { compareText } from '../../lib/compareText.ts'
 import { useClusterStore } from '../clusters/store.ts'
 import { createServiceCheck, SERVICE_CHECKS_KEY, updateServiceCheck } from './api.ts'
 import { CHECK_KINDS, type CheckForm, toForm, toSettings } from './checkForm.ts'
@@ -37,7 +38,7 @@ function getGuestOptions(scope: string) {
           label: `${guest.name} (${guest.vmid})${scope === '' ? ` in ${header.name}` : ''}`,
         })),
     )
-    .sort((a, b) => a.label.localeCompare(b.label))
+    .sort((a, b) => compareText(a.label, b.label))
 }
 
 export function CheckDialog({ cluster, vmid, check, onClose }: Props) {

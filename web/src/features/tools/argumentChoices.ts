@@ -1,5 +1,6 @@
 import type { SelectOption } from '../../components/forms/Select.tsx'
 import type { GuestView } from '../../contract/hubs.gen.ts'
+import { compareText } from '../../lib/compareText.ts'
 import { useNodes } from '../actions/dialogs/pickers.tsx'
 import { formatGuest } from '../actions/resourceActions.ts'
 import { useClusterStore } from '../clusters/store.ts'
@@ -24,7 +25,7 @@ export function useArgumentChoices(tool: string, cluster: unknown, fitsGuest: Gu
   const guests = [...(clusters[key]?.guests.values() ?? [])]
     .filter((guest) => !guest.missing && fitsGuest(guest))
     .map((guest) => ({ value: String(guest.vmid), label: formatGuest(guest), alias: guest.name }))
-    .sort((a, b) => a.label.localeCompare(b.label))
+    .sort((a, b) => compareText(a.label, b.label))
   return {
     cluster: all.map(({ key: value, header }) => ({ value, label: header.name })),
     guest: guests,

@@ -2,6 +2,7 @@ import { useState } from 'react'
 import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
 import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
 import type { DownloadableTemplate } from '../../../contract/rest.gen.ts'
+import { compareText } from '../../../lib/compareText.ts'
 import { ActionForm } from '../form/ActionForm.tsx'
 import { type FormModel, useFormModel } from '../form/FormModel.ts'
 import { SelectInput, TextInput } from '../form/inputs.tsx'
@@ -34,7 +35,7 @@ const CHECKSUM = /^([\da-f]{32}|[\da-f]{40}|[\da-f]{56}|[\da-f]{64}|[\da-f]{96}|
 const sortTemplates = (templates: readonly DownloadableTemplate[]) =>
   [...templates].sort(
     (a, b) =>
-      Number(b.section === 'system') - Number(a.section === 'system') || a.template.localeCompare(b.template),
+      Number(b.section === 'system') - Number(a.section === 'system') || compareText(a.template, b.template),
   )
 
 export const readChecksum = (form: FormModel) =>

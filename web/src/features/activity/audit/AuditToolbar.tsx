@@ -2,6 +2,7 @@ import type { ChangeEvent, ReactNode } from 'react'
 import { Field } from '../../../components/forms/Field.tsx'
 import { Select } from '../../../components/forms/Select.tsx'
 import { Toolbar } from '../../../components/layout/Toolbar.tsx'
+import { compareText } from '../../../lib/compareText.ts'
 import { formatToolName } from '../../actions/formatTool.ts'
 import { useTools } from '../../actions/useTools.ts'
 import type { AuditFilter } from './api.ts'
@@ -24,7 +25,7 @@ const VERDICT_OPTIONS = [
 export function AuditToolbar({ values, onChange, children }: Props) {
   const toolOptions = (useTools().data ?? [])
     .map(({ name }) => [name, formatToolName(name)] as const)
-    .sort(([, left], [, right]) => left.localeCompare(right))
+    .sort(([, left], [, right]) => compareText(left, right))
   const bind = (name: keyof AuditFilter) => ({
     value: values[name],
     onChange: (event: ChangeEvent<HTMLInputElement>) => onChange({ ...values, [name]: event.target.value }),

@@ -1,6 +1,7 @@
 import type { SelectOption } from '../../../components/forms/Select.tsx'
 import type { GuestView } from '../../../contract/hubs.gen.ts'
 import type { ToolView } from '../../../contract/rest.gen.ts'
+import { compareText } from '../../../lib/compareText.ts'
 import { getToolGuestType } from '../../actions/toolGuestType.ts'
 import { hasRole, type Role } from '../../auth/store.ts'
 import { asSchema } from '../../tools/schema.ts'
@@ -82,5 +83,5 @@ export function getActionOptions(tools: readonly ToolView[], guest: GuestView | 
       label: findPair(name)?.label ?? formatAction(name),
       group: getRank(name) < COMMON_TOOLS.length ? 'Common actions' : 'More actions',
     }))
-    .sort((a, b) => getRank(a.value) - getRank(b.value) || a.label.localeCompare(b.label))
+    .sort((a, b) => getRank(a.value) - getRank(b.value) || compareText(a.label, b.label))
 }

@@ -1,3 +1,4 @@
+import { compareText } from '../../../lib/compareText.ts'
 import { useClusterStore } from '../../clusters/store.ts'
 
 /** The cluster's backup storages, shared ones first. A local storage appears once for all nodes. */
@@ -9,6 +10,6 @@ export function useBackupStorages(cluster: string): readonly { name: string; sha
       .map(({ name, shared }) => [name, { name, shared }]),
   )
   return [...byName.values()].sort(
-    (a, b) => Number(b.shared) - Number(a.shared) || a.name.localeCompare(b.name),
+    (a, b) => Number(b.shared) - Number(a.shared) || compareText(a.name, b.name),
   )
 }

@@ -1,4 +1,5 @@
 import type { SnapshotView } from '../../../contract/rest.gen.ts'
+import { compareText } from '../../../lib/compareText.ts'
 
 export interface SnapshotTreeNode {
   readonly snapshot: SnapshotView
@@ -8,7 +9,7 @@ export interface SnapshotTreeNode {
 const compareSnapshots = (left: SnapshotView, right: SnapshotView) =>
   Number(left.current) - Number(right.current) ||
   (left.at ?? '').localeCompare(right.at ?? '') ||
-  left.name.localeCompare(right.name)
+  compareText(left.name, right.name)
 
 /** Nests snapshots under their parents. A snapshot with a missing parent or in a cycle becomes a root. */
 export function buildSnapshotTree(snapshots: readonly SnapshotView[]): readonly SnapshotTreeNode[] {

@@ -1,5 +1,5 @@
 import type { Column, Sort } from '../../../components/table/columns.ts'
-import { collator } from '../../../components/table/useSortedRows.ts'
+import { compareText } from '../../../lib/compareText.ts'
 import type { CsvValue } from '../../../lib/csv.ts'
 import {
   formatGuestType,
@@ -49,7 +49,7 @@ function sortRows(
     if (typeof left === 'number' && typeof right === 'number') {
       return direction * (left - right)
     }
-    return direction * collator.compare(String(left), String(right))
+    return direction * compareText(String(left), String(right))
   })
 }
 
