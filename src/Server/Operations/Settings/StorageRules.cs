@@ -44,6 +44,7 @@ internal sealed class StorageRules : ISettingRules
         }
 
         await StorageUse.RequireUnusedAsync(edit, cancellationToken);
+        await StorageUse.WarnOfBackupsAsync(edit, cancellationToken);
     }
 
     private static void RequireValid(SettingEdit edit, RequestParameters storage)

@@ -1,8 +1,10 @@
 using Jarvis.Proxmox;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.ProxmoxApi;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Formatting;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
 namespace Jarvis.Server.Operations.Settings;
@@ -70,6 +72,35 @@ internal static class StorageUse
         if (users.Count > 0)
         {
             throw edit.Refuse($"it is in use by {edit.NameGuests(users.Select(guest => guest.Vmid))}.");
+        }
+    }
+
+    /// <summary>Warns of the backups that no node can list or restore after the change.</summary>
+    public static async Task WarnOfBackupsAsync(SettingEdit edit, CancellationToken cancellationToken)
+    {
+        var view = edit.Cluster.Unfiltered.View;
+        var readers =
+            from storage in view.Storages
+            where storage.Name == edit.Call.Id
+            let nodes = view.Nodes.Where(node => storage.CanStore(node.Name, "backup")).ToList()
+            where nodes.Count > 0 && nodes.TrueForAll(node => TakesAway(edit, node.Name, "backup"))
+            select nodes[0].Name;
+        var counts = await ParallelReads.SelectAsync(readers, CountAsync, cancellationToken);
+        if (counts.Any(count => count is not 0))
+        {
+            var backups = counts.Contains(null) ? "Any backups" : Plural.Format(counts.Sum()!.Value, "backup");
+            edit.Warnings.Add($"{backups} on {edit.Call.Id} can no longer be restored after this change.");
+        }
+
+        async Task<int?> CountAsync(string node, CancellationToken token)
+        {
+            var (backups, _) = await OptionalPlanRead.TryAsync(
+                limited => edit.Client.GetStorageContentNowAsync(node, edit.Call.Id!, "backup", limited),
+                OptionalPlanRead.Timeout,
+                edit.Client.TimeoutClock,
+                token
+            );
+            return backups?.Count;
         }
     }
 

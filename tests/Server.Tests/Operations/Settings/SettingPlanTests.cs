@@ -17,6 +17,30 @@ public sealed class SettingPlanTests
     private const string Nas = """POST /storage {"storage":"nas","type":"nfs","server":"10.0.0.6","export":"/pve"}""";
 
     [Fact]
+    public async Task A_plan_warns_of_the_backups_that_a_change_of_their_storage_makes_unreachable()
+    {
+        const string Warning = "2 backups on nas can no longer be restored after this change.";
+        await using var rig = await StartAsync();
+        await rig.ChangeAsync(
+            """POST /storage {"storage":"nas","type":"nfs","server":"10.0.0.6","export":"/pve","content":"backup,iso"}"""
+        );
+        var whileEmpty = await rig.PlanChangeAsync("DELETE /storage/nas");
+        Dictionary<string, string> backups = new() { ["ages"] = "1,2" };
+        await rig
+            .Cluster.Simulators[0]
+            .AddFaultAsync("backups-stored", "nas", backups, TestContext.Current.CancellationToken);
+
+        Assert.DoesNotContain(whileEmpty.ListWarnings(), text => text.Contains("restored", StringComparison.Ordinal));
+        Assert.Contains(Warning, (await rig.PlanChangeAsync("DELETE /storage/nas")).ListWarnings());
+        Assert.Contains(Warning, (await rig.PlanChangeAsync("""PUT /storage/nas {"disable":true}""")).ListWarnings());
+        Assert.Contains(Warning, (await rig.PlanChangeAsync("""PUT /storage/nas {"content":"iso"}""")).ListWarnings());
+        Assert.DoesNotContain(
+            Warning,
+            (await rig.PlanChangeAsync("""PUT /storage/nas {"nodes":"pve1"}""")).ListWarnings()
+        );
+    }
+
+    [Fact]
     public async Task A_plan_reads_like_a_dialog_of_Proxmox()
     {
         await using var rig = await StartAsync();
