@@ -98,9 +98,23 @@ internal sealed class BackupAlertCheck(
         var linked = await damageLinker.LinkAsync(conditions, sources.Status, cancellationToken);
         var previous = context.Previous.FirstOrDefault(condition => condition.Kind is NoBackupsCondition.Kind);
         var noBackups = NoBackupsCondition.Evaluate(view, sources.Status, verdicts, previous);
-        return noBackups is null || linked.Count > 0 || await NeedsNoJobAsync(cluster, cancellationToken)
-            ? linked
-            : [noBackups];
+        if (noBackups is not null && linked.Count == 0 && !await NeedsNoJobAsync(cluster, cancellationToken))
+        {
+            return [noBackups];
+        }
+
+        // Only a backup is a recovery.
+        if (
+            verdicts.TrueForAll(verdict => verdict.Coverage.Copies == 0)
+            && alerts.Active.FirstOrDefault(a => a.Cluster == cluster.Key && a.Kind is NoBackupsCondition.Kind)
+                is { } open
+        )
+        {
+            var reason = linked.Count > 0 ? CloseReasons.Superseded : CloseReasons.Unmonitored;
+            await alerts.CloseAsync(open, reason, cancellationToken);
+        }
+
+        return linked;
     }
 
     /// <summary>A user who backs up by other means ignores the recommendation to create a job.</summary>

@@ -157,6 +157,12 @@ public sealed class RemedyScenarioTests
 
         var offer = await GetOfferAsync(rig, "cluster", "run_backup_job");
         Assert.Contains("Run", await rig.Tools.PlanTextAsync("run_backup_job", offer), StringComparison.Ordinal);
+
+        await rig.FaultAsync("backup-fail", "*");
+        var ended = await EndAlertAsync(rig, "no-backups", () =>
+            rig.Tools.SendToProxmoxAsync(HttpMethod.Post, "/nodes/pve1/vzdump", ("vmid", "100"), ("storage", "nfs"))
+        );
+        Assert.Equal(CloseReasons.Superseded, ended.ClosedReason);
     }
 
     [Fact]
