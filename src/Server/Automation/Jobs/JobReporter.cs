@@ -96,6 +96,7 @@ internal sealed class JobReporter(Func<SafetyKernel> getKernel, JobUndoPlanner u
                     IsUndone = step.UndoneBy is { } run && invoker.Find(run) is ToolOutcome.Completed,
                 }
         );
+        var hasLostItsGuests = deletions.Count > 0 && newGuests.Count == 0;
         var hasEnded = status is not JobStatus.Running;
         return new(job.Id, PlainText.Shown(title, JobTools.MaxTitleLength * 2), status, job.StartedAt, [.. steps])
         {
@@ -110,7 +111,7 @@ internal sealed class JobReporter(Func<SafetyKernel> getKernel, JobUndoPlanner u
             StepsWithoutUndo = hasEnded ? [.. withoutUndo] : [],
             KeptGuests = hasEnded && keepsGuests ? newGuests : null,
             NewGuests = hasEnded ? newGuests : [],
-            Address = status is JobStatus.Completed ? FindAddress(job, outputs) : null,
+            Address = status is JobStatus.Completed && !hasLostItsGuests ? FindAddress(job, outputs) : null,
         };
     }
 

@@ -183,6 +183,13 @@ public sealed class NewAppJobTests
             (107, 1, "https://wiki.home.arpa/"),
             (report.KeptGuests!.Single().Vmid, report.StepsWithoutUndo.Single(), report.Address)
         );
+
+        await rig.RunAsync("stop_container", new { guest = 107 }, confirmed: true);
+        await rig.SendToProxmoxAsync(HttpMethod.Delete, "/nodes/pve2/lxc/107");
+        await rig.Cluster.WaitForViewAsync(rig.Cluster.Clusters.All[0], view =>
+            !view.Guests.Any(guest => guest is { Vmid: 107, Missing: false })
+        );
+        Assert.Null(CreateReport(rig, outcome, User, isFromModel: true).Address);
     }
 
     [Fact]

@@ -65,7 +65,11 @@ export function FinishedJobActions({ job: { report, args, hasReplacedGuest } }: 
       {undoNote && <p className="dim">{undoNote}</p>}
       {report.keptGuests?.map(({ cluster, vmid, label }) => (
         <div key={`${cluster}/${vmid}`} className="inline">
-          <span className="dim">An undo keeps {label} and the changes inside it.</span>
+          <span className="dim">
+            {undo
+              ? `An undo keeps ${label} and the changes inside it.`
+              : `${label} stays until you delete it.`}
+          </span>
           <ActionButton cluster={cluster} dialog={{ kind: 'delete', cluster, vmid }} danger>
             Delete guest…
           </ActionButton>

@@ -67,10 +67,17 @@ it('shows the result of each step, and the reason for the stop once', async () =
 it('ends with the address to open, and offers to delete a guest that the undo keeps', async () => {
   const address = 'http://10.0.0.7:3000/'
   const keptGuests = [{ cluster: 'lab', vmid: 107, label: 'wiki (107)' }]
-  await show(buildReport({ status: 'completed', address, keptGuests }, {}))
+  const undo = { tool: 'run_job', args: {} }
+  await show(buildReport({ status: 'completed', address, keptGuests, undo }, {}))
   expect(screen.getByRole('link', { name: address }).getAttribute('href')).toBe(address)
   expect(screen.getByText('An undo keeps wiki (107) and the changes inside it.')).toBeTruthy()
   expect(getButtons()).toContain('Delete guest…')
+})
+
+it('does not speak of an undo that the job does not have', async () => {
+  const keptGuests = [{ cluster: 'lab', vmid: 107, label: 'wiki (107)' }]
+  await show(buildReport({ status: 'completed', keptGuests }, {}))
+  expect(screen.getByText('wiki (107) stays until you delete it.')).toBeTruthy()
 })
 
 it('marks an undone step, and no longer states what it verified', async () => {
