@@ -38,4 +38,22 @@ public sealed class TaskFailureTextTests
             ProxmoxTaskRunner.DescribeFailure(result, new ErrorCatalog().ExplainTask("vzdump", result.LastLogLines))
         );
     }
+
+    [Fact]
+    public void A_log_that_only_repeats_the_status_is_left_out()
+    {
+        var result = new TaskResult
+        {
+            Upid = Upid.Parse("UPID:pve1:00001234:00005678:6840A000:vzdump:101:root@pam:"),
+            Outcome = TaskOutcome.Error,
+            ExitStatus = "unable to find command 'sendmail'",
+            Duration = TimeSpan.Zero,
+            LastLogLines = ["TASK ERROR: unable to find command 'sendmail'"],
+        };
+
+        Assert.Equal(
+            "the task failed: unable to find command 'sendmail'.",
+            ProxmoxTaskRunner.DescribeFailure(result, null)
+        );
+    }
 }

@@ -444,8 +444,10 @@ internal sealed class ProxmoxTaskRunner(
             return $"the task failed: {status}. {explanation.Summary}{(isInStatus ? "" : $" Log: {line}")}";
         }
 
-        return $"the task failed: {status}{(isInStatus ? "" : $" ({line})")}. "
-            + $"Last log lines: {string.Join(" / ", result.LastLogLines)}";
+        var failure = $"the task failed: {status}{(isInStatus ? "" : $" ({line})")}.";
+        return result.LastLogLines.All(text => text == $"TASK ERROR: {status}")
+            ? failure
+            : $"{failure} Last log lines: {string.Join(" / ", result.LastLogLines)}";
     }
 
     /// <summary>Runs an action that Proxmox may perform either as a task or synchronously.</summary>
