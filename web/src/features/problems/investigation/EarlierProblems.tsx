@@ -11,8 +11,8 @@ interface Props {
 export function EarlierProblems({ cluster, incidents }: Props) {
   return (
     <div className="stack">
-      <h3>Earlier occurrences</h3>
-      <ul className="stack" aria-label="Earlier occurrences">
+      <h3>Similar earlier problems</h3>
+      <ul className="stack" aria-label="Similar earlier problems">
         {incidents.map(({ id, summary, openedAt, resolvedAt, cause, fixes }) => (
           <li key={id}>
             <Link className="link" to={problemPath({ cluster, id })}>
