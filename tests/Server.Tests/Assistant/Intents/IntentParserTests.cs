@@ -208,8 +208,24 @@ public sealed class IntentParserTests(ITestOutputHelper output)
         "migrate web and migrate nas to pve3",
         """migrate_guest {"guest":"web","target_node":"pve3"} ; migrate_guest {"guest":"nas","target_node":"pve3"}"""
     )]
+    [InlineData(
+        "migrate web now and migrate nas to pve3",
+        """migrate_guest {"guest":"web","target_node":"pve3"} ; migrate_guest {"guest":"nas","target_node":"pve3"}"""
+    )]
+    [InlineData(
+        "migrate web to pve3 and migrate nas too",
+        """migrate_guest {"guest":"web","target_node":"pve3"} ; migrate_guest {"guest":"nas","target_node":"pve3"}"""
+    )]
     public void A_repeated_verb_has_its_own_value(string message, string expected) =>
         Assert.Equal(expected, Describe(Parse(message)));
+
+    [Theory]
+    [InlineData("add 2 GB of memory to web and add 4 GB to plex")]
+    [InlineData("add 2 GB to plex and add 4 GB of memory to web")]
+    [InlineData("give plex 20 GB more disk and give web 10 GB more")]
+    [InlineData("give web 2 cores, give db 3 GB of memory and give plex 4 GB")]
+    public void A_repeated_verb_that_leaves_out_its_resource_changes_nothing(string message) =>
+        Assert.Empty(GetActions(Parse(message)));
 
     [Fact]
     public void A_guest_is_found_by_name_among_5_000_guests()

@@ -113,11 +113,10 @@ internal static class ActionRequestParser
             // In "snapshot db, stop it and start web", the stop has a target of its own.
             var refersBack =
                 parts.Count > 1 && !namesTarget && previous.Exists(word => word is "it" or "them" or "both");
-            var namesNextTarget = input.Words.Skip(index).Contains(TokenizedText.NamePlaceholder);
             var isRestart =
                 parts[^1].Action is ActionKind.Shutdown or ActionKind.Stop
                 && next.Action is ActionKind.Start or ActionKind.Restart
-                && (!namesNextTarget || !(namesTarget || refersBack));
+                && (!input.Words.Skip(index).Contains(TokenizedText.NamePlaceholder) || !(namesTarget || refersBack));
             if (isRestart)
             {
                 parts[^1] = (ActionKind.Restart, parts[^1].At);
@@ -125,7 +124,7 @@ internal static class ActionRequestParser
             else if (
                 next.Action != parts[^1].Action
                 || refersBack
-                || (namesTarget && namesNextTarget && HasOwnValue(next.Action, previous))
+                || AreIndependent(next.Action, previous, ReadClause(input, index))
             )
             {
                 parts.Add(next);
@@ -143,10 +142,38 @@ internal static class ActionRequestParser
         return parts;
     }
 
-    // The first clause has a value in "give web 3 GB and give db 4 cores", but not in "move web and move db to pve2".
-    private static bool HasOwnValue(ActionKind action, List<string> clause) =>
-        action is ActionKind.Change or ActionKind.Resize or ActionKind.Rename or ActionKind.Clone or ActionKind.Migrate
-        && clause.Skip(1).Count(word => word is not ("" or "and" or "then" or "the")) > 1;
+    /// <summary>
+    /// Whether two clauses with the same verb can each be read alone, as in "give web 3 GB of memory and give db 4 cores".
+    /// The second one in "add 2 GB of memory to web and add 4 GB to db" cannot: alone, it would grow a disk.
+    /// </summary>
+    private static bool AreIndependent(ActionKind action, List<string> first, List<string> second)
+    {
+        List<string>[] clauses = [first, second];
+        return clauses.All(words => words.Contains(TokenizedText.NamePlaceholder))
+            && action switch
+            {
+                ActionKind.Change or ActionKind.Resize => clauses.All(NamesResource),
+                ActionKind.Migrate or ActionKind.Rename or ActionKind.Clone => clauses.All(words =>
+                    words.Exists(word => word is "to" or "onto" or "as")
+                ),
+                _ => false,
+            };
+
+        static bool NamesResource(List<string> words) =>
+            PhrasePatterns.Matches("value.disk", words)
+            || PhrasePatterns.Matches("value.memory", words)
+            || PhrasePatterns.Matches("value.cores", words);
+    }
+
+    private static List<string> ReadClause(TokenizedText input, int from) =>
+        [
+            .. input
+                .Words.Skip(from)
+                .TakeWhile(
+                    (word, offset) =>
+                        offset == 0 || (word is not ("and" or "then") && input.Breaks[from + offset] is ' ')
+                ),
+        ];
 
     // "All but db", "web, not db", "restart plex but don't stop nas".
     private static bool IsExcluded(TokenizedText input, int actionIndex, Mention mention) =>
