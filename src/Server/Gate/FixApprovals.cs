@@ -75,14 +75,14 @@ internal sealed class FixApprovals(
             Run: null
         )
         {
-            BareReason = GetCaution(fix) ?? fix.Verdict.BareReason,
+            BareReason = AddCaution(fix.Verdict.BareReason, fix),
         };
 
     /// <summary>The gate knows only that a runbook asks, so the request of a fix gets the runbook's reason here.</summary>
     public ApprovalView CreateView(Approval approval)
     {
         var fix = approval.Channel is Channel ? Fixes.FirstOrDefault(fix => fix.ApprovalId == approval.Id) : null;
-        return ApprovalView.From(approval) with { BareReason = GetCaution(fix) ?? approval.BareReason };
+        return ApprovalView.From(approval) with { BareReason = AddCaution(approval.BareReason, fix) };
     }
 
     /// <summary>Creates the real request, and binds an approval to the plan that the user has read.</summary>
@@ -148,7 +148,8 @@ internal sealed class FixApprovals(
         return new BoundDecision(ApprovalId: null, deny);
     }
 
-    private string? GetCaution(ProposedFix? fix) => fix?.Caution is { } caution ? Sanitize(caution) : null;
+    private string AddCaution(string reason, ProposedFix? fix) =>
+        fix?.Caution is { } caution ? $"{reason} {Sanitize(caution)}".TrimStart() : reason;
 
     private string Sanitize(string text) => PlainText.Shown(kernel.Redacted(text), MaxTextLength);
 

@@ -124,7 +124,7 @@ public sealed class FixApprovalTests
         Assert.Equal(rig.LatestIncident("guest/102")!.Approval, request.GetProperty("id").GetString());
         Assert.All([proposal, request, await GetAsync(rig, incident.Id)], approval =>
             Assert.StartsWith(
-                "Nothing proves that db (102) crashed",
+                "Jarvis asks first for this fix. Nothing proves that db (102) crashed",
                 approval.GetProperty("bareReason").GetString(),
                 StringComparison.Ordinal
             )
