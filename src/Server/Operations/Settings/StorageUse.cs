@@ -79,21 +79,26 @@ internal static class StorageUse
     public static async Task WarnOfBackupsAsync(SettingEdit edit, CancellationToken cancellationToken)
     {
         var view = edit.Cluster.Unfiltered.View;
-        var readers =
+        var lost =
             from storage in view.Storages
-            where storage.Name == edit.Call.Id
-            let nodes = view.Nodes.Where(node => storage.CanStore(node.Name, "backup")).ToList()
-            where nodes.Count > 0 && nodes.TrueForAll(node => TakesAway(edit, node.Name, "backup"))
-            select nodes[0].Name;
-        var counts = await ParallelReads.SelectAsync(readers, CountAsync, cancellationToken);
+            where storage.Name == edit.Call.Id && !storage.Missing && storage.Content.Contains("backup")
+            let nodes = view.Nodes.Select(node => node.Name).Where(node => storage.StatusOn(node) is not null).ToList()
+            where nodes.Count > 0 && nodes.TrueForAll(node => TakesAway(edit, node, "backup"))
+            select nodes.Find(node => storage.CanStore(node, "backup"));
+        var counts = await ParallelReads.SelectAsync(lost, CountAsync, cancellationToken);
         if (counts.Any(count => count is not 0))
         {
             var backups = counts.Contains(null) ? "Any backups" : Plural.Format(counts.Sum()!.Value, "backup");
             edit.Warnings.Add($"{backups} on {edit.Call.Id} can no longer be restored after this change.");
         }
 
-        async Task<int?> CountAsync(string node, CancellationToken token)
+        async Task<int?> CountAsync(string? node, CancellationToken token)
         {
+            if (node is null)
+            {
+                return null;
+            }
+
             var (backups, _) = await OptionalPlanRead.TryAsync(
                 limited => edit.Client.GetStorageContentNowAsync(node, edit.Call.Id!, "backup", limited),
                 OptionalPlanRead.Timeout,

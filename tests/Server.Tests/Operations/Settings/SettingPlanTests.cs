@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Server.Clusters.Settings;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Tests.Automation.Jobs;
 using Jarvis.Server.Tests.Backups.Deletion;
 using Jarvis.Server.Tests.Clusters;
@@ -25,10 +26,7 @@ public sealed class SettingPlanTests
             """POST /storage {"storage":"nas","type":"nfs","server":"10.0.0.6","export":"/pve","content":"backup,iso"}"""
         );
         var whileEmpty = await rig.PlanChangeAsync("DELETE /storage/nas");
-        Dictionary<string, string> backups = new() { ["ages"] = "1,2" };
-        await rig
-            .Cluster.Simulators[0]
-            .AddFaultAsync("backups-stored", "nas", backups, TestContext.Current.CancellationToken);
+        await rig.FaultAsync("backups-stored", "nas", ("ages", "1,2"));
 
         Assert.DoesNotContain(whileEmpty.ListWarnings(), text => text.Contains("restored", StringComparison.Ordinal));
         Assert.Contains(Warning, (await rig.PlanChangeAsync("DELETE /storage/nas")).ListWarnings());
@@ -37,6 +35,15 @@ public sealed class SettingPlanTests
         Assert.DoesNotContain(
             Warning,
             (await rig.PlanChangeAsync("""PUT /storage/nas {"nodes":"pve1"}""")).ListWarnings()
+        );
+
+        await rig.FaultAsync("storage-offline", "nas");
+        await rig.Cluster.WaitForViewAsync(rig.Cluster.Clusters.All[0], view =>
+            view.Storages.Any(storage => storage is { Name: "nas", Status: not StorageStatus.Available })
+        );
+        Assert.Contains(
+            "Any backups on nas can no longer be restored after this change.",
+            (await rig.PlanChangeAsync("DELETE /storage/nas")).ListWarnings()
         );
     }
 
