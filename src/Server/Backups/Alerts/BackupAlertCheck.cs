@@ -110,7 +110,8 @@ internal sealed class BackupAlertCheck(
                 is { } open
         )
         {
-            var reason = linked.Count > 0 ? CloseReasons.Superseded : CloseReasons.Unmonitored;
+            var hasOtherProblem = linked.Count > 0 || verdicts.Exists(verdict => verdict.Failure is not null);
+            var reason = hasOtherProblem ? CloseReasons.Superseded : CloseReasons.Unmonitored;
             await alerts.CloseAsync(open, reason, cancellationToken);
         }
 
