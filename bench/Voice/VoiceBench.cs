@@ -12,6 +12,8 @@ namespace Jarvis.Bench.Voice;
 internal static class VoiceBench
 {
     private const int ClientCount = 4;
+    private const int MaxIndexSeconds = 300;
+    private static readonly TimeSpan MaxIdleCpuPerSecond = TimeSpan.FromMilliseconds(200);
     private static readonly string[] Questions =
     [
         "how is the cluster",
@@ -59,6 +61,7 @@ internal static class VoiceBench
             (
                 await server.Http.PostAsJsonAsync("/api/chat", new { message = Questions[0] }, cancellationToken)
             ).EnsureSuccessStatusCode();
+            await WaitForSearchIndexAsync(server, cancellationToken);
             var before = ProcessLoad.Megabytes(server.Id).Resident;
             // Each client's first question loads the speech models.
             await Task.WhenAll(clients.Select(s => s.AskAsync(questions[0])));
@@ -105,6 +108,22 @@ internal static class VoiceBench
                 await client.DisposeAsync();
             }
         }
+    }
+
+    /// <summary>An installation's first question starts the embedding of the search index, which keeps one core busy.</summary>
+    private static async Task WaitForSearchIndexAsync(ServerProcess server, CancellationToken cancellationToken)
+    {
+        for (var second = 0; second < MaxIndexSeconds; second++)
+        {
+            var before = ProcessLoad.GetCpuTime(server.Id);
+            await Rig.PauseAsync(TimeSpan.FromSeconds(1), cancellationToken);
+            if (ProcessLoad.GetCpuTime(server.Id) - before < MaxIdleCpuPerSecond)
+            {
+                return;
+            }
+        }
+
+        throw new TimeoutException("The server did not become idle after its first answer.");
     }
 
     private static List<double> FirstAudioTimes(List<VoiceLatency> latencies) =>
