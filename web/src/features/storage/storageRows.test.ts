@@ -53,6 +53,19 @@ it.each([
   expect(sumUsage(rows)).toEqual(expected)
 })
 
+it.each([
+  [25_004, 100_000],
+  [26_000, 200_000],
+])('sums a directory with 25,000 bytes used and one with %d to a size of %d', (used, total) => {
+  const pair = [
+    { ...buildStorage('isos', 'pve1'), used, total: 100_000 },
+    { ...buildStorage('local', 'pve1'), used: 25_000, total: 100_000 },
+  ]
+  const rows = buildStorageRows(clusterFromView({ ...buildClusterView('lab', []), storages: pair }, 1), [])
+
+  expect(sumUsage(rows).total).toBe(total)
+})
+
 it('lists shared storage first', () => {
   expect(summarize().map(([id]) => id)).toEqual(['nfs', 'pve1/local', 'pve3/local'])
 })

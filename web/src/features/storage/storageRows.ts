@@ -57,15 +57,23 @@ export const getProblemNodes = ({ outlook }: StorageRow) =>
 /** Below this, two new disks of one model can report the same figures. */
 const MIN_FRACTION_TO_COMPARE = 0.02
 
-/** Proxmox reports the whole file system for each directory in it, so equal figures on a node count once. */
+/** Proxmox reads the storages one after another, while the file system is being written to. */
+const MAX_FRACTION_DIFFERENCE = 0.001
+
+const isSameFileSystem = (a: StorageRow, b: StorageRow) =>
+  a.cluster === b.cluster &&
+  a.storage.node === b.storage.node &&
+  a.storage.total === b.storage.total &&
+  [a, b].every((row) => row.storage.type === 'dir' && (row.usedFraction ?? 0) >= MIN_FRACTION_TO_COMPARE) &&
+  Math.abs((a.usedFraction ?? 0) - (b.usedFraction ?? 0)) <= MAX_FRACTION_DIFFERENCE
+
+/** Proxmox reports the whole file system for each directory in it, so matching figures on a node count once. */
 export function sumUsage(rows: readonly StorageRow[]): { readonly used: number; readonly total: number } {
-  const byFileSystem = new Map<string, StorageView>()
-  for (const { cluster, storage, usedFraction } of rows.filter((row) => row.usedFraction !== null)) {
-    const isComparable = storage.type === 'dir' && (usedFraction ?? 0) >= MIN_FRACTION_TO_COMPARE
-    const key = isComparable ? [storage.node, storage.used, storage.total] : [storage.id]
-    byFileSystem.set(JSON.stringify([cluster, ...key]), storage)
-  }
+  const counted = rows.filter(
+    (row, index) =>
+      row.usedFraction !== null && !rows.some((other, at) => at < index && isSameFileSystem(row, other)),
+  )
   const sum = (field: 'used' | 'total') =>
-    [...byFileSystem.values()].reduce((bytes, storage) => bytes + (storage[field] ?? 0), 0)
+    counted.reduce((bytes, { storage }) => bytes + (storage[field] ?? 0), 0)
   return { used: sum('used'), total: sum('total') }
 }
