@@ -10,15 +10,23 @@ namespace Jarvis.Server.Assistant.Answers;
 /// </summary>
 internal static partial class ResultMarkdown
 {
-    [Limit("Rows under Details up to which Telegram and voice get them too")]
+    [Limit("Rows under Details up to which Telegram gets them too")]
     private const int MaxDetailRows = 5;
 
     /// <summary>The columns whose values need no label.</summary>
     [GeneratedRegex(@"\A(?:Health|Notes|Outcome|Reason|Severity|State|Status|Time|Type)\z")]
     private static partial Regex SelfEvident { get; }
 
-    public static string Write(string headline, IReadOnlyList<ResultSection> sections)
+    /// <param name="headline">The first lines.</param>
+    /// <param name="sections">The parts below them.</param>
+    /// <param name="restLabel">Follows the number of the rows that a section leaves out.</param>
+    public static string Write(
+        string headline,
+        IReadOnlyList<ResultSection> sections,
+        string restLabel = "more not shown"
+    )
     {
+        string Write(ResultSection section) => WriteSection(section, restLabel);
         var parts = sections.ToLookup(section => section.IsDetail);
         var hasFewDetails = parts[true].Sum(section => section.Rows.Count) is > 0 and <= MaxDetailRows;
         var details = hasFewDetails ? parts[true].Select(Write).Prepend("Details:") : [];
@@ -40,7 +48,7 @@ internal static partial class ResultMarkdown
         return name.Length > 0 && values.Length > 0 ? name.TrimEnd('.') + rest : name + values;
     }
 
-    private static string Write(ResultSection section)
+    private static string WriteSection(ResultSection section, string restLabel)
     {
         var texts = section.Rows.Select(row => row.Cells[0].Text);
         var body = section.Kind switch
@@ -60,7 +68,7 @@ internal static partial class ResultMarkdown
         var title = section.Title is null ? "" : $"{section.Title}:\n";
         var rest =
             section.NotShown > 0
-                ? string.Create(CultureInfo.InvariantCulture, $"\n\n{section.NotShown:N0} more not shown.")
+                ? string.Create(CultureInfo.InvariantCulture, $"\n\n{section.NotShown:N0} {restLabel}.")
                 : "";
         return title + body + rest;
     }

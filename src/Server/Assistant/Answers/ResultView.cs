@@ -7,7 +7,11 @@ namespace Jarvis.Server.Assistant.Answers;
 /// <param name="Headline">One line for each call.</param>
 /// <param name="Sections">The parts below the headline.</param>
 /// <param name="Text">The same in Markdown. It is a part of the answer's text, which the view replaces.</param>
-public sealed record ResultView(string Headline, IReadOnlyList<ResultSection> Sections, string Text);
+public sealed record ResultView(string Headline, IReadOnlyList<ResultSection> Sections, string Text)
+{
+    /// <summary>The shorter form of <see cref="Text"/> for a listener. It is not stored.</summary>
+    internal string? SpokenText { get; init; }
+}
 
 /// <summary>A part of a result.</summary>
 /// <param name="Kind">How the rows are shown.</param>

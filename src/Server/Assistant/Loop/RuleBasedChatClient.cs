@@ -63,7 +63,8 @@ internal sealed class RuleBasedChatClient(
             ];
             if (pendingCalls.Then is not { } createChange)
             {
-                yield return CreateText(FormatResults(pendingCalls, answers));
+                var question = messages.Last(message => message.Role == ChatRole.User).Text;
+                yield return CreateText(FormatResults(pendingCalls, answers, question));
                 yield break;
             }
 
@@ -115,7 +116,7 @@ internal sealed class RuleBasedChatClient(
         };
     }
 
-    private string FormatResults(Intent.ToolCalls calls, IReadOnlyList<ToolAnswer> answers)
+    private string FormatResults(Intent.ToolCalls calls, IReadOnlyList<ToolAnswer> answers, string question)
     {
         if (MemoryIntentParser.GetMemoryId(answers) is { } memory)
         {
@@ -129,7 +130,7 @@ internal sealed class RuleBasedChatClient(
 
         var (shown, note) = RowFilter.Apply(answers, calls.RowNames);
         var reply = new ReadPresenter(Views, time.GetUtcNow()).Present(calls.Requests, shown);
-        Results = reply.Views;
+        Results = [.. reply.Views.Select(view => view with { SpokenText = ResultSpeech.Write(view, question) })];
         // A list stays the subject while the user asks about one of its rows: "how is the second one?", "and the third?".
         var rows = reply.Rows.Where(row => row.Name != calls.Target?.Called).ToList();
         if (rows.Count > 0)

@@ -32,6 +32,9 @@ internal sealed partial class SentenceSplitter(bool lowLatency = false)
     private bool _inCodeBlock;
     private bool _splitEarly = lowLatency;
 
+    /// <summary>The built-in assistant's text is complete at once, and waits for the spoken form of its results.</summary>
+    private bool _isBuiltIn;
+
     /// <summary>Splits a complete text.</summary>
     public static IReadOnlyList<string> Split(string text)
     {
@@ -50,15 +53,33 @@ internal sealed partial class SentenceSplitter(bool lowLatency = false)
     /// Returns the sentences to speak for a turn event. Text before a tool call is flushed, so that it does not wait
     /// for the call.
     /// </summary>
-    public IReadOnlyList<string> Add(TurnEvent turnEvent) =>
-        turnEvent switch
+    public IReadOnlyList<string> Add(TurnEvent turnEvent)
+    {
+        switch (turnEvent)
         {
-            TurnEvent.Token token => Add(token.Text),
-            TurnEvent.ToolStarted or TurnEvent.Finished => Flush(),
-            TurnEvent.Unproven => [.. Flush(), UnverifiedWarning],
-            TurnEvent.Failed failed => [.. Flush(), failed.Message],
-            _ => [],
-        };
+            case TurnEvent.Routed routed:
+                _isBuiltIn = routed.Provider is RuleBasedChatClient.Name;
+                return [];
+            case TurnEvent.Token token:
+                _pending.Append(token.Text);
+                return _isBuiltIn ? [] : TakeSentences(flush: false);
+            case TurnEvent.Presented presented:
+                foreach (var result in presented.Results)
+                {
+                    _pending.Replace(result.Text, result.SpokenText ?? result.Text);
+                }
+
+                return [];
+            case TurnEvent.ToolStarted or TurnEvent.Finished:
+                return Flush();
+            case TurnEvent.Unproven:
+                return [.. Flush(), UnverifiedWarning];
+            case TurnEvent.Failed failed:
+                return [.. Flush(), failed.Message];
+            default:
+                return [];
+        }
+    }
 
     /// <summary>Returns the remaining text.</summary>
     public IReadOnlyList<string> Flush() => TakeSentences(flush: true);

@@ -49,6 +49,19 @@ public sealed class VoiceHubTests
     }
 
     [Fact]
+    public async Task A_table_is_shown_but_not_read_aloud()
+    {
+        await using var rig = await TestVoiceDevice.StartRigAsync();
+        await using var device = await TestVoiceDevice.ConnectAsync(rig);
+
+        Assert.Equal("do we have quorum", await device.SayAsync(rig, "do we have quorum"));
+
+        var text = (await device.GetLastLineAsync(rig)).GetProperty("text").GetString();
+        Assert.Contains("- pve1: online", text, StringComparison.Ordinal);
+        Assert.InRange(device.DecodeSpeech().Length.TotalSeconds, 1, 12);
+    }
+
+    [Fact]
     public async Task A_question_that_is_heard_as_a_request_changes_nothing()
     {
         await using var rig = await TestVoiceDevice.StartRigAsync();
