@@ -75,15 +75,18 @@ internal sealed class FixApprovals(
             Run: null
         )
         {
-            BareReason = AddCaution(fix.Verdict.BareReason, fix),
+            BareReason = AddCaution(fix.Verdict.BareReason, GetCaution(fix)),
         };
 
-    /// <summary>The gate knows only that a runbook asks, so the request of a fix gets the runbook's reason here.</summary>
-    public ApprovalView CreateView(Approval approval)
-    {
-        var fix = approval.Channel is Channel ? Fixes.FirstOrDefault(fix => fix.ApprovalId == approval.Id) : null;
-        return ApprovalView.From(approval) with { BareReason = AddCaution(approval.BareReason, fix) };
-    }
+    public ApprovalView CreateView(Approval approval) =>
+        ApprovalView.From(approval) with
+        {
+            BareReason = AddCaution(approval.BareReason, FindCaution(approval)),
+        };
+
+    /// <summary>Returns the runbook's own reason for the request of a fix. The gate knows only that a runbook asks.</summary>
+    public string? FindCaution(Approval approval) =>
+        approval.Channel is Channel ? GetCaution(Fixes.FirstOrDefault(fix => fix.ApprovalId == approval.Id)) : null;
 
     /// <summary>Creates the real request, and binds an approval to the plan that the user has read.</summary>
     public async Task<Result<BoundDecision, ApiError>> BindDecisionAsync(
@@ -148,8 +151,9 @@ internal sealed class FixApprovals(
         return new BoundDecision(ApprovalId: null, deny);
     }
 
-    private string AddCaution(string reason, ProposedFix? fix) =>
-        fix?.Caution is { } caution ? $"{reason} {Sanitize(caution)}".TrimStart() : reason;
+    private static string AddCaution(string reason, string? caution) => $"{reason} {caution}".Trim();
+
+    private string? GetCaution(ProposedFix? fix) => fix?.Caution is { } caution ? Sanitize(caution) : null;
 
     private string Sanitize(string text) => PlainText.Shown(kernel.Redacted(text), MaxTextLength);
 

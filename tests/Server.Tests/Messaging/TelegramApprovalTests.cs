@@ -49,6 +49,21 @@ public sealed class TelegramApprovalTests
         await rig.WaitForButtonsAsync(plan);
         await rig.WaitForButtonsAsync(alert);
         Assert.Contains("\"approvedVia\":\"telegram\"", Assert.Single(rig.GetRuns()).Text, StringComparison.Ordinal);
+        var activity = await rig.Lab.SendAsync(HttpMethod.Get, "/api/activity");
+        Assert.Contains("An approved fix started db (102).", activity.ToString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_plan_of_a_start_says_that_nothing_proves_a_crash()
+    {
+        await using var rig = await StartAsync(allowRedApprovals: false);
+        await rig.Lab.FaultAsync("guest-poweroff", "102");
+        var alert = await rig.ReceiveAsync(Admin, "db (102) stopped");
+        alert = await rig.WaitForButtonsAsync(alert, ReviewFix, "Acknowledge", Silence);
+
+        var plan = await rig.PressAsync(alert, ReviewFix, "Approval needed (YELLOW)");
+
+        Assert.Contains("Warning: Nothing proves that db (102) crashed", plan.Text, StringComparison.Ordinal);
     }
 
     [Fact]

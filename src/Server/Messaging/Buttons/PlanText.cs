@@ -19,7 +19,7 @@ internal static class PlanText
             : ToolTitles.Describe(approval.Tool);
 
     /// <summary>Returns the whole plan. Nothing is shortened, because an approval covers all of it.</summary>
-    public static string Describe(Approval approval)
+    public static string Describe(Approval approval, string? caution)
     {
         var plan = approval.Plan;
         var heading = GetHeading(approval);
@@ -37,6 +37,7 @@ internal static class PlanText
             .. plan.Targets.Select(DescribeTarget),
             DestructiveActions.Includes(plan) ? "Warning: This action deletes or discards data." : null,
             .. plan.ListWarnings().Select(warning => $"Warning: {warning}"),
+            Label("Warning:", caution),
             Label(
                 "Warning: Requested after reading untrusted text from",
                 string.Join(", ", plan.UntrustedSources.Select(DescribeSource))

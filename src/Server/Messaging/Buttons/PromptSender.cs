@@ -1,5 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Gate;
 using Jarvis.Server.Messaging.Links;
 using Jarvis.Server.Monitoring.Problems;
 using Jarvis.Server.Platform.Http;
@@ -10,6 +11,7 @@ namespace Jarvis.Server.Messaging.Buttons;
 internal sealed class PromptSender(
     PromptStore prompts,
     ButtonSelector selector,
+    FixApprovals fixes,
     LiveClusters clusters,
     OutputSignal outputSignal,
     SafetyKernel kernel
@@ -19,7 +21,7 @@ internal sealed class PromptSender(
     {
         var prompt = prompts.Create(user, PromptKind.Plan, approval.Id);
         prompt.PlanDigest = PlanText.CanShow(approval) ? approval.Seen : null;
-        var text = PlanText.Describe(approval);
+        var text = PlanText.Describe(approval, fixes.FindCaution(approval));
         if (approval.Plan.Steps is not null && text.Length > bot.Messenger.MaxTextLength)
         {
             prompt.PlanDigest = null;
