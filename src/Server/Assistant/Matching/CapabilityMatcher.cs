@@ -185,12 +185,10 @@ internal sealed class CapabilityMatcher(
 
         var summary = isRequest
             ? "I found no action that does exactly that, so nothing was done."
-            : "I am not sure what you mean. I am the built-in assistant, not a language model.";
+            : "I am not sure what you mean.";
         var titles = DisplayFormat.List(choices.Select(c => $"“{c.Title}”"));
-        return MatchAnswerFactory.CreateChoices($"{summary} The closest matches: {titles}.", choices) with
-        {
-            Subject = miss.Subject,
-        };
+        var text = $"{summary} I am the built-in assistant, not a language model. The closest matches: {titles}.";
+        return MatchAnswerFactory.CreateChoices(text, choices) with { Subject = miss.Subject };
     }
 
     private static Intent.DirectReply? RefuseOtherClusters(Utterance message, Candidate candidate) =>
