@@ -10,7 +10,7 @@ public sealed class Approvals
     /// <summary>The <see cref="Approval.Reason"/> of a request that <see cref="WithdrawOwn"/> closed.</summary>
     public const string WithdrawnReason = "the request was withdrawn";
 
-    private const string ReplacedReason = "the assistant withdrew its request";
+    internal const string ReplacedReason = "the assistant withdrew its request";
     private const int MaxListed = 500;
     private readonly KernelContext _context;
     private readonly ApprovalReplanner _replanner;

@@ -58,6 +58,10 @@ public sealed record AuditAction
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasChangedPlan { get; init; }
 
+    /// <summary>Whether the requester withdrew the approval request, which nobody denied.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsWithdrawn { get; init; }
+
     /// <summary>The error, or the reason for a refusal or denial.</summary>
     public required string? Detail { get; init; }
 

@@ -130,6 +130,9 @@ internal static class AuditActionReader
             TargetDetails = AuditTargets.Read(payload),
             Result = result,
             HasChangedPlan = (string?)payload?["cause"] == nameof(CauseCode.TargetsChanged),
+            IsWithdrawn =
+                result is AuditActionResult.Denied
+                && GetText(row, 11) is Approvals.WithdrawnReason or Approvals.ReplacedReason,
             Detail = result switch
             {
                 AuditActionResult.Refused or AuditActionResult.AwaitingApproval => (string?)(

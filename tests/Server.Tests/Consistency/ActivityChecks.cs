@@ -49,7 +49,7 @@ internal static class ActivityChecks
             var subject = action.GetText("actor")!.Split(':') switch
             {
                 ["schedule", ..] => "A schedule of ",
-                ["runbook", ..] => "An automatic fix ",
+                ["runbook", ..] => action.GetText("decidedBy") is null ? "An automatic fix " : "An approved fix ",
                 ["model", var user] => $"The assistant, on behalf of {user}, ",
                 ["power-plan", ..] => "The power plan ",
                 var parts => $"{parts[^1]} ",

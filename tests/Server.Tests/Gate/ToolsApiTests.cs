@@ -129,6 +129,8 @@ public sealed class ToolsApiTests(SharedServers shared) : IClassFixture<SharedSe
         Assert.Equal(HttpStatusCode.Conflict, (await rig.SendAsync("{}", path: path)).Status);
         Assert.Equal(HttpStatusCode.Conflict, (await rig.DecideAsync(approval, new { decision = "approve" })).Status);
         Assert.Equal(before, await rig.GetGuestStatesAsync());
+        var actions = await rig.Cluster.RequestAsync("/api/audit/actions?result=denied");
+        Assert.True(actions.GetProperty("items")[0].GetProperty("isWithdrawn").GetBoolean());
     }
 
     [Fact]

@@ -12532,6 +12532,8 @@ export interface components {
             readonly result: components["schemas"]["AuditActionResult"];
             /** @description Whether the call was refused because its plan had changed since the user reviewed it. */
             readonly hasChangedPlan?: boolean;
+            /** @description Whether the requester withdrew the approval request, which nobody denied. */
+            readonly isWithdrawn?: boolean;
             /** @description The error, or the reason for a refusal or denial. */
             readonly detail: null | string;
             /** @description The user who approved or denied the request. */

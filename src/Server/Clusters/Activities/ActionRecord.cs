@@ -58,10 +58,17 @@ internal sealed record ActionRecord
     public bool WasRunningAt(DateTimeOffset at, TimeSpan before, TimeSpan after) =>
         at >= StartedAt - before && (EndedAt is null || at <= EndedAt + after);
 
+    /// <inheritdoc cref="ActorNames.Describe"/>
+    public string DescribeActor(bool showKeyName) =>
+        ActorNames.Describe(Actor, User, showKeyName, isApproved: ApprovedBy is not null);
+
+    /// <inheritdoc cref="ActorNames.GetLabel"/>
+    public string GetActorLabel(bool showKeyName) => DescribeActor(showKeyName).TrimEnd(',');
+
     /// <summary>For example "admin started immich (111)."</summary>
     public string Describe(bool showKeyName)
     {
-        var subject = ActorNames.Describe(Actor, User, showKeyName);
+        var subject = DescribeActor(showKeyName);
         return (Headline, Status) switch
         {
             (null, _) => ActionPhrases.CreateSentence(subject, Phrase, Status),

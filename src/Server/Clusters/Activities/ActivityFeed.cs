@@ -103,7 +103,7 @@ internal sealed class ActivityFeed(
             {
                 if (Upid.TryParse(text, out var upid) && findAction(cluster.Key, upid) is { } action)
                 {
-                    actors.Add(new(cluster.Key, text, ActorNames.GetLabel(action.Actor, action.User, showKeyName)));
+                    actors.Add(new(cluster.Key, text, action.GetActorLabel(showKeyName)));
                 }
             }
         }

@@ -112,7 +112,7 @@ internal sealed class ActivityRowFactory(
         var phrase = TaskPhrases.Create(task.Upid, guest);
         var (subject, place) = cause.Action switch
         {
-            { } action => (ActorNames.Describe(action.Actor, action.User, ShowsKeyNames(audience)), ""),
+            { } action => (action.DescribeActor(ShowsKeyNames(audience)), ""),
             // A script can use the same token.
             _ when history.IsOwnToken(task.Cluster, task.Upid.User) => ("The API token of Jarvis", ""),
             _ => (task.Upid.User, " in Proxmox"),
@@ -186,7 +186,7 @@ internal sealed class ActivityRowFactory(
             Text = requester is null || action is null ? row.Text : $"{requester} requested approval: {action}",
             Status = approval?.State switch
             {
-                ApprovalState.Denied => ActivityStatus.Denied,
+                ApprovalState.Denied => approval.IsWithdrawn ? ActivityStatus.Cancelled : ActivityStatus.Denied,
                 ApprovalState.Requested when isOpen => ActivityStatus.AwaitingApproval,
                 ApprovalState.Requested or ApprovalState.Expired => ActivityStatus.Expired,
                 _ => null,

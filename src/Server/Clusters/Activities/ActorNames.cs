@@ -7,7 +7,8 @@ internal static class ActorNames
     /// <param name="actor">The gate's name of the caller, such as <c>model:admin</c>.</param>
     /// <param name="user">The user on whose behalf the caller acted.</param>
     /// <param name="showKeyName">False for viewers, who do not see the names of API keys.</param>
-    public static string Describe(string actor, string? user, bool showKeyName)
+    /// <param name="isApproved">Whether a user approved the action. Such a fix was not automatic.</param>
+    public static string Describe(string actor, string? user, bool showKeyName, bool isApproved = false)
     {
         var owner = user is null ? "" : $" of {user}";
         return actor.Split(':', 2) switch
@@ -18,7 +19,7 @@ internal static class ActorNames
             ["mcp", var key] => showKeyName ? $"The MCP client “{key}”{owner}" : $"An MCP client{owner}",
             ["schedule", _] => $"A schedule{owner}",
             ["power-plan", _] => "The power plan",
-            ["runbook", _] => "An automatic fix",
+            ["runbook", _] => isApproved ? "An approved fix" : "An automatic fix",
             _ => user ?? "Jarvis",
         };
     }

@@ -126,7 +126,7 @@ internal sealed class ChangeTimeline(
                 Upid.TryParse(entry.Upid, out var upid) && findAction(query.Cluster, upid) is { } action
                     ? entry with
                     {
-                        User = ActorNames.GetLabel(action.Actor, action.User, showKeyName: false),
+                        User = action.GetActorLabel(showKeyName: false),
                     }
                     : entry
             );

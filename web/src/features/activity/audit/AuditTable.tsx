@@ -87,7 +87,8 @@ export function AuditTable({
               <ResultBadge action={opened} />
               {opened.decidedBy && (
                 <span>
-                  {opened.result === 'denied' ? 'Denied' : 'Approved'} by {opened.decidedBy}
+                  {opened.result === 'denied' ? getActionResult(opened).label : 'Approved'} by{' '}
+                  {opened.decidedBy}
                 </span>
               )}
             </p>

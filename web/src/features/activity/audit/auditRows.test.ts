@@ -34,6 +34,11 @@ it('labels a renewed plan as changed', () => {
   expect(result).toEqual({ label: 'Plan changed', tone: 'warn' })
 })
 
+it('labels a withdrawn request as withdrawn', () => {
+  const result = getActionResult({ result: 'denied', verdict: 'NEEDS_HUMAN', isWithdrawn: true })
+  expect(result).toEqual({ label: 'Withdrawn', tone: 'neutral' })
+})
+
 it('includes both dates in full, in local time', () => {
   const { from, until } = toAuditFilter({ ...EMPTY_AUDIT_FILTER, from: '2026-03-01', until: '2026-03-01' })
   expect([from, until]).toEqual([new Date(2026, 2, 1).toISOString(), new Date(2026, 2, 2).toISOString()])

@@ -94,9 +94,13 @@ export function getActionResult({
   verdict,
   verification,
   hasChangedPlan,
+  isWithdrawn,
 }: Pick<AuditAction, 'result' | 'verdict'> & Partial<AuditAction>): AuditResult {
   if (hasChangedPlan) {
     return PLAN_CHANGED
+  }
+  if (isWithdrawn) {
+    return { label: 'Withdrawn', tone: 'neutral' }
   }
   if (result === 'refused' && verdict.startsWith('DENY')) {
     return { label: formatVerdict(verdict), tone: 'bad' }
