@@ -17,16 +17,8 @@ internal static partial class ResultMarkdown
     [GeneratedRegex(@"\A(?:Health|Notes|Outcome|Reason|Severity|State|Status|Time|Type)\z")]
     private static partial Regex SelfEvident { get; }
 
-    /// <param name="headline">The first lines.</param>
-    /// <param name="sections">The parts below them.</param>
-    /// <param name="restLabel">Follows the number of the rows that a section leaves out.</param>
-    public static string Write(
-        string headline,
-        IReadOnlyList<ResultSection> sections,
-        string restLabel = "more not shown"
-    )
+    public static string Write(string headline, IReadOnlyList<ResultSection> sections)
     {
-        string Write(ResultSection section) => WriteSection(section, restLabel);
         var parts = sections.ToLookup(section => section.IsDetail);
         var hasFewDetails = parts[true].Sum(section => section.Rows.Count) is > 0 and <= MaxDetailRows;
         var details = hasFewDetails ? parts[true].Select(Write).Prepend("Details:") : [];
@@ -48,7 +40,7 @@ internal static partial class ResultMarkdown
         return name.Length > 0 && values.Length > 0 ? name.TrimEnd('.') + rest : name + values;
     }
 
-    private static string WriteSection(ResultSection section, string restLabel)
+    private static string Write(ResultSection section)
     {
         var texts = section.Rows.Select(row => row.Cells[0].Text);
         var body = section.Kind switch
@@ -68,7 +60,7 @@ internal static partial class ResultMarkdown
         var title = section.Title is null ? "" : $"{section.Title}:\n";
         var rest =
             section.NotShown > 0
-                ? string.Create(CultureInfo.InvariantCulture, $"\n\n{section.NotShown:N0} {restLabel}.")
+                ? string.Create(CultureInfo.InvariantCulture, $"\n\n{section.NotShown:N0} more not shown.")
                 : "";
         return title + body + rest;
     }

@@ -55,7 +55,9 @@ internal sealed class ResultSectionBuilder(
             ),
             _ => [BuildLines(declared)],
         };
-        return sections.Where(section => section.Rows.Count > 0);
+        return sections
+            .Where(section => section.Rows.Count > 0)
+            .Select(section => section with { IsSpoken = declared.IsSpoken });
     }
 
     private static ResultSection Create(ResultSectionAttribute declared, IEnumerable<ResultCell> lines, int notShown) =>

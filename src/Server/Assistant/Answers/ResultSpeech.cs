@@ -4,68 +4,74 @@ using Jarvis.Server.Search.Ranking;
 
 namespace Jarvis.Server.Assistant.Answers;
 
-/// <summary>Shortens a result for a listener, who cannot skim it. The headline and the warnings are always kept.</summary>
+/// <summary>
+/// Shortens a result for a listener, who cannot skim it. The headline and the warnings are always kept. Rows are never
+/// chosen, because the first ones need not be those that matter.
+/// </summary>
 internal static class ResultSpeech
 {
-    [Limit("Rows of a table or a list that are spoken in full")]
-    private const int MaxRows = 3;
+    [Limit("Guests of a list that are spoken with all their values")]
+    private const int MaxDescribedGuests = 3;
 
-    [Limit("Guests of a longer table or list that are spoken by name")]
-    private const int MaxNames = 10;
+    private static readonly string[] QuestionWords = Terms.Parse("how what where long");
 
     /// <summary>Returns Markdown. If the question names facts, such as "quorum", only those follow the headline.</summary>
     public static string Write(ResultView result, string question)
     {
-        var terms = Terms.Parse(question);
-        var named = result
-            .Sections.Where(section => section.Kind is ResultSectionKind.Facts)
-            .Select(facts => SelectFacts(facts, (label, _) => Terms.Parse(label).Intersect(terms).Any()))
-            .Where(facts => facts.Columns.Count > 0)
+        var terms = Terms.Parse(question).Except(QuestionWords).ToList();
+        var spoken = result.Sections.Where(section => section is { IsDetail: false, IsSpoken: true }).ToList();
+        var facts = result.Sections.Where(section => section.Kind is ResultSectionKind.Facts).ToList();
+        var named = facts
+            .Select(section => SelectColumns(section, column => IsNamed(section.Columns[column], terms)))
+            .Where(section => section.Columns.Count > 0)
             .ToList();
-        var shown = result.Sections.Where(section => !section.IsDetail).ToList();
-        var hasFacts = shown.Exists(section => section.Kind is ResultSectionKind.Facts);
-        var sections =
-            named.Count > 0
-                ? shown.Where(section => section.Kind is ResultSectionKind.Warning).Concat(named)
-                : shown.Where(section => !hasFacts || section.Kind is not ResultSectionKind.Table).Select(Shorten);
-        return ResultMarkdown.Write(result.Headline, [.. sections], restLabel: "more");
+        IEnumerable<ResultSection> sections;
+        if (named.Count > 0)
+        {
+            sections = named.Concat(spoken.Where(section => section.Kind is ResultSectionKind.Warning));
+        }
+        else if (facts.Count > 0 && AnswersAlone(result.Headline, terms))
+        {
+            sections = spoken.Where(section =>
+                section.Kind is not (ResultSectionKind.Facts or ResultSectionKind.Table)
+            );
+        }
+        else
+        {
+            sections = spoken.Select(section => IsLongGuestList(section) ? ShortenRows(section, terms) : section);
+        }
+
+        return ResultMarkdown.Write(result.Headline, [.. sections]);
     }
 
-    private static ResultSection Shorten(ResultSection section) =>
-        section.Kind switch
-        {
-            ResultSectionKind.Facts => SelectFacts(section, (_, index) => index < MaxRows),
-            not (ResultSectionKind.Table or ResultSectionKind.List) => section,
-            _ when section.Rows.Count > MaxRows && section.Rows.All(NamesGuest) => Take(
-                section with
-                {
-                    Kind = ResultSectionKind.List,
-                },
-                MaxNames
-            ),
-            _ => Take(section, MaxRows),
-        };
+    private static bool IsNamed(string label, List<string> terms) =>
+        Terms.Parse(label) is { Length: > 0 } words && words.All(terms.Contains);
 
-    private static bool NamesGuest(ResultRow row) =>
-        ResourceRef.Parse(row.Cells[0].Resource?.Target).Kind is ResourceKind.Guest;
+    /// <summary>"web is running on pve1." has every word of "is web running".</summary>
+    private static bool AnswersAlone(string headline, List<string> terms) =>
+        headline.EndsWith('.') && !terms.Except(Terms.Parse(headline)).Any();
 
-    private static ResultSection Take(ResultSection section, int rows) =>
-        section with
-        {
-            Rows = [.. section.Rows.Take(rows)],
-            NotShown = section.NotShown + Math.Max(0, section.Rows.Count - rows),
-        };
+    /// <summary>A table with a title says something particular about its guests, such as a problem.</summary>
+    private static bool IsLongGuestList(ResultSection section) =>
+        section is { Kind: ResultSectionKind.Table, Title: null, Rows.Count: > MaxDescribedGuests }
+        && section.Rows.All(row => ResourceRef.Parse(row.Cells[0].Resource?.Target).Kind is ResourceKind.Guest)
+        && section.Rows.All(row => row.Cells.Any(cell => cell.Status is not null));
 
-    private static ResultSection SelectFacts(ResultSection facts, Func<string, int, bool> isSelected)
+    /// <summary>Keeps the name, a status in which the guests differ, and the values that the question names.</summary>
+    private static ResultSection ShortenRows(ResultSection table, List<string> terms) =>
+        SelectColumns(table, column =>
+            column == 0
+            || table.Rows.DistinctBy(row => row.Cells[column].Status).Skip(1).Any()
+            || IsNamed(table.Columns[column], terms)
+        );
+
+    private static ResultSection SelectColumns(ResultSection section, Func<int, bool> isSelected)
     {
-        var selected = facts
-            .Columns.Zip(facts.Rows[0].Cells, (label, cell) => (Label: label, Cell: cell))
-            .Where((fact, index) => isSelected(fact.Label, index))
-            .ToList();
-        return facts with
+        var columns = Enumerable.Range(0, section.Columns.Count).Where(isSelected).ToList();
+        return section with
         {
-            Columns = selected.ConvertAll(fact => fact.Label),
-            Rows = [new(selected.ConvertAll(fact => fact.Cell))],
+            Columns = columns.ConvertAll(column => section.Columns[column]),
+            Rows = [.. section.Rows.Select(row => new ResultRow(columns.ConvertAll(column => row.Cells[column])))],
             IsDetail = false,
         };
     }

@@ -27,7 +27,11 @@ public sealed record ResultSection(
     IReadOnlyList<ResultRow> Rows,
     int NotShown,
     bool IsDetail
-);
+)
+{
+    /// <inheritdoc cref="ResultSectionAttribute.IsSpoken"/>
+    internal bool IsSpoken { get; init; } = true;
+}
 
 public sealed record ResultRow(IReadOnlyList<ResultCell> Cells);
 

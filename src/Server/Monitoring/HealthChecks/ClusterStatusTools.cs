@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
@@ -86,7 +87,11 @@ internal sealed class ClusterStatusTools(TargetResolver resolver, HealthSource h
         "Nodes: nodes.status:tally | Quorum: {?observedAt}{quorate??unknown} | Guests: guestsByStatus",
         "Memory: nodes(status=online).memoryBytes/maxMemoryBytes:sum | Proxmox VE: version"
     )]
-    [ShowTable("nodes", "Node: name:node | status | cpuFraction | memoryBytes/maxMemoryBytes")]
+    [ShowTable(
+        "nodes",
+        "Node: name:node | status | cpuFraction | memoryBytes/maxMemoryBytes | Of that ZFS cache: zfsCacheBytes",
+        IsSpoken = false
+    )]
     public IReadOnlyList<ClusterSummary> GetClusterStatus(ClusterKey? cluster = null) =>
         [.. resolver.GetClusters(cluster).Select(c => ClusterSummary.Create(c.Current.View, health.GetHealth(c)))];
 }
@@ -115,7 +120,12 @@ public sealed record ClusterSummary(
             view.Header.Version,
             view.Header.ObservedAt,
             view.Header.ErrorDescription,
-            [.. view.Nodes.Select(n => new NodeSummary(n.Name, n.Status, n.Cpu, n.Memory, n.MaxMemory))],
+            [
+                .. view.Nodes.Select(n => new NodeSummary(n.Name, n.Status, n.Cpu, n.Memory, n.MaxMemory)
+                {
+                    ZfsCacheBytes = n.ArcSize > 0 ? n.ArcSize : null,
+                }),
+            ],
             view.Guests.Where(g => !g.Missing && !g.Template)
                 .CountBy(g => g.Status.ToString().ToLowerInvariant())
                 .ToDictionary(c => c.Key, c => c.Value),
@@ -139,4 +149,9 @@ public sealed record NodeSummary(
     [Unit(UnitKind.Fraction)] double? CpuFraction,
     [Unit(UnitKind.Bytes)] long? MemoryBytes,
     [Unit(UnitKind.Bytes)] long? MaxMemoryBytes
-);
+)
+{
+    /// <summary>The part of the used memory that the dashboard and the alerts leave out.</summary>
+    [Unit(UnitKind.Bytes), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public long? ZfsCacheBytes { get; init; }
+}

@@ -58,6 +58,9 @@ internal abstract class ResultSectionAttribute(ResultSectionKind kind, string pa
 
     /// <summary>Whether the section is shown under Details.</summary>
     public bool IsDetail { get; set; }
+
+    /// <summary>False for background that a listener would only have to wait through.</summary>
+    public bool IsSpoken { get; set; } = true;
 }
 
 /// <summary>Shows a list as a table. Each column is a path, or <c>Label: template</c>, and <c> | </c> separates them.</summary>
