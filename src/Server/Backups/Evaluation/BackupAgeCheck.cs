@@ -141,10 +141,7 @@ internal static class BackupAgeCheck
             guest.Node,
             name,
             severity,
-            string.Create(
-                CultureInfo.InvariantCulture,
-                $"The last backup of {name} is {Plural.Format(age, "day")} old."
-            ),
+            $"The last backup of {name} is {Durations.FormatAge(TimeSpan.FromDays(age))} old.",
             [
                 DescribeLastBackup(
                     backups[0],

@@ -15,9 +15,9 @@ internal static class Durations
             _ => Plural.Format(Math.Max(0, (int)duration.TotalSeconds), "second"),
         };
 
-    /// <summary>Returns "5 hours" or "1 day", rounded to the nearest. Ages have thresholds in days.</summary>
+    /// <summary>Returns "5 hours" or "1 day". Days are rounded down, so that an age agrees with "5 days ago".</summary>
     public static string FormatAge(TimeSpan age) =>
-        age.TotalDays < 1 ? Plural.Format(age.TotalHours, "hour") : Plural.Format(age.TotalDays, "day");
+        age.TotalDays < 1 ? Plural.Format(age.TotalHours, "hour") : Plural.Format(age.Days, "day");
 
     /// <summary>Returns "300 s", for a timeout that is set in seconds.</summary>
     public static string FormatSeconds(TimeSpan duration) =>

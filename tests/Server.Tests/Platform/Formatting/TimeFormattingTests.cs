@@ -59,4 +59,13 @@ public sealed class TimeFormattingTests
         Assert.Equal(brief, Durations.FormatShort(duration));
         Assert.Equal(setting, Durations.FormatAsSetting(duration));
     }
+
+    [Fact]
+    public void An_age_agrees_with_the_time_since_the_event()
+    {
+        var age = TimeSpan.FromDays(5.6);
+
+        Assert.Equal("5 days", Durations.FormatAge(age));
+        Assert.Equal("5 days ago", Timestamps.FormatRelative(DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch + age));
+    }
 }
