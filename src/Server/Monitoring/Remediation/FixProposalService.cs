@@ -74,7 +74,7 @@ internal sealed class FixProposalService(
         await incidents.ChangeAsync(
             incident.Id,
             "incident.changed",
-            $"{user} is reviewing the proposed fix: {call.Description}.",
+            $"{user} opened the proposed fix: {call.Description}.",
             i =>
                 i with
                 {
