@@ -44,6 +44,7 @@ internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer au
                 ? null
                 : new(VerdictCode.DenyExpired, "The approval request has expired."),
             { State: ApprovalState.Approved } => new(VerdictCode.DenyReplay, "The request has already been approved."),
+            { IsWithdrawn: true } => new(VerdictCode.DenyReplay, "The request was withdrawn."),
             { State: ApprovalState.Denied } => new(VerdictCode.DenyReplay, "The request was denied."),
             _ => new(VerdictCode.DenyReplay, "The approval has already been used."),
         };

@@ -139,7 +139,9 @@ internal sealed class McpOutcomeWaiter(
                 AuditId = approval.AuditId,
                 Verdict = new(
                     VerdictCode.DenyReplay,
-                    $"The request was denied, and the call did not run. {approval.Reason}".TrimEnd()
+                    approval.IsWithdrawn
+                        ? "The request was withdrawn, and the call did not run."
+                        : $"The request was denied, and the call did not run. {approval.Reason}".TrimEnd()
                 ),
             },
             ApprovalState.Expired => new ToolOutcome.Refused

@@ -12184,7 +12184,7 @@ export interface components {
             readonly events: readonly components["schemas"]["ActivityEvent"][];
         };
         /** @enum {string} */
-        readonly ActivityStatus: "running" | "done" | "failed" | "cancelled" | "unknown" | "awaitingApproval" | "denied" | "expired" | "partlyDone" | "nothingToDo" | "undone";
+        readonly ActivityStatus: "running" | "done" | "failed" | "cancelled" | "unknown" | "awaitingApproval" | "denied" | "expired" | "partlyDone" | "nothingToDo" | "undone" | "withdrawn";
         readonly AddClusterRequest: {
             readonly key: string;
             readonly name?: null | string;
@@ -12509,6 +12509,8 @@ export interface components {
             readonly destructive: boolean;
             /** @description The text of `why` without saying that approval is needed. Empty if the tier is the only reason. */
             readonly bareReason: string;
+            /** @description Whether the requester took the request back. Its state is then `denied`. */
+            readonly isWithdrawn?: boolean;
         };
         /** @description One action in the audit log: a call with its approval and outcome, or a change of a safety setting. */
         readonly AuditAction: {

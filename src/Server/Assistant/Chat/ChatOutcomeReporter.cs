@@ -211,14 +211,18 @@ internal sealed partial class ChatOutcomeReporter(
 
         if (approval.IsWithdrawn)
         {
+            var verdict = approval.IsReplaced ? ReplacedVerdict : WithdrawnVerdict;
             await PostOutcomeAsync(
                 destination,
                 approval.IsReplaced
                     ? $"The assistant withdrew its earlier request: {description}."
                     : $"Withdrawn and not run: {description}.",
-                call,
+                call with
+                {
+                    Verdict = verdict,
+                },
                 endsRequest: true,
-                answer: CreateRefusal(approval, approval.IsReplaced ? ReplacedVerdict : WithdrawnVerdict)
+                answer: CreateRefusal(approval, verdict)
             );
         }
         else if (approval.IsRefusedByGate)

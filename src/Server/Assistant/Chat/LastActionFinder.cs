@@ -82,7 +82,7 @@ internal sealed class LastActionFinder(
         var undo = job is null ? FindUndoCall(outcome) : job.Undo;
         return new(call.Name, call.Args, actionHistory.Describe(call.Name, call.Args), status)
         {
-            WasDenied = approval?.State is ApprovalState.Denied,
+            WasDenied = approval is { State: ApprovalState.Denied, IsWithdrawn: false, IsRefusedByGate: false },
             MemoryId = call.Name is "remember" ? GetMemoryId(call, history) : null,
             Undo = undo is not null && IsOpenToChat(undo) ? new(undo.Tool, JsonObject.Create(undo.Args)!) : null,
             Job = job,

@@ -20,6 +20,9 @@ internal enum ActivityStatus
 
     /// <summary>The action failed and was rolled back.</summary>
     Undone,
+
+    /// <summary>The requester took the approval request back.</summary>
+    Withdrawn,
 }
 
 /// <summary>One action with all of its events, or one event that no action explains.</summary>

@@ -186,7 +186,7 @@ internal sealed class ActivityRowFactory(
             Text = requester is null || action is null ? row.Text : $"{requester} requested approval: {action}",
             Status = approval?.State switch
             {
-                ApprovalState.Denied => approval.IsWithdrawn ? ActivityStatus.Cancelled : ActivityStatus.Denied,
+                ApprovalState.Denied => approval.IsWithdrawn ? ActivityStatus.Withdrawn : ActivityStatus.Denied,
                 ApprovalState.Requested when isOpen => ActivityStatus.AwaitingApproval,
                 ApprovalState.Requested or ApprovalState.Expired => ActivityStatus.Expired,
                 _ => null,

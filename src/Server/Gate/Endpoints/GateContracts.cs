@@ -238,6 +238,10 @@ public sealed record ApprovalView(
     /// <summary>The text of <c>why</c> without saying that approval is needed. Empty if the tier is the only reason.</summary>
     public required string BareReason { get; init; }
 
+    /// <summary>Whether the requester took the request back. Its state is then <c>denied</c>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsWithdrawn { get; init; }
+
     internal static ApprovalView From(Approval approval) =>
         new(
             approval.Id,
@@ -262,6 +266,7 @@ public sealed record ApprovalView(
         )
         {
             BareReason = approval.BareReason,
+            IsWithdrawn = approval.IsWithdrawn,
         };
 }
 

@@ -37,7 +37,26 @@ public sealed class RetractionChatTests
         Assert.All(lines.Where(IsOutcome), line =>
             Assert.StartsWith("Withdrawn and not run: ", Text(line), StringComparison.Ordinal)
         );
+        Assert.All(lines.Where(IsOutcome), line =>
+            Assert.Equal("WITHDRAWN", line.GetProperty("tools")[0].GetProperty("verdict").GetString())
+        );
         Assert.Equal(before, await rig.Tools.GetGuestStatesAsync());
+    }
+
+    [Fact]
+    public async Task A_withdrawn_request_is_not_called_denied()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        var waiting = await rig.AskAsync("shut down db");
+        await rig.AskAsync("never mind", waiting, "built-in");
+
+        var answer = await rig.AskAsync("undo that", waiting, "built-in");
+
+        Assert.Equal("There is nothing to undo: “shut down db (102)” was not run.", Text(answer));
+        var approval = await rig.Tools.Cluster.RequestAsync($"/api/approvals/{waiting.GetProperty("approvals")[0]}");
+        Assert.True(approval.GetProperty("isWithdrawn").GetBoolean());
+        var activity = await rig.Tools.Cluster.RequestAsync("/api/activity");
+        Assert.Contains("\"status\":\"withdrawn\"", activity.GetRawText(), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -69,3 +69,10 @@ it('says when the server no longer knows the run', async () => {
   open(problemResponse(404, 'RUN_UNKNOWN', 'No run of this id is known, or it is not yours.'))
   await expectStatus('The result is no longer available.')
 })
+
+it('does not call a withdrawn request denied', async () => {
+  const body = buildApproval({ state: 'denied', decidedBy: 'ann', isWithdrawn: true })
+  mockFetch({ 'GET /api/approvals/one': { status: 200, body } })
+  renderWithProviders(<ApprovalPage cluster="" params={{ id: 'one' }} />)
+  await screen.findByText('This request was withdrawn. Nothing was changed.')
+})

@@ -85,12 +85,15 @@ function ApprovalDetails({ approval }: { readonly approval: ApprovalView }) {
 }
 
 function Decision({
-  approval: { state, decidedBy, decidedAt, reason, run, tool },
+  approval: { state, isWithdrawn, decidedBy, decidedAt, reason, run, tool },
 }: {
   readonly approval: ApprovalView
 }) {
   if (state === 'requested' || state === 'expired') {
     return 'This request expired. Nothing was changed.'
+  }
+  if (isWithdrawn) {
+    return 'This request was withdrawn. Nothing was changed.'
   }
   return (
     <>

@@ -341,6 +341,8 @@ async function settleWaitingRun(run: ToolRun, approvalId: string): Promise<void>
   }
   if (approval.run) {
     void followRun(run, { outcome: 'running', auditId: approval.run })
+  } else if (approval.isWithdrawn) {
+    setToolRun({ ...run, outcome: 'refused', message: 'The request was withdrawn.' })
   } else if (approval.state === 'denied') {
     setToolRun({ ...run, outcome: 'refused', message: `${approval.decidedBy} denied the request.` })
   } else if (approval.state === 'expired') {

@@ -19,7 +19,9 @@ const MAX_TEXT_LENGTH = 200
 const NESTED_VERDICTS = ['APPROVED', 'EDITED']
 const VERDICT_OPTIONS = [
   ['', 'All verdicts'] as const,
-  ...Object.entries(VERDICT_LABELS).filter(([verdict]) => !NESTED_VERDICTS.includes(verdict)),
+  ...Object.entries({ ...VERDICT_LABELS, DENIED: 'Denied or withdrawn' }).filter(
+    ([verdict]) => !NESTED_VERDICTS.includes(verdict),
+  ),
 ]
 
 export function AuditToolbar({ values, onChange, children }: Props) {

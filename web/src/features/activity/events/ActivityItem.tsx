@@ -21,6 +21,7 @@ const BADGES: Readonly<Record<string, readonly [label: string, tone: BadgeTone]>
   undone: ['Rolled back', 'warn'],
   awaitingApproval: ['Awaiting approval', 'warn'],
   denied: ['Denied', 'neutral'],
+  withdrawn: ['Withdrawn', 'neutral'],
   expired: ['Expired', 'neutral'],
 }
 
