@@ -49,7 +49,7 @@ internal static class ResultNumbers
             UnitKind.BytesPerSecond => $"{FormatSize(number)}/s",
             UnitKind.Seconds => Durations.Format(TimeSpan.FromSeconds(number)),
             UnitKind.Days when number >= 2 * DaysPerYear => Plural.Format(number / DaysPerYear, "year"),
-            UnitKind.Days => Durations.FormatAge(TimeSpan.FromDays(number)),
+            UnitKind.Days => Durations.FormatAge(TimeSpan.FromDays(number < 1 ? number : Math.Round(number))),
             UnitKind.Fraction => FormatPercent(number * 100),
             UnitKind.Percent => FormatPercent(number),
             // A question to a model often costs less than a cent.

@@ -13,52 +13,56 @@ internal static class ResultSpeech
     [Limit("Guests of a list that are spoken with all their values")]
     private const int MaxDescribedGuests = 3;
 
-    private static readonly string[] QuestionWords = Terms.Parse("how what where long");
+    private static readonly string[] QuestionWords = Terms.Parse("how what where long many much use");
 
-    /// <summary>Returns Markdown. If the question names facts, such as "quorum", only those follow the headline.</summary>
+    /// <summary>Returns Markdown.</summary>
     public static string Write(ResultView result, string question)
     {
-        var terms = Terms.Parse(question).Except(QuestionWords).ToList();
+        var terms = Terms.Parse(question);
         var spoken = result.Sections.Where(section => section is { IsDetail: false, IsSpoken: true }).ToList();
-        var facts = result.Sections.Where(section => section.Kind is ResultSectionKind.Facts).ToList();
-        var named = facts
-            .Select(section => SelectColumns(section, column => IsNamed(section.Columns[column], terms)))
-            .Where(section => section.Columns.Count > 0)
-            .ToList();
-        IEnumerable<ResultSection> sections;
-        if (named.Count > 0)
-        {
-            sections = named.Concat(spoken.Where(section => section.Kind is ResultSectionKind.Warning));
-        }
-        else if (facts.Count > 0 && AnswersAlone(result.Headline, terms))
-        {
-            sections = spoken.Where(section =>
-                section.Kind is not (ResultSectionKind.Facts or ResultSectionKind.Table)
-            );
-        }
-        else
-        {
-            sections = spoken.Select(section => IsLongGuestList(section) ? ShortenRows(section, terms) : section);
-        }
-
-        return ResultMarkdown.Write(result.Headline, [.. sections]);
+        string[] columnTerms = Terms.SplitWords(question).Contains("where")
+            ? [.. terms, .. Terms.Parse("node")]
+            : terms;
+        return ResultMarkdown.Write(
+            result.Headline,
+            SelectNamedFacts(result.Headline, spoken, [.. terms.Except(QuestionWords)])
+                ?? spoken.ConvertAll(section => IsLongGuestList(section) ? ShortenRows(section, columnTerms) : section)
+        );
     }
 
-    private static bool IsNamed(string label, List<string> terms) =>
-        Terms.Parse(label) is { Length: > 0 } words && words.All(terms.Contains);
+    /// <summary>
+    /// Leaves out the facts and tables that the question does not name. Returns null unless the headline and the named
+    /// facts have every word of the question, because the answer may then be in another part.
+    /// </summary>
+    private static List<ResultSection>? SelectNamedFacts(string headline, List<ResultSection> sections, string[] terms)
+    {
+        var parts = sections.ToLookup(section => section.Kind is ResultSectionKind.Facts);
+        var named = parts[true]
+            .Select(facts => SelectColumns(facts, column => IsNamed(facts.Columns[column], terms)))
+            .Where(facts => facts.Columns.Count > 0)
+            .ToList();
+        var isAnswered =
+            parts[true].Any()
+            && (named.Count > 0 || headline.EndsWith('.'))
+            && !terms.Except(Terms.Parse(ResultMarkdown.Write(headline, named))).Any();
+        var others = parts[false]
+            .Where(section =>
+                section.Kind is not ResultSectionKind.Table
+                || section.Columns.Prepend(section.Title ?? "").Any(label => IsNamed(label, terms))
+            );
+        return isAnswered ? [.. named, .. others] : null;
+    }
 
-    /// <summary>"web is running on pve1." has every word of "is web running".</summary>
-    private static bool AnswersAlone(string headline, List<string> terms) =>
-        headline.EndsWith('.') && !terms.Except(Terms.Parse(headline)).Any();
+    private static bool IsNamed(string label, string[] terms) => Terms.Parse(label).Intersect(terms).Any();
 
     /// <summary>A table with a title says something particular about its guests, such as a problem.</summary>
     private static bool IsLongGuestList(ResultSection section) =>
         section is { Kind: ResultSectionKind.Table, Title: null, Rows.Count: > MaxDescribedGuests }
         && section.Rows.All(row => ResourceRef.Parse(row.Cells[0].Resource?.Target).Kind is ResourceKind.Guest)
-        && section.Rows.All(row => row.Cells.Any(cell => cell.Status is not null));
+        && section.Rows.Any(row => row.Cells.Any(cell => cell.Status is not null));
 
     /// <summary>Keeps the name, a status in which the guests differ, and the values that the question names.</summary>
-    private static ResultSection ShortenRows(ResultSection table, List<string> terms) =>
+    private static ResultSection ShortenRows(ResultSection table, string[] terms) =>
         SelectColumns(table, column =>
             column == 0
             || table.Rows.DistinctBy(row => row.Cells[column].Status).Skip(1).Any()
@@ -72,7 +76,6 @@ internal static class ResultSpeech
         {
             Columns = columns.ConvertAll(column => section.Columns[column]),
             Rows = [.. section.Rows.Select(row => new ResultRow(columns.ConvertAll(column => row.Cells[column])))],
-            IsDetail = false,
         };
     }
 }

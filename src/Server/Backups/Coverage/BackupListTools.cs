@@ -103,12 +103,7 @@ internal sealed class BackupListTools(
     [ShowWarning(".", "The backups of {unknown#guest} cannot be checked.")]
     [ShowTable("withoutBackup", "vmid | Notes: {?hasOlder}has an older backup", Title = "Without a backup")]
     [ShowTable("problems", "vmid | state | Last good backup: {?state=failed}{protection}", Title = "Backup problems")]
-    [ShowTable(
-        "newest(name)",
-        "vmid | Backed up: at | storage | bytes | backups | verified",
-        Title = "Newest backups",
-        IsSpoken = false
-    )]
+    [ShowTable("newest(name)", "vmid | Backed up: at | storage | bytes | backups | verified", Title = "Newest backups")]
     [ShowText("Ignored by a user: {ignored#guest} without a backup.")]
     public async Task<BackupReport> GetBackupsAsync(
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,

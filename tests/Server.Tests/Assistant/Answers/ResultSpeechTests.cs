@@ -18,10 +18,21 @@ public sealed class ResultSpeechTests
         """;
 
     [Theory]
-    [InlineData("do we have quorum", "Quorum: yes|2 items could not be checked.")]
-    [InlineData("how many guests are running", "Guests: 27 running|2 items could not be checked.")]
+    [InlineData("do we have quorum", "Quorum: yes|The cluster has no backups.|2 items could not be checked.")]
+    [InlineData(
+        "how many guests are running",
+        "Guests: 27 running|The cluster has no backups.|2 items could not be checked."
+    )]
     [InlineData(
         "how is the cluster",
+        "The cluster has no backups.|2 items could not be checked.|Nodes: 1 online|Quorum: yes|Guests: 27 running|Proxmox VE: 9.1.6"
+    )]
+    [InlineData(
+        "which proxmox does lab have",
+        "Proxmox VE: 9.1.6|The cluster has no backups.|2 items could not be checked."
+    )]
+    [InlineData(
+        "quorum and version",
         "The cluster has no backups.|2 items could not be checked.|Nodes: 1 online|Quorum: yes|Guests: 27 running|Proxmox VE: 9.1.6"
     )]
     [InlineData("how is the health of lab", "The cluster has no backups.|2 items could not be checked.")]
@@ -33,7 +44,7 @@ public sealed class ResultSpeechTests
     [InlineData(4, "which guests run", "web (100)|db (101)|nas (102)|plex (103)")]
     [InlineData(
         4,
-        "on which node are they",
+        "where are they",
         "web (100): node pve1|db (101): node pve1|nas (102): node pve2|plex (103): node pve2"
     )]
     [InlineData(
