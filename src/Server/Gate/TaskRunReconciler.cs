@@ -75,7 +75,11 @@ internal sealed class TaskRunReconciler(LiveClusters clusters, LiveStateReader f
     )
     {
         var vmid = int.Parse(run.Targets.First(t => t.Kind is Kind.Guest).Id, CultureInfo.InvariantCulture);
-        if (time.GetUtcNow() - run.At > MaxHaRequestAge || cluster.Current.Guest(vmid) is not { Missing: false } guest)
+        if (
+            time.GetUtcNow() - run.At > MaxHaRequestAge
+            || cluster.Current.Guest(vmid) is not { Missing: false } guest
+            || cluster.Ledger.IsEarlierRecord(vmid, run.At)
+        )
         {
             return new(RunState.Unknown, "It is unknown whether HA carried out the request.");
         }

@@ -132,6 +132,7 @@ internal sealed class GuestTrimmer(
                 await Task.Delay(PingInterval, time, cancellationToken);
             }
 
+            await handle.RequireNotGoneAsync(cancellationToken);
             return await handle.Client.TrimGuestAsync(handle.Guest.Node, handle.Vmid, cancellationToken);
         }
     }

@@ -151,7 +151,8 @@ internal sealed class ReclaimTools(
         try
         {
             await run.RequireAllowedAsync([target], cancellationToken);
-            var error = await trimmer.TrimAsync(handle, cancellationToken);
+            var (current, _) = await handle.PinTo(run).LocateAsync(cancellationToken);
+            var error = await trimmer.TrimAsync(current, cancellationToken);
             return error is null ? TargetResult.Done(label) : TargetResult.Failed(label, error);
         }
         catch (WrongStateException e)

@@ -13,8 +13,9 @@ public sealed record FileChange(
     [Length(2, 400)] string Path,
     [Description("the whole text of a new or replaced file"), MaxLength(EditableText.MaxBytes)] string? Content = null,
     [Description("instead of content, for an existing file"), Length(1, 50)] IReadOnlyList<TextEdit>? Edits = null,
-    [Description("of a new file; default: 644, or 600 if it holds secrets"), Length(3, 4)] string? Mode = null,
-    [Description("of a new file, as user:group; must exist before the script"), Length(1, 65)] string? Owner = null,
+    [Description("default: unchanged; for a new file 644, or 600 if it holds secrets"), Length(3, 4)]
+        string? Mode = null,
+    [Description("as user:group; must exist before the script"), Length(1, 65)] string? Owner = null,
     [Description("set by the dashboard's editor"), Length(1, 64)] string? Version = null
 );
 

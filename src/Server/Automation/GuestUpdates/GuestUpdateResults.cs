@@ -114,6 +114,10 @@ internal static class GuestUpdateResults
                 GuestUpdateState.Blocked,
                 $"Not updated. {error.Message}"
             ),
+            _ when error is GuestGoneException => (update with { Snapshot = null }).Finish(
+                GuestUpdateState.Failed,
+                $"{error.Message} The update has ended."
+            ),
             GuestUpdateStep.Upgrade when error is ShellFailedException && job.Changes.Count == 0 => update.Finish(
                 GuestUpdateState.Blocked,
                 $"Not updated. {error.Message}"

@@ -46,11 +46,7 @@ internal sealed class GuestUpdateSteps(
         await lockWaiter.WaitAsync(handle, job.Run, cancellationToken);
         var target = new Target(job.Cluster.Key, Kind.Guest, PlanText.FormatNumber(guest.Vmid));
         await job.Run.RequireAllowedAsync([target], cancellationToken);
-        var config = await handle.Client.GetGuestConfigNowAsync(guest.Node, handle.Type, guest.Vmid, cancellationToken);
-        if (handle.GetIdentity(config) != job.Identity)
-        {
-            throw new WrongStateException("Another guest has replaced the approved one under the same VMID.");
-        }
+        (handle, _) = await handle.PinTo(job.Run).LocateAsync(cancellationToken);
 
         // The checks of a guest that a user has stopped or paused fail too, which says nothing about the update.
         var state = PowerTransition.GetState(await TargetResolver.RequireUnlockedAsync(handle, cancellationToken));

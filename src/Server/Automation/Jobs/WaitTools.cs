@@ -59,6 +59,7 @@ internal sealed class WaitTools(
         var handle = resolver.GetGuest(guest, cluster);
         HashSet<Upid> awaited = [];
         await WaitAsync(
+            handle,
             () => FindRunningWorkAsync(handle, awaited, cancellationToken),
             timeoutS,
             run,
@@ -104,7 +105,13 @@ internal sealed class WaitTools(
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
-        await WaitAsync(() => FindFailingCheckAsync(handle, cancellationToken), timeoutS, run, cancellationToken);
+        await WaitAsync(
+            handle,
+            () => FindFailingCheckAsync(handle, cancellationToken),
+            timeoutS,
+            run,
+            cancellationToken
+        );
         return $"All service checks of {handle.Guest.DisplayName} pass.";
     }
 
@@ -137,8 +144,9 @@ internal sealed class WaitTools(
     )
     {
         var startedAt = time.GetTimestamp();
+        var handle = resolver.GetGuest(guest, cluster);
         var address = "";
-        await WaitAsync(FindObstacleAsync, timeoutS, run, cancellationToken);
+        await WaitAsync(handle, FindObstacleAsync, timeoutS, run, cancellationToken);
         return $"{resolver.GetGuest(guest, cluster).Guest.DisplayName} has the address {address}.";
 
         async Task<string?> FindObstacleAsync()
@@ -253,6 +261,7 @@ internal sealed class WaitTools(
     }
 
     private async Task WaitAsync(
+        GuestHandle handle,
         Func<Task<string?>> findObstacle,
         int seconds,
         ToolRun run,
@@ -261,8 +270,14 @@ internal sealed class WaitTools(
     {
         var timeout = TimeSpan.FromSeconds(seconds);
         var startedAt = time.GetTimestamp();
-        while (await findObstacle() is { } obstacle)
+        while (true)
         {
+            await handle.RequireNotGoneAsync(cancellationToken);
+            if (await findObstacle() is not { } obstacle)
+            {
+                return;
+            }
+
             if (time.GetElapsedTime(startedAt) >= timeout)
             {
                 throw new WrongStateException($"The wait timed out after {Durations.Format(timeout)}. {obstacle}");

@@ -132,6 +132,10 @@ internal sealed class UpdateCheckTools(
             );
             return TargetResult.Done(guest.DisplayName);
         }
+        catch (GuestGoneException e)
+        {
+            return TargetResult.Excluded(guest.DisplayName, e.Message);
+        }
         catch (Exception e) when (GuestAptRunner.IsCommandError(e))
         {
             var reason = ShortText.Cut(run.Redact(e.Message), MaxReasonLength);

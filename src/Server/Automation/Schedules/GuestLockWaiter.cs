@@ -78,6 +78,7 @@ internal sealed class GuestLockWaiter(TimeProvider time)
             {
                 await Task.Delay(PollInterval, time, cancellationToken);
                 await WaitAsync(handle, run, cancellationToken);
+                await handle.PinTo(run).RequireNotGoneAsync(cancellationToken);
             }
         }
     }

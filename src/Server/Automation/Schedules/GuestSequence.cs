@@ -40,8 +40,7 @@ internal sealed class GuestSequence(TargetResolver resolver, GuestSnapshotLock s
             await run.RunTargetAsync(label, async () =>
             {
                 await lockWaiter.WaitAsync(GetHandle(key, vmid), run, cancellationToken);
-                var handle = GetHandle(key, vmid);
-                await RequireSameGuestAsync(handle, state, cancellationToken);
+                var (handle, _) = await GetHandle(key, vmid).PinTo(run).LocateAsync(cancellationToken);
                 return await action(handle) is { } changes
                     ? TargetResult.Done(label, changes)
                     : TargetResult.NothingToDo(label);
@@ -56,23 +55,5 @@ internal sealed class GuestSequence(TargetResolver resolver, GuestSnapshotLock s
         return cluster?.Current.Guest(vmid) is { Missing: false } guest
             ? resolver.CreateHandle(cluster, guest)
             : throw new WrongStateException("The guest no longer exists.");
-    }
-
-    private static async Task RequireSameGuestAsync(
-        GuestHandle handle,
-        TargetState state,
-        CancellationToken cancellationToken
-    )
-    {
-        var config = await handle.Client.GetGuestConfigNowAsync(
-            handle.Guest.Node,
-            handle.Type,
-            handle.Vmid,
-            cancellationToken
-        );
-        if (handle.GetIdentity(config) != state.Identity)
-        {
-            throw new WrongStateException("The guest was replaced during the run.");
-        }
     }
 }

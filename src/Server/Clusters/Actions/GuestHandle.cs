@@ -12,6 +12,9 @@ internal sealed record GuestHandle(LiveCluster Cluster, GuestView Guest, Proxmox
 
     public int Vmid => Guest.Vmid;
 
+    /// <summary>Null for a handle that background work uses once.</summary>
+    public GuestPin? Pin { get; init; }
+
     /// <summary>The HA resource ID, such as <c>vm:101</c>.</summary>
     public string Sid => $"{(Guest.Type is GuestType.Vm ? "vm" : "ct")}:{Guest.Vmid}";
 

@@ -88,6 +88,7 @@ internal sealed class ProxmoxTaskRunner(
         CancellationToken cancellationToken
     )
     {
+        await handle.PinTo(run).RequireNotReplacedAsync(cancellationToken);
         var requestedAt = time.GetUtcNow();
         TaskReport report;
         // Power tasks interrupt a guest without editing it.
@@ -149,6 +150,7 @@ internal sealed class ProxmoxTaskRunner(
         CancellationToken cancellationToken
     )
     {
+        await handle.PinTo(run).RequireNotReplacedAsync(cancellationToken);
         var requestedAt = time.GetUtcNow();
         var wasAtSnapshot = !start && await IsAtSnapshotAsync(handle, snapshot, cancellationToken);
         var report = await RunAsync(

@@ -142,8 +142,8 @@ internal static class ReadBacks
         return handle.Client.GetSnapshotsAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken);
     }
 
-    // Which guests exist, and on which node, is current in the cluster list.
-    private static async Task<ClusterResource?> LocateAsync(
+    /// <summary>Which guests exist, and on which node, is current in the cluster list.</summary>
+    public static async Task<ClusterResource?> LocateAsync(
         ProxmoxClient client,
         int vmid,
         CancellationToken cancellationToken

@@ -105,7 +105,8 @@ internal sealed class TargetResolver(LiveClusters clusters, LiveStateReader fact
 
     public string GetTokenId(LiveCluster cluster) => lookupService.GetTokenId(cluster);
 
-    public GuestHandle CreateHandle(LiveCluster cluster, GuestView guest) => new(cluster, guest, GetClient(cluster));
+    public GuestHandle CreateHandle(LiveCluster cluster, GuestView guest) =>
+        new(cluster, guest, GetClient(cluster)) { Pin = facts.CreatePin(cluster, guest.Vmid) };
 
     /// <summary>Finds a node by name, together with its cluster.</summary>
     public (LiveCluster Cluster, NodeView Node) GetNode(NodeName node, ClusterKey? key)

@@ -40,11 +40,7 @@ internal sealed class GuestCommandRunner(NodeShellService shellService, TimeProv
 
     // Every Windows OS type starts with a w (wxp, w2k8, win11), and no other type does.
     public static async Task<bool> IsWindowsAsync(GuestHandle handle, CancellationToken cancellationToken) =>
-        handle.Type is GuestType.Qemu
-        && (
-            await handle.Client.GetGuestConfigNowAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken)
-        ).OsType
-            is ['w', ..];
+        handle.Type is GuestType.Qemu && (await handle.LocateAsync(cancellationToken)).Config.OsType is ['w', ..];
 
     /// <summary>Returns why a VM's agent ran no command, with the remedy, or null for another error.</summary>
     public static string? DescribeAgentError(ProxmoxException failure) =>
@@ -88,12 +84,14 @@ internal sealed class GuestCommandRunner(NodeShellService shellService, TimeProv
         CancellationToken cancellationToken
     ) => RunAsync(handle, new GuestCommand(command, timeout), cancellationToken);
 
+    /// <exception cref="GuestGoneException">The handle's guest was deleted or replaced. Nothing was sent.</exception>
     public async Task<CommandOutput> RunAsync(
         GuestHandle handle,
         GuestCommand command,
         CancellationToken cancellationToken
     )
     {
+        handle = await handle.LocateForCommandAsync(cancellationToken);
         if (handle.Type is GuestType.Qemu)
         {
             return await RunViaAgentAsync(handle, command, cancellationToken);

@@ -41,15 +41,20 @@ internal sealed class GuestShellService(GuestCommandRunner commands, SimulatedHo
         commands.WaitForAgentAsync(handle, cancellationToken);
 
     /// <exception cref="OutcomeUnknownException">The command did not finish.</exception>
-    public Task<CommandOutput> RunAsync(GuestHandle handle, GuestCommand command, CancellationToken cancellationToken)
+    public async Task<CommandOutput> RunAsync(
+        GuestHandle handle,
+        GuestCommand command,
+        CancellationToken cancellationToken
+    )
     {
         if (!IsSimulated(handle.Cluster.Key))
         {
-            return commands.RunAsync(handle, command, cancellationToken);
+            return await commands.RunAsync(handle, command, cancellationToken);
         }
 
+        await handle.LocateForCommandAsync(cancellationToken);
         var (exitCode, output, errors) = demo.RunInGuest(handle.Vmid, command.Arguments, command.Input ?? "")
             ?? throw new OutcomeUnknownException($"{handle.DisplayName} did not answer.");
-        return Task.FromResult(new CommandOutput(handle.Cluster.Key, handle.DisplayName, exitCode, output, errors, 0));
+        return new(handle.Cluster.Key, handle.DisplayName, exitCode, output, errors, 0);
     }
 }

@@ -95,7 +95,9 @@ internal sealed partial class GuestChangeScripts(VirtualCluster cluster, Virtual
             select (
                 Path: Encoding.UTF8.GetString(items[name]),
                 State: Encoding.UTF8.GetString(items[$"{number}.state"]).Trim().Split(' '),
-                Content: items.GetValueOrDefault($"{number}.content")
+                Content: items.GetValueOrDefault($"{number}.content"),
+                Mode: FindText($"{number}.mode"),
+                Owner: FindText($"{number}.owner")
             )
         ).ToList();
         if (writes.Find(write => Hash(write.Path) != write.State[0]).Path is { } changed)
@@ -104,9 +106,10 @@ internal sealed partial class GuestChangeScripts(VirtualCluster cluster, Virtual
         }
 
         var output = new StringBuilder();
-        foreach (var (path, state, content) in writes)
+        foreach (var (path, state, content, mode, owner) in writes)
         {
             var file = files.Find(path) ?? new([], cluster.Now, state[1], state[2]);
+            file = file with { Mode = mode ?? file.Mode, Owner = owner ?? file.Owner };
             files.Write(path, content is null ? null : file with { Bytes = content, ChangedAt = cluster.Now });
             output.Append(content is null ? "Deleted " : "Wrote ").Append(path).Append('\n');
         }
@@ -125,6 +128,8 @@ internal sealed partial class GuestChangeScripts(VirtualCluster cluster, Virtual
         }
 
         return (0, output.ToString(), "");
+
+        string? FindText(string name) => items.TryGetValue(name, out var bytes) ? Encoding.UTF8.GetString(bytes) : null;
     }
 
     private string Hash(string path) =>

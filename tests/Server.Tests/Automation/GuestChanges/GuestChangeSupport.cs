@@ -1,6 +1,8 @@
+using System.Text;
 using System.Text.Json;
 using Jarvis.Server.Automation.GuestChanges.History;
 using Jarvis.Server.Tests.Operations;
+using Jarvis.Simulator.Engine.Guests;
 
 namespace Jarvis.Server.Tests.Automation.GuestChanges;
 
@@ -13,6 +15,18 @@ internal static class GuestChangeSupport
 
     public static object Edit(string path, string? old, string text) =>
         new { path, edits = new[] { new { old, @new = text } } };
+
+    public static VirtualFile? FindFile(this ToolRig rig, int vmid, string path)
+    {
+        VirtualFile? file = null;
+        rig.AccessGuest(vmid, guest => file = new GuestFiles(guest).Find(path));
+        return file;
+    }
+
+    public static void WriteFile(this ToolRig rig, int vmid, string path, string text) =>
+        rig.AccessGuest(vmid, guest =>
+            new GuestFiles(guest).Write(path, new(Encoding.UTF8.GetBytes(text), guest.Created))
+        );
 
     public static object Check(string kind, string value) => new { kind, value };
 

@@ -1,11 +1,9 @@
 using System.Net;
-using System.Text;
 using System.Text.Json;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Automation.GuestChanges.History;
 using Jarvis.Server.Tests.Automation.Jobs;
 using Jarvis.Server.Tests.Operations;
-using Jarvis.Simulator.Engine.Guests;
 using static Jarvis.Server.Tests.Automation.GuestChanges.GuestChangeSupport;
 using static Jarvis.Server.Tests.Automation.GuestUpdates.GuestUpdateRig;
 
@@ -215,6 +213,79 @@ public sealed class GuestChangeTests
         Assert.Equal(original, ReadFile(rig, Site));
     }
 
+    [Theory]
+    [InlineData(null)]
+    [InlineData("true")]
+    public async Task An_edit_by_hand_during_the_checks_is_kept_by_the_restore_and_by_the_undo(string? reload)
+    {
+        await using var rig = await StartAsync();
+        var files = new[] { Edit(Site, "1m", "2m") };
+        var checks = new[] { Check("command", "false") };
+        var run = await rig.ApproveAsync(
+            ChangeTool,
+            new
+            {
+                guest = Web,
+                title = "Raise",
+                files,
+                reload,
+                checks,
+            }
+        );
+        await AdvanceUntilAsync(rig, GetHistoryPath(Web), list =>
+            ParseChanges(list).Exists(change => change.Stage is GuestChangeStage.Check)
+        );
+        var edited = $"{ReadFile(rig, Site)}# by hand\n";
+
+        WriteFile(rig, Site, edited);
+        await rig.WaitForRunAsync(run, ClockStep);
+
+        AssertEnded(await rig.GetLatestChangeAsync(Web), GuestChangeState.Failed, "changed in the meantime");
+        await rig.AssertRefusedAsync(UndoTool, new { guest = Web }, "changed in the meantime");
+        Assert.Equal(edited, ReadFile(rig, Site));
+    }
+
+    [Theory]
+    [InlineData("new\n")]
+    [InlineData("old\n")]
+    public async Task An_existing_file_gets_its_mode_and_owner_until_the_undo(string content)
+    {
+        const string Path = "/etc/c.conf";
+        await using var rig = await StartAsync();
+        WriteFile(rig, Path, "old\n");
+        var files = new[]
+        {
+            new
+            {
+                path = Path,
+                content,
+                mode = "600",
+                owner = "www:www",
+            },
+        };
+        var args = new
+        {
+            guest = Web,
+            title = "Restrict",
+            files,
+        };
+
+        var plan = (await rig.CallAsync(ChangeTool, args, dryRun: true)).Answer.GetProperty("plan");
+        await RunAsync(rig, args);
+
+        Assert.Equal($"Edit {Path} (mode 600, owner www:www)", plan.ListBlockLines().First());
+        Assert.Equal((content, "600", "www:www"), Describe());
+        await rig.AssertRefusedAsync(ChangeTool, args, "already have this content");
+        await rig.WaitForSuccessAsync(await rig.ApproveAsync(UndoTool, new { guest = Web }));
+        Assert.Equal(("old\n", "644", "root:root"), Describe());
+
+        (string, string, string) Describe()
+        {
+            var file = rig.FindFile(Web, Path)!;
+            return (file.Text, file.Mode, file.Owner);
+        }
+    }
+
     [Fact]
     public async Task A_file_that_changes_before_the_approval_needs_a_new_one()
     {
@@ -410,15 +481,7 @@ public sealed class GuestChangeTests
     private static async Task<JsonElement> RunAsync(ToolRig rig, object args) =>
         await rig.WaitForRunAsync(await rig.ApproveAsync(ChangeTool, args), ClockStep);
 
-    private static string? ReadFile(ToolRig rig, string path)
-    {
-        string? text = null;
-        rig.AccessGuest(Web, guest => text = new GuestFiles(guest).Find(path)?.Text);
-        return text;
-    }
+    private static string? ReadFile(ToolRig rig, string path) => rig.FindFile(Web, path)?.Text;
 
-    private static void WriteFile(ToolRig rig, string path, string text) =>
-        rig.AccessGuest(Web, guest =>
-            new GuestFiles(guest).Write(path, new(Encoding.UTF8.GetBytes(text), guest.Created))
-        );
+    private static void WriteFile(ToolRig rig, string path, string text) => rig.WriteFile(Web, path, text);
 }

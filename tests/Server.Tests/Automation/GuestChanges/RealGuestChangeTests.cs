@@ -133,6 +133,52 @@ public sealed class RealGuestChangeTests
         Assert.Equal(before, await guest.RunAsync($"[ ! -e /tmp/after ]; {Describe}"));
     }
 
+    [Theory]
+    [InlineData("debian")]
+    [InlineData("busybox")]
+    public async Task A_restore_reverses_the_mode_and_owner_and_keeps_a_copy_of_a_file_that_was_edited(string system)
+    {
+        await using var guest = await ShellGuest.StartAsync(system);
+        await using var rig = await StartAsync(guest);
+        await guest.RunAsync("echo old >/srv/a");
+        var before = await guest.RunAsync(Describe);
+        var files = new[]
+        {
+            new
+            {
+                path = "/srv/a",
+                content = "new\n",
+                mode = "0600",
+                owner = "www",
+            },
+        };
+        const string Script = "stat -c '%a %U' /srv/a >/tmp/access\necho edit >>/srv/a\nfalse";
+
+        await rig.ApproveAsync(
+            ChangeTool,
+            new
+            {
+                guest = Vmid,
+                title = "Fail",
+                files,
+                script = Script,
+                compare = false,
+            },
+            step: Step
+        );
+
+        AssertEnded(
+            await rig.Tools.GetLatestChangeAsync(Vmid),
+            GuestChangeState.Restored,
+            "kept in /var/backups/jarvis-"
+        );
+        Assert.Equal(before, await guest.RunAsync(Describe));
+        Assert.Equal(
+            "600 www\nnew\nedit\n600 root\n",
+            await guest.RunAsync("cd /var/backups/jarvis-*/srv; cat /tmp/access a; stat -c '%a %U' a")
+        );
+    }
+
     [Fact]
     public async Task A_binary_large_or_wrongly_linked_file_is_refused()
     {

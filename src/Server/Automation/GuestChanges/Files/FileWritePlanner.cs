@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using Jarvis.Safety;
 using Jarvis.Server.Automation.GuestChanges.Planning;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Hosts.Files;
 using Jarvis.Server.Hosts.Guests;
 using Jarvis.Server.Platform.Formatting;
 
@@ -12,11 +13,19 @@ namespace Jarvis.Server.Automation.GuestChanges.Files;
 /// <param name="RealPath">The path without links.</param>
 /// <param name="Before">The present content, or null if the file does not exist.</param>
 /// <param name="After">The new content, or null to delete the file.</param>
-/// <param name="Mode">Applies only if the file does not exist, as does <paramref name="Owner"/>.</param>
+/// <param name="Mode">That of the existing file, or for a new one, as is <paramref name="Owner"/>.</param>
 /// <param name="Owner">The user and group.</param>
 internal sealed record FileWrite(string Path, string RealPath, byte[]? Before, byte[]? After, string Mode, string Owner)
 {
     public const string Missing = "none";
+
+    /// <summary>The mode that an existing file gets. Null keeps it.</summary>
+    public string? NewMode { get; init; }
+
+    /// <summary>The owner that an existing file gets. Null keeps it.</summary>
+    public string? NewOwner { get; init; }
+
+    public bool ChangesFile => Hash(Before) != Hash(After) || (NewMode ?? NewOwner) is not null;
 
     public static string Hash(byte[]? content) =>
         content is null ? Missing : Convert.ToHexStringLower(SHA256.HashData(content));
@@ -24,17 +33,30 @@ internal sealed record FileWrite(string Path, string RealPath, byte[]? Before, b
 
 internal sealed record PlannedWrite(FileWrite Write, PlanBlock Diff)
 {
+    /// <summary>Whether a restore replaces content that Jarvis did not write. A script's edit looks like a user's.</summary>
+    public bool NeedsCopy { get; init; }
+
     public string Binding => $"{Write.Path}|{Write.RealPath}|{FileWrite.Hash(Write.Before)}";
 }
 
 /// <summary>What an undo needs to restore a file. <c>Content</c> is null for a file that the change creates.</summary>
 internal sealed record FileBackup(string RealPath, byte[]? Content, string Mode, string Owner, string WrittenHash)
 {
-    /// <summary>The hash at the end of the run, which differs if the script has changed the file. Null if it was not read.</summary>
+    /// <summary>The hash when the script and the reload command had ended. Null without them, or if it was not read.</summary>
     public string? FinalHash { get; init; }
 
+    /// <inheritdoc cref="FileWrite.NewMode"/>
+    public string? WrittenMode { get; init; }
+
+    /// <inheritdoc cref="FileWrite.NewOwner"/>
+    public string? WrittenOwner { get; init; }
+
     public static FileBackup Create(FileWrite write) =>
-        new(write.RealPath, write.Before, write.Mode, write.Owner, FileWrite.Hash(write.After));
+        new(write.RealPath, write.Before, write.Mode, write.Owner, FileWrite.Hash(write.After))
+        {
+            WrittenMode = write.NewMode,
+            WrittenOwner = write.NewOwner,
+        };
 }
 
 /// <summary>Reads the files of a change, and computes their new or earlier contents. Changes nothing.</summary>
@@ -44,6 +66,9 @@ internal sealed record FileBackup(string RealPath, byte[]? Content, string Mode,
 internal sealed class FileWritePlanner(GuestFileReader reader, PathPolicy policy, Func<SafetyKernel> getKernel)
 {
     private const string Root = "root:root";
+
+    /// <summary>stat names no account for the ID of a user inside a Docker container.</summary>
+    private const string Unnamed = "UNKNOWN";
 
     /// <summary>Leaves out the files that already have their new content.</summary>
     /// <exception cref="WrongStateException">A file cannot be changed in this way.</exception>
@@ -66,7 +91,7 @@ internal sealed class FileWritePlanner(GuestFileReader reader, PathPolicy policy
             writes.Add(Plan(handle, change, file, passwords));
         }
 
-        return writes.FindAll(planned => FileWrite.Hash(planned.Write.Before) != FileWrite.Hash(planned.Write.After));
+        return writes.FindAll(planned => planned.Write.ChangesFile);
     }
 
     /// <summary>Leaves out the files that already have their earlier content.</summary>
@@ -82,12 +107,14 @@ internal sealed class FileWritePlanner(GuestFileReader reader, PathPolicy policy
         {
             var file = await ReadAsync(handle, backup.RealPath, cancellationToken);
             var hash = FileWrite.Hash(GetContent(file));
-            if (hash == FileWrite.Hash(backup.Content))
+            var write = CreateRestore(file, backup);
+            if (!write.ChangesFile)
             {
                 continue;
             }
 
-            if (file.Path != backup.RealPath || (hash != backup.WrittenHash && hash != backup.FinalHash))
+            var isKnown = hash == backup.WrittenHash || hash == FileWrite.Hash(backup.Content);
+            if (file.Path != backup.RealPath || (!isKnown && hash != backup.FinalHash))
             {
                 throw new WrongStateException(
                     $"Cannot restore {Describe(handle, backup.RealPath)}, because it was changed in the meantime. "
@@ -95,19 +122,14 @@ internal sealed class FileWritePlanner(GuestFileReader reader, PathPolicy policy
                 );
             }
 
-            var write = new FileWrite(
-                file.Path,
-                file.Path,
-                GetContent(file),
-                backup.Content,
-                backup.Mode,
-                backup.Owner
-            );
             writes.Add(
                 new(
                     write,
                     PlanBlocks.ForRestore(write, TryShow(file.Path, write.Before), TryShow(file.Path, write.After))
                 )
+                {
+                    NeedsCopy = !isKnown && write.Before is not null,
+                }
             );
         }
 
@@ -134,6 +156,37 @@ internal sealed class FileWritePlanner(GuestFileReader reader, PathPolicy policy
             : throw Refuse(handle, path, "it does not exist");
 
     private static byte[]? GetContent(GuestFile file) => file.Info is null ? null : file.Bytes;
+
+    /// <summary>Restores the mode and the owner only if the change has set them.</summary>
+    private static FileWrite CreateRestore(GuestFile file, FileBackup backup)
+    {
+        var write = new FileWrite(file.Path, file.Path, GetContent(file), backup.Content, backup.Mode, backup.Owner);
+        if (file.Info is not { } info)
+        {
+            return write;
+        }
+
+        var hasWrittenMode = backup.WrittenMode is not null && IsSameMode(info.Mode, backup.WrittenMode);
+        return WithAccess(
+            write,
+            info,
+            hasWrittenMode ? backup.Mode : null,
+            backup.WrittenOwner is null ? null : backup.Owner
+        );
+    }
+
+    /// <summary>Sets the mode and the owner, if an existing file has others.</summary>
+    private static FileWrite WithAccess(FileWrite write, RemoteFileInfo info, string? mode, string? owner)
+    {
+        var keepsOwner = owner is null || owner == info.Owner || owner == info.Owner.Split(':')[0];
+        return write with
+        {
+            NewMode = mode is null || IsSameMode(mode, info.Mode) ? null : mode,
+            NewOwner = keepsOwner ? null : owner,
+        };
+    }
+
+    private static bool IsSameMode(string first, string second) => first.TrimStart('0') == second.TrimStart('0');
 
     private static string Describe(GuestHandle handle, string path) =>
         $"{PlainText.Shown(path, 200)} in {handle.Guest.DisplayName}";
@@ -162,11 +215,21 @@ internal sealed class FileWritePlanner(GuestFileReader reader, PathPolicy policy
             GetContent(file),
             content,
             file.Info?.Mode ?? PlanBlocks.GetMode(change),
-            // stat names no account for the ID of a user inside a Docker container.
-            file.Info?.Owner.Replace("UNKNOWN", "root", StringComparison.Ordinal)
-                ?? change.Owner
-                ?? Root
+            file.Info?.Owner.Replace(Unnamed, "root", StringComparison.Ordinal) ?? change.Owner ?? Root
         );
+        if (file.Info is { } info)
+        {
+            write = WithAccess(write, info, change.Mode, change.Owner);
+            if (write.NewOwner is not null && info.Owner.Contains(Unnamed, StringComparison.Ordinal))
+            {
+                throw Refuse(
+                    handle,
+                    change.Path,
+                    "its owner has no name, so an undo could not restore it. Omit owner, or use chown in the script"
+                );
+            }
+        }
+
         return new(write, PlanBlocks.ForWrite(write, text.Text, newText));
     }
 

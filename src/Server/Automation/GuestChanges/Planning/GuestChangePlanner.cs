@@ -135,7 +135,15 @@ internal sealed class GuestChangePlanner(FileWritePlanner files, GuestChangeStor
                 $"Undo “{change.Title}” inside {handle.DisplayName}: revert {Plural.Format(writes.Count, "file")}.",
             Blocks = CreateUndoBlocks(writes, undo.Reload),
             Binds = id is null ? [change.Id.ToString()] : [],
-            WarningDetails = undo.HadScript ? [$"The other effects of the change's script remain.{snapshot}"] : [],
+            WarningDetails =
+            [
+                .. undo.HadScript ? (PlanWarning[])[$"The other effects of the change's script remain.{snapshot}"] : [],
+                .. from write in writes
+                where write.NeedsCopy
+                select PlanWarning.Note(
+                    $"{write.Write.RealPath} was edited while the change ran. A copy is kept in {ReplacedFileCopies.Folder}."
+                ),
+            ],
         };
     }
 

@@ -17,14 +17,16 @@ internal static class PlanBlocks
     public static PlanBlock ForWrite(FileWrite write, string before, string after)
     {
         var path = write.Path == write.RealPath ? write.Path : $"{write.Path}, which is {write.RealPath}";
-        var title = write.Before is null ? $"Create {path} (mode {write.Mode}, owner {write.Owner})" : $"Edit {path}";
+        var title = write.Before is null
+            ? $"Create {path} (mode {write.Mode}, owner {write.Owner})"
+            : $"Edit {path}{DescribeAccess(write.NewMode, write.NewOwner)}";
         return new(title, PlanBlockKind.Diff, Compare(before, after));
     }
 
     /// <summary>A text is null if it must not be shown.</summary>
     public static PlanBlock ForRestore(FileWrite write, string? before, string? after) =>
         new(
-            $"{(write.After is null ? "Delete" : "Restore")} {write.RealPath}",
+            $"{(write.After is null ? "Delete" : "Restore")} {write.RealPath}{DescribeAccess(write.NewMode, write.NewOwner)}",
             PlanBlockKind.Diff,
             before is null || after is null ? ["@ The content is not shown"] : Compare(before, after)
         );
@@ -35,7 +37,12 @@ internal static class PlanBlocks
         if (file.Content is not null)
         {
             var title =
-                $"Create or replace {file.Path} (if new: mode {GetMode(file)}, owner {file.Owner ?? "root:root"})";
+                $"Create or replace {file.Path}{DescribeAccess(file.Mode, file.Owner)}"
+                + DescribeAccess(
+                    file.Mode is null ? GetMode(file) : null,
+                    file.Owner is null ? "root:root" : null,
+                    "if new: "
+                );
             return new(title, PlanBlockKind.Diff, Compare("", file.Content));
         }
 
@@ -44,7 +51,7 @@ internal static class PlanBlocks
                 ? Mark('+', SplitLines(edit.New)).Prepend("@ Append")
                 : Mark('-', edit.Old.Split('\n')).Concat(Mark('+', edit.New.Split('\n'))).Prepend("@ Replace")
         );
-        return new($"Edit {file.Path}", PlanBlockKind.Diff, [.. lines]);
+        return new($"Edit {file.Path}{DescribeAccess(file.Mode, file.Owner)}", PlanBlockKind.Diff, [.. lines]);
     }
 
     public static IEnumerable<PlanBlock> ForCommands(GuestChangeRequest request) =>
@@ -57,6 +64,15 @@ internal static class PlanBlocks
         ];
 
     public static PlanBlock[] ForReload(string? command) => ForCommand("Reload command", command);
+
+    private static string DescribeAccess(string? mode, string? owner, string prefix = "") =>
+        (mode, owner) switch
+        {
+            (null, null) => "",
+            (_, null) => $" ({prefix}mode {mode})",
+            (null, _) => $" ({prefix}owner {owner})",
+            _ => $" ({prefix}mode {mode}, owner {owner})",
+        };
 
     private static PlanBlock[] ForCommand(string title, string? command) =>
         command is null ? [] : [new(title, PlanBlockKind.Script, SplitLines(command))];

@@ -158,7 +158,7 @@ internal sealed class GuestChangeChecker(
                 ? outside.AbsoluteUri
                 : null;
         }
-        catch (Exception e) when (GuestAptRunner.IsCommandError(e))
+        catch (Exception e) when (GuestAptRunner.IsCommandError(e) || e is GuestGoneException)
         {
             return null;
         }

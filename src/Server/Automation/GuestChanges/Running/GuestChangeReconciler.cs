@@ -1,10 +1,13 @@
+using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.Automation.GuestChanges.History;
 using Jarvis.Server.Automation.GuestUpdates;
 using Jarvis.Server.Automation.GuestUpdates.Parts;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Identity;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
+using ProxmoxException = Jarvis.Proxmox.ProxmoxException;
 
 namespace Jarvis.Server.Automation.GuestChanges.Running;
 
@@ -23,6 +26,7 @@ internal sealed class GuestChangeReconciler(
 ) : IRunReconciler
 {
     private const string NothingChanged = "The change was interrupted before it began. Nothing was changed.";
+    private const string GuestGone = "The change was interrupted, and its guest has been deleted since.";
 
     /// <summary>Longer than the script and the reload command of a change and of its restore can take.</summary>
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(4 * GuestChangeTools.MaxTimeoutSeconds);
@@ -33,12 +37,24 @@ internal sealed class GuestChangeReconciler(
     {
         if (await store.FindRunAsync(run.AuditId, cancellationToken) is not { } change)
         {
-            return new(RunState.Failed, NothingChanged);
+            // A guest's changes are deleted with it.
+            return new(RunState.Failed, run.Targets.Any(target => IsGone(target, run.At)) ? GuestGone : NothingChanged);
         }
 
         if (change.State is GuestChangeState.Running)
         {
-            change = await ReadAsync(change, cancellationToken);
+            try
+            {
+                change = await ReadAsync(change, cancellationToken);
+            }
+            catch (GuestGoneException)
+            {
+                change = change.Finish(GuestChangeState.Interrupted, GuestGone, time.GetUtcNow()) with
+                {
+                    CanUndo = false,
+                };
+                await store.UpdateAsync(change);
+            }
         }
 
         var state = change.State switch
@@ -69,11 +85,49 @@ internal sealed class GuestChangeReconciler(
         );
     }
 
+    private static bool IsGone(GuestLedger ledger, int vmid, DateTimeOffset since) =>
+        ledger.WasReplacedSince(vmid, since) || ledger.Find(vmid) is { IsListed: false, Last.GoneAt: not null };
+
+    private bool IsGone(Target target, DateTimeOffset since) =>
+        target.Kind is Kind.Guest
+        && clusters.Find(target.Cluster) is { } cluster
+        && IsGone(cluster.Ledger, int.Parse(target.Id, CultureInfo.InvariantCulture), since);
+
+    /// <summary>Returns null if the change's guest does not run, or if it is unknown which guest has its VMID.</summary>
+    /// <exception cref="GuestGoneException">The guest was deleted or replaced.</exception>
+    private async Task<GuestHandle?> FindRunningGuestAsync(
+        LiveCluster cluster,
+        GuestChange change,
+        CancellationToken cancellationToken
+    )
+    {
+        GuestHandle? handle = null;
+        try
+        {
+            if (cluster.Current.Guest(change.Vmid) is { Status: GuestStatus.Running } guest)
+            {
+                // The read also brings the ledger up to date, which has missed the time in which Jarvis was off.
+                (handle, _) = await resolver.CreateHandle(cluster, guest).LocateAsync(cancellationToken);
+            }
+        }
+        catch (ProxmoxException)
+        {
+            // The next reconciliation asks again.
+        }
+
+        if (IsGone(cluster.Ledger, change.Vmid, change.StartedAt))
+        {
+            throw new GuestGoneException(GuestGone);
+        }
+
+        return cluster.Ledger.IsEarlierRecord(change.Vmid, change.StartedAt) ? null : handle;
+    }
+
     private async Task<GuestChange> ReadAsync(GuestChange change, CancellationToken cancellationToken)
     {
         var cluster = clusters.Find(change.Cluster);
         var guest = cluster?.Current.Guest(change.Vmid);
-        var handle = guest is { Status: GuestStatus.Running } ? resolver.CreateHandle(cluster!, guest) : null;
+        var handle = cluster is null ? null : await FindRunningGuestAsync(cluster, change, cancellationToken);
         var stage = change.Stage is GuestChangeStage.Restore ? GuestChangeStage.Restore : GuestChangeStage.Apply;
         var status = handle is null
             ? null

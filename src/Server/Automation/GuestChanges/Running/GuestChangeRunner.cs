@@ -91,12 +91,9 @@ internal sealed class GuestChangeRunner(
         var (original, undo) = await store.GetUndoAsync(handle, id, cancellationToken);
         var writes = await files.PlanRestoreAsync(handle, undo.Files, cancellationToken);
         var change = CreateRecord(handle, $"Undo: {original.Title}", writes, run) with { Undoes = original.Id };
-        var work = new GuestWork(
-            change.GetProcessId(GuestChangeStage.Apply),
-            [.. writes.Select(write => write.Write)],
-            undo.Reload,
-            undo.Timeout
-        );
+        var processId = change.GetProcessId(GuestChangeStage.Apply);
+        var work = new GuestWork(processId, ReplacedFileCopies.AddTo(writes, processId), undo.Reload, undo.Timeout);
+        var copies = ReplacedFileCopies.Describe(writes, processId);
         using var longRun = runs.Begin(RunKind, change.Cluster, run, change.Id);
         await store.AddAsync(
             change,
@@ -127,7 +124,7 @@ internal sealed class GuestChangeRunner(
                 { } failure when isRestored => new(
                     GuestChangeState.Failed,
                     TargetOutcome.PartlyDone,
-                    $"Restored the files. {failure}"
+                    UpdateText.JoinSentences("Restored the files.", copies, failure)
                 ),
                 { } failure => new(
                     exitCode is GuestChangeShell.Refused ? GuestChangeState.Unchanged : GuestChangeState.Failed,
@@ -137,7 +134,7 @@ internal sealed class GuestChangeRunner(
                 _ when isRestored => new(
                     GuestChangeState.Verified,
                     TargetOutcome.Done,
-                    $"Restored {Plural.Format(writes.Count, "file")}."
+                    UpdateText.JoinSentences($"Restored {Plural.Format(writes.Count, "file")}.", copies)
                 )
                 {
                     Verification = Verification.Verified("the files have their earlier content"),
@@ -211,7 +208,8 @@ internal sealed class GuestChangeRunner(
         {
             var ending = await ApplyOrDiscardAsync();
             var message = session.Run.Redact(ending.Message);
-            await session.SaveAsync(session.Change.Finish(ending.State, message, time.GetUtcNow()));
+            var ended = session.Change.Finish(ending.State, message, time.GetUtcNow());
+            await session.SaveAsync(ended with { CanUndo = ended.CanUndo && !ending.IsGuestGone });
             if (ending.Verification is { } verification)
             {
                 session.Run.Report(verification);
@@ -243,6 +241,13 @@ internal sealed class GuestChangeRunner(
                 await shell.TryDiscardAsync(session.Handle, work.Id, cancellationToken);
                 return new(GuestChangeState.Unchanged, TargetOutcome.Failed, $"Nothing was changed. {e.Message}");
             }
+            catch (GuestGoneException e)
+            {
+                return new(GuestChangeState.Failed, TargetOutcome.Failed, $"{e.Message} The change has ended.")
+                {
+                    IsGuestGone = true,
+                };
+            }
         }
     }
 
@@ -270,14 +275,22 @@ internal sealed class GuestChangeRunner(
             return new(GuestChangeState.Unchanged, TargetOutcome.Failed, failure!);
         }
 
+        // Only a command can have changed a file on behalf of Jarvis. Any later edit is a user's.
+        var hasRunCommands =
+            (request.Script ?? request.Reload) is not null && exitCode is not GuestChangeShell.PartlyWritten;
+        if (hasRunCommands)
+        {
+            undo = await RecordFinalHashesAsync(session, undo, cancellationToken);
+        }
+
         GuestVerification? result = null;
         if (failure is null)
         {
             await session.BeginAsync(GuestChangeStage.Check, "Checking the change.", cancellationToken);
             result = await checker.VerifyAsync(handle, request, baseline, session.Run.Redact, cancellationToken);
+            await handle.RequireNotGoneAsync(cancellationToken);
             if (result.Status is ServiceCheckStatus.Failing)
             {
-                var hasRunCommands = request.Script is not null || request.Reload is not null;
                 var output = hasRunCommands ? $"Output: {GuestOutput.GetEnd(session.Output, MaxQuotedLength)}" : null;
                 failure = UpdateText.JoinSentences(result.Detail, output);
             }
@@ -290,11 +303,6 @@ internal sealed class GuestChangeRunner(
             }
         }
 
-        // A file that the guest has not replaced can hold a change by someone else.
-        undo =
-            exitCode is GuestChangeShell.PartlyWritten
-                ? undo
-                : await RecordFinalHashesAsync(session, undo, cancellationToken);
         if (failure is null)
         {
             return Conclude(request, result!);
@@ -315,7 +323,7 @@ internal sealed class GuestChangeRunner(
             return new(GuestChangeState.Failed, hasFiles ? TargetOutcome.PartlyDone : TargetOutcome.Failed, message);
         }
 
-        var (isRestored, error) = await RestoreAsync(session, undo, cancellationToken);
+        var (isRestored, error, copies) = await RestoreAsync(session, undo, cancellationToken);
         var outcome = (isRestored, IsAsBefore: error is null && remains is null) switch
         {
             (true, true) => TargetOutcome.Undone,
@@ -328,6 +336,7 @@ internal sealed class GuestChangeRunner(
             UpdateText.JoinSentences(
                 isRestored ? "The earlier files were restored." : "The earlier files could not be restored.",
                 error,
+                copies,
                 remains,
                 failure
             )
@@ -356,7 +365,7 @@ internal sealed class GuestChangeRunner(
         return updated;
     }
 
-    private async Task<(bool IsRestored, string? Error)> RestoreAsync(
+    private async Task<(bool IsRestored, string? Error, string? Copies)> RestoreAsync(
         GuestChangeSession session,
         GuestChangeUndo undo,
         CancellationToken cancellationToken
@@ -366,7 +375,7 @@ internal sealed class GuestChangeRunner(
         try
         {
             var writes = await files.PlanRestoreAsync(session.Handle, undo.Files, cancellationToken);
-            var work = new GuestWork(id, [.. writes.Select(write => write.Write)], undo.Reload, undo.Timeout);
+            var work = new GuestWork(id, ReplacedFileCopies.AddTo(writes, id), undo.Reload, undo.Timeout);
             var exitCode = await RunInGuestAsync(
                 session,
                 work,
@@ -377,7 +386,8 @@ internal sealed class GuestChangeRunner(
             var error = DescribeFailure(session, exitCode, MaxQuotedRestoreLength);
             return (
                 await IsRestoredAsync(session.Handle, undo, cancellationToken),
-                error is null ? null : $"(While restoring: {error})"
+                error is null ? null : $"(While restoring: {error})",
+                exitCode is GuestChangeShell.Refused ? null : ReplacedFileCopies.Describe(writes, id)
             );
         }
         catch (Exception e)
@@ -386,7 +396,7 @@ internal sealed class GuestChangeRunner(
             )
         {
             await shell.TryDiscardAsync(session.Handle, id, cancellationToken);
-            return (false, e.Message);
+            return (false, e.Message, null);
         }
     }
 
@@ -441,5 +451,7 @@ internal sealed class GuestChangeRunner(
     private sealed record Ending(GuestChangeState State, TargetOutcome Outcome, string Message)
     {
         public Verification? Verification { get; init; }
+
+        public bool IsGuestGone { get; init; }
     }
 }

@@ -114,7 +114,7 @@ internal sealed class GuestChangeShell(GuestScriptRunner scripts)
         {
             await scripts.RunAsync(handle, new(Script, "discard", id), cancellationToken);
         }
-        catch (Exception e) when (GuestAptRunner.IsCommandError(e))
+        catch (Exception e) when (GuestAptRunner.IsCommandError(e) || e is GuestGoneException)
         {
             // Only root can read the folder.
         }
@@ -128,6 +128,8 @@ internal sealed class GuestChangeShell(GuestScriptRunner scripts)
             yield return ($"{index}.real", Encode(write.RealPath));
             yield return ($"{index}.state", Encode($"{FileWrite.Hash(write.Before)} {write.Mode} {write.Owner}\n"));
             yield return ($"{index}.content", write.After);
+            yield return ($"{index}.mode", Encode(write.NewMode));
+            yield return ($"{index}.owner", Encode(write.NewOwner));
         }
 
         yield return ("script", Encode(work.Script));

@@ -2,6 +2,7 @@
 # jarvis-guest-apply SECONDS SHELL
 # Runs in the folder of an unpacked bundle: replaces the files, and then runs the script and the reload command. File N has
 # N.path, N.real, N.state (the expected hash, and the mode and owner if it is new) and, unless it is deleted, N.content.
+# N.mode and N.owner change those of an existing file.
 # Only the exit code tells the result, because a script can print anything. See GuestChangeShell.
 # The prelude sets these variables.
 # shellcheck disable=SC2154
@@ -53,6 +54,8 @@ stage() {
   else
     # The copy has the owner, mode and extended attributes.
     { cp -a "../$name" new && [ "$(hash_of new)" = "$expected" ]; } || fail 80 "Cannot copy $path."
+    [ ! -f "$item.owner" ] || chown -- "$(cat "$item.owner")" new || fail 80 "Cannot give $path the owner $(cat "$item.owner"). Files are written before the script."
+    [ ! -f "$item.mode" ] || chmod -- "$(cat "$item.mode")" new || fail 80 "Cannot change the mode of $path."
   fi
   cat "$item.content" >new || fail 80 "Cannot write $path."
   sync new 2>/dev/null || sync

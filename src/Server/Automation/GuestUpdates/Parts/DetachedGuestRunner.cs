@@ -140,8 +140,17 @@ internal sealed class DetachedGuestRunner(GuestShellService shell, TimeProvider 
     }
 
     /// <summary>Deletes the result and the output, if the guest answers.</summary>
-    public Task RemoveAsync(GuestHandle handle, string id, CancellationToken cancellationToken) =>
-        TrySendAsync(handle, ["remove", id], cancellationToken);
+    public async Task RemoveAsync(GuestHandle handle, string id, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await TrySendAsync(handle, ["remove", id], cancellationToken);
+        }
+        catch (GuestGoneException)
+        {
+            // They were deleted with the guest.
+        }
+    }
 
     /// <summary>Returns null if the guest does not answer.</summary>
     private async Task<CommandOutput?> TrySendAsync(

@@ -76,6 +76,9 @@ internal sealed class LiveStateReader(ClusterClients clients, GuestTracker guest
         };
     }
 
+    public GuestPin CreatePin(LiveCluster cluster, int vmid) =>
+        new(guests, vmid, cluster.Ledger.Find(vmid) is { IsInDoubt: false } record ? record : null);
+
     /// <inheritdoc cref="GuestIds.FindFreeAsync"/>
     public Task<int> FindFreeVmidAsync(
         LiveCluster cluster,
