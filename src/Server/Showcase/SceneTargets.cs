@@ -7,7 +7,7 @@ internal sealed record SceneEdit(int Vmid, FileChange File, string Reload, Guest
 
 /// <summary>The VMIDs that the scenes use in a scenario, in order of preference. Scenes that change a guest share none.</summary>
 /// <param name="Crash">Containers that HA does not manage.</param>
-/// <param name="Update">Guests with apps and a storage that supports snapshots.</param>
+/// <param name="Update">Guests with apps and snapshots. Only one without a reachable port is rolled back automatically.</param>
 /// <param name="Backups">Guests on different nodes, whose backups fill the storage <c>local</c>.</param>
 /// <param name="Job">Containers with a storage that supports snapshots.</param>
 /// <param name="Edit">A guest, and the edit that breaks one of its apps.</param>
@@ -43,7 +43,7 @@ internal sealed record SceneTargets(int[] Crash, int[] Update, int[] Backups, in
     public static SceneTargets For(string scenario) =>
         scenario switch
         {
-            "homelab" => new([110, 126, 112, 114], [104, 103], [100, 127, 121], [125, 107], GiteaEdit),
+            "homelab" => new([110, 126, 112, 114], [124, 104], [100, 127, 121], [125, 107], GiteaEdit),
             "three-nodes" => new([103], [104], [100, 102, 104], [101], NginxEdit),
             _ => new([103, 106, 109], [101, 102], [104, 105, 107], [112, 115], FleetEdit),
         };

@@ -38,6 +38,7 @@ public sealed class PartialFailureTests
         {
             Break = async rig =>
             {
+                GuestUpdateRig.ListenOnLoopback(rig, 104);
                 await GuestUpdateRig.AddCheckAsync(rig, 104);
                 await rig.FaultAsync("guest-bad-upgrade", "104");
             },

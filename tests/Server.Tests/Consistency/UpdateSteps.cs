@@ -40,7 +40,10 @@ internal static class UpdateSteps
     {
         world.Faulted.Add(ResourceRef.Guest(Ci));
         var fault = await world.Rig.FaultAsync("guest-bad-upgrade", $"{Ci}");
+        var apps = world.Rig.Simulator.Cluster.Read(cluster => cluster.Guests[Ci].Apps);
+        GuestUpdateRig.ListenOnLoopback(world.Rig.Tools, Ci);
         GuestUpdateRig.AssertResult(await RunUpdateAsync(world), GuestUpdateState.RolledBack);
+        world.Rig.Simulator.Cluster.Read(cluster => cluster.Guests[Ci].Apps = apps);
         await world.Rig.RemoveFaultAsync(fault);
         await world.Rig.AdvanceAsync(TimeSpan.FromMinutes(4), 5);
         return "an update breaks ci (104), and is rolled back";

@@ -59,7 +59,7 @@ public sealed class OwnActionTests
             }
         }
 
-        rig.Tools.AccessGuest(102, guest => guest.Apps = [new() { Name = "nginx", Ports = ["80"] }]);
+        rig.Tools.AccessGuest(102, guest => guest.Apps = [new() { Name = "nginx", Ports = ["127.0.0.1:80"] }]);
         await rig.FaultAsync("guest-bad-upgrade", "102");
         var backups = await rig.Tools.GetFromProxmoxAsync("/nodes/pve2/storage/nfs/content?content=backup&vmid=102");
         var args = JsonElement.Parse(

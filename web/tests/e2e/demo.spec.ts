@@ -58,7 +58,7 @@ async function playScenes(page: Page, crashed: string, backedUp: string): Promis
   await expectStatus(page, `Jarvis restarted ${crashed}`)
 
   await click(page, 'Next: Break an update')
-  await approve(page, 'Update vaultwarden')
+  await approve(page, 'Update ci-runner')
   await expectStatus(page, 'so Jarvis rolled it back')
 
   await click(page, 'Next: Fill a disk')

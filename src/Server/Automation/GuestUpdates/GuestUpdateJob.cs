@@ -1,5 +1,6 @@
 using Jarvis.Proxmox;
 using Jarvis.Safety;
+using Jarvis.Server.Apps.Discovery;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
 
@@ -26,6 +27,9 @@ internal sealed class GuestUpdateJob
 
     /// <summary>A clause from <see cref="RestorePoints.RollbackRisks"/>, as found just before the update.</summary>
     public string? RollbackRisk { get; set; }
+
+    /// <summary>What ran in the guest before its snapshot or backup.</summary>
+    public GuestReport? EarlierReport { get; set; }
 
     /// <summary>Where a backup takes the place of the snapshot. Null for a guest that gets a snapshot.</summary>
     public required string? BackupStorage { get; init; }

@@ -86,7 +86,8 @@ internal sealed class GuestUpdater(
         var baseline = await RecordAsync(job, handle, sample, cancellationToken);
         // Refreshing the package lists and pulling images can take minutes.
         handle = await steps.RequireChangeableAsync(job, cancellationToken);
-        job.RollbackRisk = await risks.FindAsync(handle, system, sample.Inspection.Report, cancellationToken);
+        job.EarlierReport = sample.Inspection.Report;
+        job.RollbackRisk = await risks.FindAsync(handle, system, job.EarlierReport, cancellationToken);
         // A backup can suspend the guest.
         using var suppression = checks.Value.SuppressAlerts(job.Cluster.Key, handle.Vmid);
         await CreateRestorePointAsync(job, handle, cancellationToken);
@@ -297,6 +298,8 @@ internal sealed class GuestUpdater(
         var checking = verifier.VerifyAsync(job.Update, baseline.Checks, timeout, cancellationToken);
         var comparing = comparer.CompareAsync(handle, baseline.Running, rebooted, timeout, cancellationToken);
         await Task.WhenAll(checking, comparing);
+        // Service checks know only the VMID and an address.
+        await handle.RequireNotGoneAsync(cancellationToken);
         return new(baseline.Checks.Count == 0 ? null : await checking, await comparing);
     }
 
@@ -306,7 +309,7 @@ internal sealed class GuestUpdater(
         {
             await apps.RefreshAsync(handle, cancellationToken);
         }
-        catch (Exception e) when (e is DbException or OperationCanceledException)
+        catch (Exception e) when (e is DbException or OperationCanceledException or GuestGoneException)
         {
             // The update has its result, and the next discovery shows the new versions.
         }

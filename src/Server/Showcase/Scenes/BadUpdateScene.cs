@@ -90,6 +90,7 @@ internal sealed class BadUpdateScene(DemoSimulator demo, GuestUpdateStore update
             GuestUpdateState.RolledBack => Finish(
                 $"The update broke the services of {guest.DisplayName}, so Jarvis rolled it back to the snapshot from before."
             ),
+            GuestUpdateState.Failed when update.Snapshot is not null && !hasRolledBack => Finish(update.Describe()),
             _ => new(SceneState.Stopped, stage, update.Describe()),
         };
     }

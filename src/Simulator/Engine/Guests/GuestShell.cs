@@ -17,6 +17,12 @@ internal sealed class GuestShell(VirtualCluster cluster, VirtualGuest guest)
             return (0, new AppReportWriter(cluster, guest).Write(), "");
         }
 
+        if (ShellScripts.IsScript(input, "jarvis-ssh-logins"))
+        {
+            var log = new GuestFiles(guest).Find("/var/log/auth.log")?.Text ?? "";
+            return (0, log.Contains("Accepted ", StringComparison.Ordinal) ? "some\n" : "none\n", "");
+        }
+
         if (new GuestAppUpdates(cluster, guest).Run(command, input) is { } updated)
         {
             return updated;

@@ -188,6 +188,25 @@ public sealed class GuestComparisonTests
         Assert.Equal((null, "Ended without an error, or removed: 1 service (web)."), (result.Status, result.Detail));
     }
 
+    [Theory]
+    [InlineData("port tcp 00000000:0050 9 nginx /", "on port 80")]
+    [InlineData("port udp 00000000:0202 9 rsyslogd /", "on port 514")]
+    [InlineData("port tcp 00000000:2382 1 systemd /init.scope", "on port 9090")]
+    [InlineData("unit cloudflared.service active running", "through cloudflared")]
+    [InlineData(Running + ",\"networkMode\":\"lan\"}", "an address of its own")]
+    [InlineData(Running + ",\"networkMode\":\"bridge\"}", null)]
+    [InlineData("port tcp 0100007F:1538 9 postgres /", null)]
+    [InlineData("port tcp 00000000:0016 9 sshd /", null)]
+    [InlineData("port tcp 00000000:0016 1 systemd /init.scope", null)]
+    [InlineData("port udp 00000000:0044 9 dhclient /", null)]
+    [InlineData("port udp 00000000:C350 9 app /", null)]
+    public void What_other_computers_can_reach_counts_as_a_way_to_write(string records, string? expected)
+    {
+        var risk = WriteExposure.Find(Parse(records));
+
+        Assert.True(expected is null ? risk is null : risk?.Contains(expected, StringComparison.Ordinal), risk);
+    }
+
     private static List<ServiceCheckRun> Compare(string before, string after, bool rebooted = false) =>
         new GuestComparison(GuestBaseline.Create(Parse(before), Parse(before)), rebooted)
             .Compare(new(Parse(after), null))

@@ -29,6 +29,13 @@ internal static class GuestUpdateRig
     public static void AssertContainsAll(string text, params string[] parts) =>
         Assert.True(parts.All(part => text.Contains(part, StringComparison.Ordinal)), text);
 
+    /// <summary>Makes a guest's apps unreachable, without which it is never rolled back automatically.</summary>
+    public static void ListenOnLoopback(ToolRig rig, int vmid) =>
+        rig.AccessGuest(vmid, guest =>
+            guest.Apps = [.. guest.Apps.Select(app => app with { Ports = [.. app.Ports.Select(ToLoopback)] })]
+        );
+
+    /// <summary>The apps of ci (104) listen only on loopback.</summary>
     public static async Task<ToolRig> StartAsync(params int[] guestsWithCheck)
     {
         var rig = new ToolRig
@@ -36,6 +43,7 @@ internal static class GuestUpdateRig
             Cluster = await ClusterRig.StartAsync([1], [("Auth:AccessMinutes", "60")], TestServices.RemoveMonitor),
         };
         await rig.SetKeywordAsync();
+        ListenOnLoopback(rig, 104);
         foreach (var vmid in guestsWithCheck)
         {
             await AddCheckAsync(rig, vmid);
@@ -102,4 +110,7 @@ internal static class GuestUpdateRig
 
     public static async Task<int> CountRollbacksAsync(ToolRig rig, string node, string type = "qmrollback") =>
         (await rig.GetFromProxmoxAsync($"/nodes/{node}/tasks?source=all&typefilter={type}")).GetArrayLength();
+
+    private static string ToLoopback(string port) =>
+        $"127.0.0.1:{port.Split(':').First(part => !part.Contains('.', StringComparison.Ordinal))}";
 }

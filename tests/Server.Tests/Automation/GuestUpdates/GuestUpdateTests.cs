@@ -222,7 +222,7 @@ public sealed class GuestUpdateTests
     public async Task A_schedule_rolls_back_only_the_guests_that_it_lists()
     {
         await using var rig = await StartAsync(102, 104);
-        rig.AccessGuest(102, guest => guest.Apps = [new() { Name = "nginx", Ports = ["80"] }]);
+        rig.AccessGuest(102, guest => guest.Apps = [new() { Name = "nginx", Ports = ["127.0.0.1:80"] }]);
         await rig.FaultAsync("guest-bad-upgrade", "102");
         await rig.FaultAsync("guest-bad-upgrade", "104");
         var args = new
@@ -344,6 +344,7 @@ public sealed class GuestUpdateTests
         );
         await rig.SetKeywordAsync();
         await AddCheckAsync(rig, 101);
+        ListenOnLoopback(rig, 101);
         var running = await StartBadUpdateAsync(rig, 101);
 
         await rig.RunInProxmoxAsync(snapshots, ("snapname", "manual"));

@@ -77,7 +77,10 @@ public sealed class RollbackDecisionTests
     [InlineData("objects", "minio/minio:latest", "9100", true)]
     [InlineData("objects", "example/s3:1", "9000", true)]
     [InlineData("db", "postgres:16", "127.0.0.1:5432", false)]
-    [InlineData("portainer", "portainer/portainer-ce:2", "9000", false)]
+    [InlineData("portainer", "portainer/portainer-ce:2", "9000", true)]
+    [InlineData("immich", "ghcr.io/immich-app/immich-server:v2", "2283", true)]
+    [InlineData("nginx", null, "80", true)]
+    [InlineData("unbound", null, "53", false)]
     public async Task Data_that_other_computers_can_write_rules_out_a_rollback(
         string name,
         string? image,
@@ -112,6 +115,7 @@ public sealed class RollbackDecisionTests
     public async Task What_the_update_did_not_break_causes_no_rollback(string fault, string app)
     {
         await using var rig = await StartAsync();
+        ListenOnLoopback(rig, 100);
         await rig.ApproveAsync(Tool, Cache);
         await WaitForAsync(rig, update => update.Step is GuestUpdateStep.Verify);
 

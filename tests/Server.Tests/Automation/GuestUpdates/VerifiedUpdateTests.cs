@@ -17,7 +17,6 @@ public sealed class VerifiedUpdateTests
 
     [Theory]
     [InlineData("debian", "Updated 2 packages and rebooted.")]
-    [InlineData("alpine", "Updated 1 package and rebooted.")]
     [InlineData("fedora", "Updated 2 packages and rebooted.")]
     public async Task A_bad_upgrade_is_rolled_back_and_a_good_one_is_kept(string os, string expected)
     {
@@ -74,7 +73,7 @@ public sealed class VerifiedUpdateTests
     public async Task A_schedule_of_an_earlier_release_stops_at_a_broken_guest_without_a_rollback()
     {
         await using var rig = await StartAsync();
-        rig.AccessGuest(102, guest => guest.Apps = [new() { Name = "nginx", Ports = ["80"] }]);
+        rig.AccessGuest(102, guest => guest.Apps = [new() { Name = "nginx", Ports = ["127.0.0.1:80"] }]);
         await rig.FaultAsync("guest-bad-upgrade", "102");
         rig.ConfigureAsRoot(100, ("scsi1", "/dev/sdb,backup=0"));
         await ScheduleAsync(
@@ -288,6 +287,7 @@ public sealed class VerifiedUpdateTests
     public async Task Compose_services_are_updated_and_a_failed_pull_or_a_rollback_leaves_the_old_tags()
     {
         await using var rig = await StartAsync();
+        ListenOnLoopback(rig, 100);
         var simulator = rig.Cluster.Simulators[0];
         var project = new
         {

@@ -12,7 +12,7 @@ namespace Jarvis.Server.Automation.GuestUpdates.Comparison;
 /// </summary>
 internal sealed record GuestBaseline(IReadOnlyList<WatchedItem> Items, IReadOnlyList<string> Gaps)
 {
-    private const int FirstEphemeralPort = 32_768;
+    public const int FirstEphemeralPort = 32_768;
 
     /// <summary>DNS resolvers and RPC clients bind random UDP ports, from here on.</summary>
     private const int FirstRandomUdpPort = 600;

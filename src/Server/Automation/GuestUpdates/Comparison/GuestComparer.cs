@@ -22,6 +22,9 @@ internal sealed record ComparisonResult(ServiceCheckStatus? Status, string Detai
 
     public IReadOnlyList<ServiceCheckRun> Failures { get; init; } = [];
 
+    /// <inheritdoc cref="GuestComparison.WriteRisk"/>
+    public string? WriteRisk { get; init; }
+
     /// <inheritdoc cref="GuestComparison.IsEvidence"/>
     public Func<ServiceCheckRun, bool?> IsEvidence { get; init; } = _ => null;
 }
@@ -85,6 +88,7 @@ internal sealed class GuestComparer(
                 {
                     Failures = result.Failures,
                     IsEvidence = comparison.IsEvidence,
+                    WriteRisk = comparison.WriteRisk,
                 };
             }
         }
@@ -92,6 +96,7 @@ internal sealed class GuestComparer(
         return comparison.Summarize() with
         {
             IsEvidence = comparison.IsEvidence,
+            WriteRisk = comparison.WriteRisk,
         };
     }
 

@@ -14,6 +14,9 @@ internal sealed class GuestComparison(GuestBaseline baseline, bool rebooted)
     private GuestReport? _previous;
     private bool _dockerRestarted;
 
+    /// <summary>The first clause from <see cref="WriteExposure"/> in any of the reports.</summary>
+    public string? WriteRisk { get; private set; }
+
     /// <summary>Returns one result for each item of the baseline, in its order.</summary>
     public List<ServiceCheckRun> Compare(GuestInspection inspection)
     {
@@ -22,6 +25,7 @@ internal sealed class GuestComparison(GuestBaseline baseline, bool rebooted)
             return [.. baseline.Items.Select(item => item.Unknown($"The guest could not be read. {inspection.Error}"))];
         }
 
+        WriteRisk ??= WriteExposure.Find(report);
         _dockerRestarted |=
             GuestBaseline.FindDocker(report)?.Instance is { } instance && instance != baseline.DockerInstance;
         var previous = _previous;

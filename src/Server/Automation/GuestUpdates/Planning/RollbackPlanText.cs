@@ -47,7 +47,8 @@ internal static class RollbackPlanText
         yield return request.ActsOnComparison
             ? PlanWarning.Note(
                 "Jarvis stops the guest and rolls it back without asking again if a service, container, port or service "
-                    + "check that the update touched keeps failing."
+                    + "check that the update touched keeps failing. If an app has opened a port or anyone has connected over SSH, "
+                    + "it keeps the snapshot and notifies you instead."
             )
             : "Only a failing service check causes a rollback. To let the comparison of services, containers and ports "
                 + "decide too, turn on Scheduled comparison.";

@@ -5,7 +5,7 @@ using Jarvis.Server.Clusters.Actions;
 namespace Jarvis.Server.Automation.GuestUpdates.RestorePoints;
 
 /// <summary>Returns a guest to its snapshot or backup, if the approval and the guest's state allow it.</summary>
-internal sealed class GuestUpdateRollback(GuestUpdateSteps steps, GuestUpdateBackups backups)
+internal sealed class GuestUpdateRollback(GuestUpdateSteps steps, GuestUpdateBackups backups, RollbackRisks risks)
 {
     /// <summary>Runs the restore test that must precede a rollback to a backup.</summary>
     /// <returns>The reason why the guest must be left as it is, or null if the test has passed.</returns>
@@ -59,6 +59,11 @@ internal sealed class GuestUpdateRollback(GuestUpdateSteps steps, GuestUpdateBac
                 await GuestUpdateSteps.CheckRollbackAsync(handle, snapshot, cancellationToken);
             }
 
+            if (await risks.FindWritesAsync(handle, job.EarlierReport, cancellationToken) is { } risk)
+            {
+                return $"Jarvis does not roll it back by itself, because {risk}.";
+            }
+
             var progress = $"Rolling back to {job.Update.DescribeRestorePoint()}.";
             await steps.BeginAsync(job, GuestUpdateStep.Rollback, progress, cancellationToken);
         }
@@ -82,7 +87,7 @@ internal sealed class GuestUpdateRollback(GuestUpdateSteps steps, GuestUpdateBac
             return $"Jarvis cannot restore it: {obstacle}.";
         }
 
-        if (job.RollbackRisk is { } risk)
+        if ((job.RollbackRisk ?? verdict.Comparison.WriteRisk) is { } risk)
         {
             return $"Jarvis never rolls it back by itself, because {risk}.";
         }

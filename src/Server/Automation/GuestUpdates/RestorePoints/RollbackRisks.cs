@@ -1,25 +1,28 @@
 using System.Globalization;
-using System.Net;
 using System.Text.Json;
 using Jarvis.Proxmox;
-using Jarvis.Server.Apps.Catalog;
+using Jarvis.Server.Apps;
 using Jarvis.Server.Apps.Discovery;
+using Jarvis.Server.Automation.GuestUpdates.Comparison;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Dependencies;
 using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Hosts.Guests;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Automation.GuestUpdates.RestorePoints;
 
 /// <summary>
-/// Decides whether a guest is a safe target for an automatic rollback: nobody else uses its data, and a rollback restores
-/// all of it. The plan asks, and the run asks again.
+/// Decides whether a guest is a safe target for an automatic rollback: nobody else can write to it, and a rollback
+/// restores all of its data. The plan asks, and the run asks again before the snapshot and before the rollback.
 /// </summary>
-internal sealed class RollbackRisks(DependencyMapReader maps)
+internal sealed class RollbackRisks(DependencyMapReader maps, GuestInspector inspector, GuestScriptRunner scripts)
 {
     public const MapParts Parts = MapParts.Dependents | MapParts.SharedVolumes;
     private const int MaxNames = 5;
     private const string Undetermined = "it could not be determined who uses its data";
+    private const string UnknownLogins = "it accepts SSH logins, and has no journal that would rule out writes";
+    private static readonly string LoginScript = AppText.ReadResource("ssh-logins.sh");
     private static readonly TimeSpan RunTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>Returns a clause that follows "because", or null if no risk is known. The null arguments were not read.</summary>
@@ -35,9 +38,9 @@ internal sealed class RollbackRisks(DependencyMapReader maps)
             return $"another guest also has its disk {shared.VolumeId}";
         }
 
-        if (ListDataPorts(report).FirstOrDefault() is { } dataPort)
+        if (report is not null && FindExposure(report) is { } exposure)
         {
-            return $"it serves data to other computers on port {dataPort}";
+            return exposure;
         }
 
         var config = map.FindConfig(handle.Guest);
@@ -47,7 +50,9 @@ internal sealed class RollbackRisks(DependencyMapReader maps)
             return $"a rollback would not restore {NameList.Format(uncovered, MaxNames)}";
         }
 
-        return config is null || map.Gaps.AreStoragesUnread ? Undetermined : null;
+        var isRead =
+            config is not null && !map.Gaps.AreStoragesUnread && report is not null && WriteExposure.IsComplete(report);
+        return isRead ? null : Undetermined;
     }
 
     public async Task<string?> FindAsync(
@@ -60,10 +65,24 @@ internal sealed class RollbackRisks(DependencyMapReader maps)
         var request = new MapRequest([handle.Guest], Parts) { Timeout = RunTimeout };
         var map = await maps.ReadAsync(handle.Cluster, request, cancellationToken);
         // Unlike the plan, the run has had the time to read everything.
-        var isIncomplete =
-            report is not { Ports.IsKnown: true }
-            || map.Gaps.UnreadGuests.Any(guest => guest.Node == handle.Guest.Node && guest.MayBeRunning());
+        var isIncomplete = map.Gaps.UnreadGuests.Any(guest => guest.Node == handle.Guest.Node && guest.MayBeRunning());
         return Find(handle, map, system, report) ?? (isIncomplete ? Undetermined : null);
+    }
+
+    /// <summary>Returns a clause if something can have accepted writes since the earlier report, which precedes the snapshot.</summary>
+    public async Task<string?> FindWritesAsync(
+        GuestHandle handle,
+        GuestReport? earlier,
+        CancellationToken cancellationToken
+    )
+    {
+        var current = (await inspector.InspectAsync(handle, cancellationToken)).Report;
+        if (earlier is null || current is null || !WriteExposure.IsComplete(current))
+        {
+            return "it could not be determined whether it has accepted writes";
+        }
+
+        return FindExposure(current) ?? await FindLoginAsync(handle, earlier, current, cancellationToken);
     }
 
     /// <summary>Proxmox lists the raw settings of a container as pairs. A device or a read-only folder holds no new data.</summary>
@@ -87,40 +106,43 @@ internal sealed class RollbackRisks(DependencyMapReader maps)
         }
     }
 
-    /// <summary>Lists the ports on which other computers can store data, such as those of a share or a database.</summary>
-    private static IEnumerable<string> ListDataPorts(GuestReport? report)
-    {
-        var published = (
-            from container in report?.Containers ?? []
-            from port in container.Ports
-            select (Port: port, Program: ImageReference.Parse(container.Image).Repository.Split('/')[^1])
-        ).ToList();
-        // The process behind a published port is only the engine's proxy.
-        var sockets =
-            from socket in report?.Ports.Items ?? []
-            where
-                (socket.Process is not null && !Infrastructure.Contains("process", socket.Process))
-                || !published.Exists(p => p.Port.Port == socket.Port)
-            select (
-                Port: new AppPort(socket.Protocol, socket.Address.ToString(), socket.Port, socket.Port),
-                Program: socket.Process ?? ""
-            );
-        return from open in published.Concat(sockets)
-            where open.Port.Protocol is "tcp" && !IPAddress.IsLoopback(IPAddress.Parse(open.Port.Address))
-            where StoresData(open.Port, open.Program)
-            select FormatPort(open.Port.Port);
-    }
+    /// <summary>Without systemd, a guest has no journal that would show a login over SSH.</summary>
+    private static string? FindExposure(GuestReport report) =>
+        WriteExposure.Find(report)
+        ?? (
+            report.InitSystem is not AppKind.Systemd && WriteExposure.ListSshPorts(report).Any() ? UnknownLogins : null
+        );
 
-    private static bool StoresData(AppPort port, string program)
+    private async Task<string?> FindLoginAsync(
+        GuestHandle handle,
+        GuestReport earlier,
+        GuestReport current,
+        CancellationToken cancellationToken
+    )
     {
-        // A container's port on the guest can be any free one.
-        var hasDataPort = Infrastructure.Contains("share", FormatPort(port.InnerPort));
-        return Infrastructure.Contains("store", program)
-            || Infrastructure.Contains("database", program)
-            || (hasDataPort && !Infrastructure.Contains("stateless", program));
-    }
+        var ports = WriteExposure.ListSshPorts(earlier).Union(WriteExposure.ListSshPorts(current)).ToList();
+        if (ports.Count == 0)
+        {
+            return null;
+        }
 
-    private static string FormatPort(int port) => port.ToString(CultureInfo.InvariantCulture);
+        if (earlier.GuestTime is not { } since)
+        {
+            return UnknownLogins;
+        }
+
+        string[] arguments =
+        [
+            since.ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture),
+            .. ports.Select(port => port.ToString("X4", CultureInfo.InvariantCulture)),
+        ];
+        return (await scripts.QueryAsync(handle, new(LoginScript, arguments), cancellationToken)).Trim() switch
+        {
+            "none" => null,
+            "some" => "a user or program has been connected over SSH and may have written data",
+            _ => UnknownLogins,
+        };
+    }
 
     /// <summary>A guest with a folder or disk of its node cannot have a snapshot, so only its backup matters.</summary>
     private static IEnumerable<string> ListUncovered(GuestConfig config) =>
