@@ -41,6 +41,9 @@ public sealed record Plan
     /// </summary>
     public bool WithoutSnapshot { get; init; }
 
+    /// <summary>The change after which the safety snapshot is named. By default, it is named after the tool.</summary>
+    public string? SnapshotTitle { get; init; }
+
     /// <summary>
     /// The call that this tool schedules. The request then needs that call's approval, at least a confirmation, and the
     /// tool receives <see cref="ToolRun.ScheduleApproval"/>.

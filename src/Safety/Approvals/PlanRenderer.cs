@@ -17,8 +17,7 @@ internal sealed class PlanRenderer(OutputPolicy output)
     private const string RedactionNotice =
         "A part that looks like a secret is not shown. Approve only if you know what it contains.";
     private const string SnapshotNotice =
-        "A safety snapshot (jarvis-…) is taken first, if the guest's storage supports snapshots. "
-        + "It uses space until it is deleted.";
+        "A safety snapshot (jarvis-…) is taken first, if the guest's storage supports snapshots.";
     private const string UnplannedGuestNotice =
         "The figures for space and memory leave out the new guests that are planned only when their turn comes.";
 

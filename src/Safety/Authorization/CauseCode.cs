@@ -44,7 +44,7 @@ public enum CauseCode
     /// <summary>The node rejects the key, or its host key is unknown or has changed.</summary>
     SshRejected,
 
-    /// <summary>Snapshots prevent a migration, and the call could delete them.</summary>
+    /// <summary>Only snapshots prevent a migration.</summary>
     SnapshotsBlock,
 
     /// <summary>A caller cancelled the run.</summary>

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Globalization;
-using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 
 namespace Jarvis.Safety;
@@ -537,7 +536,7 @@ internal sealed class ToolExecutor(KernelContext context)
         }
 
         var guest = call.Targets.First(t => t.State.Target.Kind == Kind.Guest).State;
-        var name = $"jarvis-{RandomNumberGenerator.GetHexString(8, lowercase: true)}";
+        var name = SafetySnapshotName.Create(context.Rules.Output.Redact(call.Plan?.SnapshotTitle ?? call.Tool.Name));
         return await context.Host.Snapshot(guest, name, cancellationToken) ? name : null;
     }
 

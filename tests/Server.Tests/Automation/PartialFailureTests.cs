@@ -157,25 +157,6 @@ public sealed class PartialFailureTests
         await AssertReportedAsync(rig, run, RunResult.PartlyDone, "ci (104)");
     }
 
-    [Fact]
-    [Trait(TestLevel.Name, TestLevel.Full)]
-    public async Task No_surface_claims_the_expiry_of_every_snapshot()
-    {
-        await using var rig = await ToolRig.StartAsync();
-        var args = new { older_than_days = 1, cluster = rig.Cluster.Clusters.Only!.Key };
-        var idle = await rig.RunAsync("expire_safety_snapshots", args, confirmed: true);
-        Assert.Equal("nothingToDo", idle.GetProperty("summary").GetProperty("result").GetString());
-        await rig.CreateSafetySnapshotAsync(102, "jarvis-00000001");
-        await rig.CreateSafetySnapshotAsync(104, "jarvis-00000002");
-        rig.Cluster.Server.Time.Advance(TimeSpan.FromHours(25));
-        rig.Cluster.Signed = await rig.Cluster.Server.SignInAsync();
-        await RefuseAsync(rig, "/nodes/pve3/qemu/104/snapshot/jarvis-00000002");
-
-        var (_, started) = await rig.CallAsync("expire_safety_snapshots", args, confirmed: true, respondAsync: true);
-
-        await AssertReportedAsync(rig, await rig.WaitForRunAsync(started, ClockStep), RunResult.PartlyDone, "ci (104)");
-    }
-
     private static async Task<ToolRig> StartAsync() =>
         new()
         {

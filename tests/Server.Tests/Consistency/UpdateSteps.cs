@@ -60,12 +60,7 @@ internal static class UpdateSteps
 
     private static async Task<GuestUpdate> RunUpdateAsync(ConsistencyWorld world)
     {
-        var arguments = new
-        {
-            guest = Ci,
-            delete_snapshot = true,
-            check_timeout_s = 60,
-        };
+        var arguments = new { guest = Ci, check_timeout_s = 60 };
         var run = await world.TryApproveAsync(GuestUpdateRig.Tool, arguments);
         var auditId = Assert.NotNull(run).GetText("auditId");
         var updates = await world.GetAsync("/api/guest-updates");

@@ -396,8 +396,8 @@ public sealed class ApiKeyTests(SharedServers shared) : IClassFixture<SharedServ
     }
 
     [Theory]
-    [InlineData("viewer", "green", "get_vms", "get_spend stop_vm expire_safety_snapshots")]
-    [InlineData("operator", "green", "get_vms get_spend stop_vm", "expire_safety_snapshots destroy_vm")]
+    [InlineData("viewer", "green", "get_vms", "get_spend stop_vm delete_expired_restore_points")]
+    [InlineData("operator", "green", "get_vms get_spend stop_vm", "delete_expired_restore_points destroy_vm")]
     public async Task An_mcp_key_lists_only_the_tools_that_it_may_call(
         string role,
         string ceiling,
@@ -428,7 +428,7 @@ public sealed class ApiKeyTests(SharedServers shared) : IClassFixture<SharedServ
         }
 
         var call =
-            $$$"""{"name":"expire_safety_snapshots","arguments":{"older_than_days":1,"cluster":"{{{rig.Cluster.Clusters.All[0].Key}}}"}}""";
+            $$$"""{"name":"delete_expired_restore_points","arguments":{"guest":104,"cluster":"{{{rig.Cluster.Clusters.All[0].Key}}}"}}""";
         Assert.Contains("DENY_ROLE", await SendMcpAsync(rig, key, "tools/call", call), StringComparison.Ordinal);
     }
 

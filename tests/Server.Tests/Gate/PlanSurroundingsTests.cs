@@ -34,7 +34,6 @@ public sealed class PlanSurroundingsTests
         ("eject_iso", """{"guest":104}"""),
         ("evacuate_node", """{"node":"pve3"}"""),
         ("execute_in_guest", """{"guest":104,"command":"touch /tmp/a"}"""),
-        ("expire_safety_snapshots", """{"older_than_days":1,"cluster":"lab1"}"""),
         ("include_disk_in_backup", """{"guest":104,"disk":"scsi1"}"""),
         ("insert_iso", """{"guest":104,"iso":"local:iso/debian-13.2.0-amd64-netinst.iso"}"""),
         ("migrate_guest", """{"guest":104,"target_node":"pve1"}"""),
@@ -71,7 +70,6 @@ public sealed class PlanSurroundingsTests
     private static readonly (string Tool, string Arguments)[] SshCalls =
     [
         ("maintain_node", """{"node":"pve1"}"""),
-        ("upgrade_container", """{"guest":101}"""),
         ("upgrade_node", """{"node":"pve1","reboot_if_needed":true}"""),
     ];
 
@@ -93,7 +91,8 @@ public sealed class PlanSurroundingsTests
         ["Its target is off, locked or paused, so it serves nothing"] =
             "convert_to_template delete_guest resume_vm start_cluster start_container start_vm unlock_guest wake_node",
         ["Has a test of its own below"] = "create_replication_job move_disk resume_rolling_update run_replication",
-        ["Changes only notes or old snapshots, which no dependent uses"] = "delete_old_snapshots set_guest_purposes",
+        ["Changes only notes or old snapshots, which no dependent uses"] =
+            "delete_expired_restore_points delete_old_snapshots set_guest_purposes",
         ["Its own plan names the guests on a changed bridge"] = "change_node_network",
         ["Needs an earlier change, and has the same target as that"] = "undo_guest_change",
         ["Stops the dependents first"] = "run_power_plan shutdown_cluster",
@@ -322,7 +321,6 @@ public sealed class PlanSurroundingsTests
         rig.AccessGuest(104, guest => guest.Config["ide2"] = "nfs:iso/rescue.iso,media=cdrom");
         rig.AccessGuest(104, guest => guest.Config["usb3"] = "spice");
         await rig.RunAsync("add_to_ha", new { guest = 103 }, confirmed: true);
-        await rig.CreateSafetySnapshotAsync(103, "jarvis-00000001");
         rig.Cluster.Server.Time.Advance(TimeSpan.FromHours(25));
         rig.Cluster.Signed = await rig.Cluster.Server.SignInAsync();
         await rig.PutToProxmoxAsync("/cluster/backup/backup-3f6c1a70-41d2", ("vmid", "103,104"));

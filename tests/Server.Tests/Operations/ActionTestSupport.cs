@@ -96,8 +96,13 @@ internal static class ActionTestSupport
         Assert.Contains(reason, response.GetProperty("detail").GetString(), StringComparison.Ordinal);
     }
 
-    /// <summary>Creates and records a snapshot as an update does.</summary>
-    public static async Task CreateSafetySnapshotAsync(this ToolRig rig, int vmid, string name)
+    /// <summary>Creates and records a snapshot as a change with this outcome does.</summary>
+    public static async Task CreateSafetySnapshotAsync(
+        this ToolRig rig,
+        int vmid,
+        string name,
+        ChangeOutcome outcome = ChangeOutcome.Unchanged
+    )
     {
         var cluster = rig.Cluster.Clusters.Only!;
         var snapshots = rig.Cluster.Server.Services.GetRequiredService<SafetySnapshotService>();
@@ -106,6 +111,9 @@ internal static class ActionTestSupport
                 snapshots.TryCreateAsync(cluster, cluster.Current.Guest(vmid)!, name, ToolRig.Cancellation)
             )
         );
+        await rig
+            .Cluster.Server.Services.GetRequiredService<ManagedSnapshotService>()
+            .SettleAsync(cluster.Key, vmid, name, outcome);
     }
 
     /// <summary>Reads the sorted snapshot names at a path of the simulator.</summary>

@@ -25,11 +25,11 @@ test('starts a rolling update of the selected nodes with the passphrase, and pau
   await page.getByRole('button', { name: 'Start rolling update…' }).click()
   const dialog = page.getByRole('dialog')
   await dialog.getByText('Options', { exact: true }).click()
-  const shutdownOptions = dialog.getByRole('checkbox', { name: /Allow shutdowns|Delete snapshots/ })
+  const shutdownOptions = dialog.getByRole('checkbox', { name: /Allow shutdowns/ })
   await dialog.getByRole('checkbox', { name: 'Reboot the nodes' }).uncheck()
   await expect(shutdownOptions).toHaveCount(0)
   await dialog.getByRole('checkbox', { name: 'Reboot the nodes' }).check()
-  await expect(shutdownOptions).toHaveCount(2)
+  await expect(shutdownOptions).toHaveCount(1)
   await dialog.getByRole('checkbox', { name: 'node001' }).uncheck()
   await expect(dialog).toContainText(
     'Update 4 nodes of lab, one at a time: node002, node003, node004, node005.',

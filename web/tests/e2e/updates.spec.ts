@@ -1,8 +1,7 @@
-import { chmodSync, existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
-import { expectActionResult } from '../support/actionResults.ts'
 import { checkAccessibility, collectPageErrors, signIn } from '../support/pageHelpers.ts'
 import { sendApiRequest } from '../support/send.ts'
 import { Sshd } from '../support/sshd.ts'
@@ -36,9 +35,7 @@ test.beforeAll(async () => {
   writeFakeProgram(
     'apt-get',
     `case "$*" in
-      *--simulate*) [ -e ${folder}/done ] || echo 'Inst openssl [3.5.1-1] (3.5.1-1+deb13u1 Debian-Security:13/stable-security [amd64])';;
-      *" update") ;;
-      *) touch ${folder}/done; echo 'Setting up openssl';;
+      *--simulate*) echo 'Inst openssl [3.5.1-1] (3.5.1-1+deb13u1 Debian-Security:13/stable-security [amd64])';;
     esac`,
   )
   lab = await Simulator.start('--scenario', 'three-nodes')
@@ -58,7 +55,7 @@ test.afterAll(async () => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-test('lists node and container updates, and upgrades a container with the passphrase', async ({ page }) => {
+test('lists node and container updates, and offers the checked update of a container', async ({ page }) => {
   const pageErrors = collectPageErrors(page)
   await signIn(page, server.url, '/c/lab/node/pve1')
   await page.getByRole('navigation', { name: 'Node sections' }).getByRole('link', { name: 'Updates' }).click()
@@ -77,22 +74,6 @@ test('lists node and container updates, and upgrades a container with the passph
   await expect(dialog.getByRole('button', { name: 'Update guest' })).toBeVisible()
   await expect(dialog.getByLabel('Roll back if something stops working')).toBeChecked()
   await dialog.getByRole('button', { name: 'Cancel' }).click()
-
-  // A guest update would restart the services of the test machine, which stands in for the container.
-  await page.goto(`${server.url}/tools/upgrade_container?cluster=lab&guest=101`)
-  await page.getByRole('main').locator('button[type=submit]').click()
-  await expect(dialog).toContainText('openssl')
-  await expect(dialog.getByRole('button', { name: 'Update container' })).toBeDisabled()
-  expect(existsSync(join(folder, 'done'))).toBe(false)
-  await dialog.getByLabel('Approval passphrase').fill(passphrase)
-  await dialog.getByRole('button', { name: 'Update container' }).click()
-  await expectActionResult(page, /lists none of the planned updates/)
-  await page.goto(`${server.url}/c/lab/node/pve1/updates`)
-  await expect(container).toContainText('Up to date')
-  expect(existsSync(join(folder, 'done'))).toBe(true)
-
-  await page.goto(`${server.url}/c/lab/updates/history`)
-  await expect(page.getByRole('row', { name: /Updated 1 package on dns \(101\)/ })).toContainText('Updated')
   expect(pageErrors).toEqual([])
 })
 

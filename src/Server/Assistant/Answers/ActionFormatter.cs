@@ -61,9 +61,8 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
                 $"Not run: {description}. {answer.Text}",
             // The reason may name the action, so name it here only to tell several actions apart.
             ToolStatus.Refused when answer.Verdict is "DENY_STATE" && intent.Requests.Count == 1 =>
-                $"Not run. {answer.Text}{GetSnapshotHint(answer)}",
-            ToolStatus.Refused when answer.Verdict is "DENY_STATE" =>
-                $"Not run: {description}. {answer.Text}{GetSnapshotHint(answer)}",
+                $"Not run. {answer.Text}",
+            ToolStatus.Refused when answer.Verdict is "DENY_STATE" => $"Not run: {description}. {answer.Text}",
             ToolStatus.Unknown => $"The outcome of “{description}” is unknown: {answer.Text}",
             ToolStatus.Failed when answer.Summary?.Result is RunResult.PartlyDone or RunResult.Undone =>
                 $"{answer.FailureLabel}: {description}. {answer.Text}",
@@ -78,10 +77,7 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
     /// </summary>
     public static string? DescribeUpgrade(ToolAnswer answer)
     {
-        if (
-            answer
-            is not { Tool: "upgrade_node" or "upgrade_container", Status: ToolStatus.Completed, Result: { } report }
-        )
+        if (answer is not { Tool: "upgrade_node", Status: ToolStatus.Completed, Result: { } report })
         {
             return null;
         }
@@ -100,12 +96,6 @@ internal sealed class ActionFormatter(Intent.ToolCalls intent, IReadOnlyList<Clu
         var notes = report.ReadRows("notes").Concat(report.ReadRows("restartNotes")).Select(note => $" {note}");
         return $" {changed} changed{keptBack}.{restartNote}{string.Concat(notes)}";
     }
-
-    /// <summary>The refusal names a check box, which the chat does not have.</summary>
-    private static string GetSnapshotHint(ToolAnswer answer) =>
-        answer.Cause is CauseCode.SnapshotsBlock
-            ? " In the chat, repeat the request with “and delete the snapshots”."
-            : "";
 
     /// <summary>The gate uses the same verdict for a side effect such as lost quorum, with its own next step.</summary>
     private static string GetInclusionHint(ToolAnswer answer) =>

@@ -29,7 +29,6 @@ internal sealed class Receipt
         StringComparer.Ordinal,
         "delete_old_snapshots",
         "evacuate_node",
-        "expire_safety_snapshots",
         "maintain_node",
         "return_guests",
         "rolling_update",
@@ -42,8 +41,6 @@ internal sealed class Receipt
     /// <summary>The options that add the action that their name starts with.</summary>
     private static readonly FrozenSet<string> ActionOptions = FrozenSet.Create(
         StringComparer.Ordinal,
-        "delete_snapshot",
-        "delete_snapshots",
         "reboot_if_needed",
         "start"
     );

@@ -22,7 +22,7 @@ internal sealed class OldSnapshotTools(
     GuestSequence sequence,
     ProtectionReader protections,
     PrivilegeCheck privileges,
-    IUndoSnapshotSource undoSnapshots,
+    ManagedSnapshotStore records,
     TimeProvider time
 )
 {
@@ -94,6 +94,7 @@ internal sealed class OldSnapshotTools(
                     cancellationToken
                 );
                 await run.RequireSnapshotAsync(handle, name, exists: false);
+                await records.TryDeleteAsync(handle.Cluster.Key, handle.Vmid, name);
             }
 
             return names.Count == 0 ? null : $"Deleted {string.Join(", ", names)}.";
@@ -137,7 +138,7 @@ internal sealed class OldSnapshotTools(
         var planned = due.Take(BulkChangeRules.MaxGuests).ToList();
         var sample = planned.Take(BulkChangeRules.MaxCheckedForPrivileges).Select(entry => entry.Guest);
         await privileges.RequireOnGuestsAsync(live, "delete_old_snapshots", sample, "VM.Snapshot", cancellationToken);
-        var undos = await undoSnapshots.ListUndoSnapshotsAsync(live.Key, cancellationToken);
+        var undos = await records.ListNeededAsync(live.Key, cancellationToken);
         var snapshots = planned
             .SelectMany(entry => entry.Snapshots, (entry, snapshot) => (entry.Guest, Snapshot: snapshot))
             .ToList();
@@ -147,7 +148,7 @@ internal sealed class OldSnapshotTools(
                 .Where(item => undos.Contains((item.Guest.Vmid, item.Snapshot.Name)))
                 .Select(item =>
                     PlanWarning.DataLoss(
-                        $"Without {item.Snapshot.Name}, an update of {item.Guest.DisplayName} can no longer be rolled back."
+                        $"Without {item.Snapshot.Name}, a change of {item.Guest.DisplayName} can no longer be rolled back."
                     )
                 )
         );

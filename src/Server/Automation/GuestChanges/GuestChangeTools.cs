@@ -34,6 +34,7 @@ internal sealed class GuestChangeTools(
     TargetResolver resolver,
     GuestChangePlanner planner,
     GuestChangeRunner runner,
+    GuestChangeRetention retention,
     GuestChangeChecker checker,
     GuestChangeStore store
 )
@@ -59,7 +60,7 @@ internal sealed class GuestChangeTools(
         Outline = nameof(OutlineChange)
     )]
     [Description(
-        "Installs, configures or repairs software inside a Linux guest. After a snapshot it writes the files, runs the script "
+        "Installs, configures or repairs software inside a Linux guest. It writes the files, runs the script (after a snapshot) "
             + "and the reload command as root, and runs the checks; a failure restores the files. The user approves the diff "
             + "and the script. Read a file before you edit it; redacted lines cannot change. Put configuration in files, not "
             + "in the script, which has no undo, and always add a check. To edit a file that a package creates, install "
@@ -111,7 +112,12 @@ internal sealed class GuestChangeTools(
         {
             CheckTimeout = TimeSpan.FromSeconds(checkTimeoutS),
         };
-        var change = await runner.ChangeAsync(handle, title, request, run, cancellationToken);
+        var change = await retention.RunAsync(
+            handle,
+            run,
+            () => runner.ChangeAsync(handle, title, request, run, cancellationToken),
+            cancellationToken
+        );
         var isVerified = change.State is GuestChangeState.Verified;
         return CreateResult(handle, change) with
         {

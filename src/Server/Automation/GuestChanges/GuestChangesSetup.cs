@@ -20,6 +20,7 @@ internal static class GuestChangesSetup
             .AddSingleton<GuestChangeShell>()
             .AddSingleton<GuestChangeChecker>()
             .AddSingleton<GuestChangeRunner>()
+            .AddSingleton<GuestChangeRetention>()
             .AddSingleton<IRunReconciler, GuestChangeReconciler>()
             .AddWorker<PasswordExpiryWorker>();
         builder.Services.ConfigureHttpJsonOptions(o =>

@@ -32,7 +32,7 @@ public sealed record GuestUpdate : IRunRecord
     /// <summary>The last step that started. Null if none has.</summary>
     public GuestUpdateStep? Step { get; init; }
 
-    /// <summary>The safety snapshot. Null if none was created, or if it was deleted after a verified update.</summary>
+    /// <summary>The safety snapshot. Null if none was created, or if it has been deleted.</summary>
     public string? Snapshot { get; init; }
 
     /// <summary>The volume ID of the backup that took the place of the snapshot. Null if there is none.</summary>
@@ -62,17 +62,6 @@ public sealed record GuestUpdate : IRunRecord
                 or GuestUpdateState.Failed
                 or GuestUpdateState.Unknown
                 or GuestUpdateState.Interrupted;
-
-    /// <summary>Whether its snapshot may still be needed to undo it.</summary>
-    internal bool MayNeedRollback() =>
-        State
-            is not (
-                GuestUpdateState.Updated
-                or GuestUpdateState.RolledBack
-                or GuestUpdateState.Skipped
-                or GuestUpdateState.Blocked
-            )
-        || Gap is not null;
 
     internal GuestUpdate Finish(GuestUpdateState state, string message) =>
         this with
@@ -124,7 +113,7 @@ public sealed record GuestUpdate : IRunRecord
                 GuestUpdateStep.Rollback =>
                     $"Interrupted during the rollback to {restorePoint}. Check the guest's task history and lock.",
                 GuestUpdateStep.DeleteSnapshot =>
-                    $"Updated and verified. Interrupted while deleting {restorePoint}, which may still exist.",
+                    "Updated and verified. Interrupted while deleting restore points, which may still exist.",
                 _ => "Interrupted before the upgrade. No package was changed.",
             }
         );

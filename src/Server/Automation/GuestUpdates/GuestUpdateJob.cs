@@ -58,7 +58,4 @@ internal sealed class GuestUpdateJob
 
     /// <summary>Whether the guest may be off because of the update's own reboot.</summary>
     public bool RebootFailed { get; set; }
-
-    /// <summary>Whether the result rests only on a comparison that must not delete the update's own snapshot.</summary>
-    public bool IsResultAdvisory { get; set; }
 }

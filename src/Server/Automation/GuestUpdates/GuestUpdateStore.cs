@@ -7,9 +7,9 @@ using Jarvis.Server.Platform.Persistence;
 namespace Jarvis.Server.Automation.GuestUpdates;
 
 /// <summary>Stores the latest guest updates of each cluster.</summary>
-internal sealed class GuestUpdateStore(AppDb db, LongRunTracker runs)
+internal sealed class GuestUpdateStore(AppDb db, LongRunTracker runs, ManagedSnapshotStore restorePoints)
     : RunRecordStore<GuestUpdate, GuestUpdateEntity>(db, runs, GuestUpdatesJson.Default),
-        IUndoSnapshotSource
+        IRollbackRecorder
 {
     [Limit("Stored results of guest updates per cluster")]
     private const int MaxPerCluster = 500;
@@ -28,11 +28,16 @@ internal sealed class GuestUpdateStore(AppDb db, LongRunTracker runs)
         List<GuestUpdate> updates = [];
         foreach (var cluster in clusters)
         {
-            foreach (var (update, run) in await ListWithRunsAsync(cluster.Key, cancellationToken))
+            var stored = await ListWithRunsAsync(cluster.Key, cancellationToken);
+            var existing = await restorePoints.ListRestorePointNamesAsync(cluster.Key, cancellationToken);
+            foreach (var (update, run) in stored)
             {
                 if (cluster.CanSeeGuest(update.Vmid) && !cluster.Ledger.IsEarlierRecord(update.Vmid, update.StartedAt))
                 {
-                    updates.Add(update.IsUnfinished() && run is null ? update.MarkInterrupted() : update);
+                    var shown = update.IsUnfinished() && run is null ? update.MarkInterrupted() : update;
+                    var isGone =
+                        !shown.IsUnfinished() && !existing.Contains((shown.Vmid, shown.Snapshot ?? shown.Backup));
+                    updates.Add(isGone ? shown with { Snapshot = null, Backup = null } : shown);
                 }
             }
         }
@@ -65,48 +70,6 @@ internal sealed class GuestUpdateStore(AppDb db, LongRunTracker runs)
             // The rollback has succeeded, and the audit log has it.
         }
     }
-
-    public async Task RecordDeletionAsync(string cluster, int vmid, string snapshot)
-    {
-        var updates = await ReadAsync(row => row.Cluster == cluster, CancellationToken.None);
-        if (updates.Find(u => u.Vmid == vmid && u.Snapshot == snapshot) is { } update)
-        {
-            await SaveAsync(
-                update with
-                {
-                    Snapshot = null,
-                    Message = $"{update.Message} A later update has replaced the snapshot.",
-                }
-            );
-        }
-    }
-
-    public async Task<IReadOnlySet<string>> ListUnresolvedSnapshotsAsync(
-        string cluster,
-        int vmid,
-        CancellationToken cancellationToken
-    ) =>
-        (await ReadAsync(row => row.Cluster == cluster, cancellationToken))
-            .Where(u => u.Vmid == vmid && u.State is not (GuestUpdateState.Updated or GuestUpdateState.NotVerified))
-            .Where(u => u.Snapshot is not null && u.MayNeedRollback())
-            .Select(u => u.Snapshot!)
-            .ToHashSet(StringComparer.Ordinal);
-
-    /// <summary>A later verified update shows that the guest works again.</summary>
-    public async Task<IReadOnlySet<(int Vmid, string Name)>> ListUndoSnapshotsAsync(
-        string cluster,
-        CancellationToken cancellationToken
-    ) =>
-        (await ReadAsync(row => row.Cluster == cluster, cancellationToken))
-            .GroupBy(update => update.Vmid)
-            .SelectMany(updates =>
-                updates
-                    .OrderByDescending(update => update.StartedAt)
-                    .TakeWhile(update => update is not { State: GuestUpdateState.Updated, Gap: null })
-            )
-            .Where(update => update.Snapshot is not null && update.MayNeedRollback())
-            .Select(update => (update.Vmid, update.Snapshot!))
-            .ToHashSet();
 
     protected override GuestUpdateEntity CreateRow(GuestUpdate record) =>
         new() { AuditId = record.AuditId, StartedAt = record.StartedAt };

@@ -9,7 +9,6 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Packages;
-using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
@@ -48,6 +47,11 @@ internal sealed class GuestUpdateTools(
     )]
     [Examples(
         "safely update {guest}",
+        "upgrade the packages in {guest}",
+        "apt upgrade inside {guest}",
+        "update the container {guest}",
+        "install the pending updates in {guest}",
+        "patch the LXC {guest}",
         "update {guest} and roll back if it breaks",
         "patch {guest} with a snapshot first",
         "update the packages in the VM {guest}",
@@ -80,20 +84,8 @@ internal sealed class GuestUpdateTools(
         [Description("run the community script's update, which is downloaded and runs as root")]
             bool communityScript = false,
         [Description("roll back if something stops working")] bool rollback = true,
-        [
-            Description("limits a schedule's rollback to these VMIDs; default: the guests in its plan"),
-            MaxLength(MaxGuests)
-        ]
-            IReadOnlyList<VmId>? scheduledRollback = null,
-        [Description(
-            "on a schedule, roll back on the comparison of services, containers and ports, not only on service checks"
-        )]
-            bool scheduledComparison = true,
-        [Description("delete the snapshot or backup after a verified update")] bool deleteSnapshot = false,
-        [Description(ManagedSnapshotService.ReplaceDescription)] bool replaceSnapshots = true,
         [Description("back up a guest that cannot have a snapshot, instead of skipping it")] bool backupFallback = true,
         [Description("for that backup; default: chosen automatically")] StorageId? backupStorage = null,
-        [Description("skip the packages of guests with apk or dnf")] bool aptOnly = false,
         [Description("reboot if the update requires it")] bool reboot = true,
         [Description(UpgradeOptions.SecurityOnlyDescription)] bool securityOnly = false,
         [Description(UpgradeOptions.SkipFailedRepositoriesDescription)] bool skipFailedRepositories = false,
@@ -110,13 +102,8 @@ internal sealed class GuestUpdateTools(
         var request = new GuestUpdateRequest(new(securityOnly, skipFailedRepositories), app, compose, communityScript)
         {
             Packages = packages,
-            AptOnly = aptOnly,
             Reboot = reboot,
             Rollback = rollback,
-            ScheduledRollback = scheduledRollback,
-            ScheduledComparison = scheduledComparison,
-            DeleteSnapshot = deleteSnapshot,
-            ReplaceSnapshots = replaceSnapshots,
             CheckTimeout = TimeSpan.FromSeconds(checkTimeoutS),
             IsScheduled = run.Caller is Caller.Schedule,
         };
@@ -227,8 +214,7 @@ internal sealed class GuestUpdateTools(
     }
 
     /// <summary>A job needs the exact plan, so only a schedule shows these warnings.</summary>
-    private static StepOutline OutlineUpdate(bool rollback, IReadOnlyList<VmId>? scheduledRollback) =>
-        new() { NeedsPlan = true, Warnings = [RollbackPlanText.Outline(rollback && scheduledRollback is [_, ..])] };
+    private static StepOutline OutlineUpdate() => new() { NeedsPlan = true, Warnings = [RollbackPlanText.Outline] };
 
     private Task<Plan> PlanSafeUpdateGuestAsync(
         GuestRef? guest,
@@ -237,17 +223,12 @@ internal sealed class GuestUpdateTools(
         bool packages,
         bool compose,
         bool communityScript,
-        bool aptOnly,
         bool backupFallback,
         StorageId? backupStorage,
         bool reboot,
         bool securityOnly,
         bool skipFailedRepositories,
         bool rollback,
-        IReadOnlyList<VmId>? scheduledRollback,
-        bool scheduledComparison,
-        bool deleteSnapshot,
-        bool replaceSnapshots,
         int checkTimeoutS,
         ClusterKey? cluster,
         CancellationToken cancellationToken
@@ -256,11 +237,6 @@ internal sealed class GuestUpdateTools(
         if ((guest is null) == (selector is null))
         {
             throw new WrongStateException("Specify either guest or selector.", "guest");
-        }
-
-        if (!rollback && scheduledRollback is { Count: > 0 })
-        {
-            throw new WrongStateException("scheduled_rollback needs rollback to be on.", "scheduled_rollback");
         }
 
         if (app is not null && !AppText.IsSafeName(app))
@@ -279,13 +255,8 @@ internal sealed class GuestUpdateTools(
         var request = new GuestUpdateRequest(new(securityOnly, skipFailedRepositories), app, compose, communityScript)
         {
             Packages = packages,
-            AptOnly = aptOnly,
             Reboot = reboot,
             Rollback = rollback,
-            ScheduledRollback = scheduledRollback,
-            ScheduledComparison = scheduledComparison,
-            DeleteSnapshot = deleteSnapshot,
-            ReplaceSnapshots = replaceSnapshots,
             CheckTimeout = TimeSpan.FromSeconds(checkTimeoutS),
             IsOpenEnded = selector is { Names: null or [] },
         };
@@ -335,18 +306,10 @@ internal sealed class GuestUpdateTools(
             return null;
         }
 
-        if (!request.AllowsRollback(vmid))
-        {
-            return "The schedule limits automatic rollback to other guests.";
-        }
-
         // The consent is for the guest that the approver saw, not for whichever guest has that VMID later.
         var approval = schedule.Approval;
         var isSameGuest = approval.Guests.Any(g => g.Target == target.Target && g.Identity == target.Identity);
-        var binds = approval.Binds ?? [];
-        var wasAnnounced = request.ScheduledRollback is null
-            ? binds.Contains(GuestUpdatePlanner.GetRollbackBinding(vmid))
-            : !binds.Contains(GuestUpdatePlanner.GetNoRollbackBinding(vmid));
+        var wasAnnounced = approval.Binds?.Contains(GuestUpdatePlanner.GetRollbackBinding(vmid)) is true;
         return isSameGuest && wasAnnounced ? null : "The schedule's plan had no automatic rollback for this guest.";
     }
 

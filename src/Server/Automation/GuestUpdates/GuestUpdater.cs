@@ -1,5 +1,4 @@
 using System.Data.Common;
-using System.Security.Cryptography;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Apps.Discovery;
@@ -10,7 +9,6 @@ using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Monitoring.ServiceChecks;
-using Jarvis.Server.Operations.Snapshots;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
 
@@ -28,8 +26,7 @@ internal sealed class GuestUpdater(
     GuestUpdateBackups backups,
     GuestUpdateRollback rollback,
     RollbackRisks risks,
-    GuestUpdateSnapshotCleaner cleaner,
-    ManagedSnapshotService snapshots,
+    GuestUpdateRetention retention,
     GuestSnapshotLock snapshotLock,
     AppRefresher apps
 )
@@ -38,8 +35,7 @@ internal sealed class GuestUpdater(
     public async Task<GuestUpdate> RunAsync(GuestUpdateJob job, CancellationToken cancellationToken)
     {
         using var hold = await snapshotLock.AcquireAsync(job.Cluster.Key, job.Update.Vmid, cancellationToken);
-        using var reservation = snapshots.Reserve(job.Cluster.Key, job.Update.Vmid);
-        return await cleaner.FinishAsync(job, await TryUpdateAsync(job, cancellationToken), cancellationToken);
+        return await retention.FinishAsync(job, await TryUpdateAsync(job, cancellationToken), cancellationToken);
     }
 
     private async Task<GuestUpdate> TryUpdateAsync(GuestUpdateJob job, CancellationToken cancellationToken)
@@ -164,7 +160,7 @@ internal sealed class GuestUpdater(
             return;
         }
 
-        var snapshot = $"jarvis-{RandomNumberGenerator.GetHexString(8, lowercase: true)}";
+        var snapshot = SafetySnapshotName.Create($"update {job.Request.App}");
         job.Update = job.Update with { Snapshot = snapshot };
         await steps.BeginAsync(job, GuestUpdateStep.Snapshot, $"Creating snapshot {snapshot}.", cancellationToken);
         await steps.CreateSnapshotAsync(handle, snapshot, cancellationToken);
@@ -262,7 +258,6 @@ internal sealed class GuestUpdater(
             }
         }
 
-        job.IsResultAdvisory = !job.Request.ActsOnComparison && error is null && verdict.RestsOnComparison;
         if (verdict.Status is not ServiceCheckStatus.Failing)
         {
             return GuestUpdateResults.Kept(job, verdict, error);

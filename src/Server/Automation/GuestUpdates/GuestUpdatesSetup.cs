@@ -2,9 +2,11 @@ using Jarvis.Server.Automation.GuestUpdates.Comparison;
 using Jarvis.Server.Automation.GuestUpdates.Parts;
 using Jarvis.Server.Automation.GuestUpdates.Planning;
 using Jarvis.Server.Automation.GuestUpdates.RestorePoints;
+using Jarvis.Server.Automation.RestorePoints;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Automation.GuestUpdates;
 
@@ -27,10 +29,11 @@ internal static class GuestUpdatesSetup
             .AddSingleton<GuestUpdateRollback>()
             .AddSingleton<RollbackRisks>()
             .AddSingleton<ComposeConfigReader>()
-            .AddSingleton<IUndoSnapshotSource>(s => s.GetRequiredService<GuestUpdateStore>())
+            .AddSingleton<IRollbackRecorder>(s => s.GetRequiredService<GuestUpdateStore>())
             .AddSingleton<GuestUpdateVerifier>()
-            .AddSingleton<GuestUpdateSnapshotCleaner>()
-            .AddSingleton<IRunReconciler, GuestUpdateReconciler>();
+            .AddSingleton<GuestUpdateRetention>()
+            .AddSingleton<IRunReconciler, GuestUpdateReconciler>()
+            .AddWorker<RestorePointExpiryWorker>();
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, GuestUpdatesJson.Default)
         );

@@ -6,8 +6,6 @@ namespace Jarvis.Server.Automation.GuestUpdates;
 /// <summary>The two verifications of an update. <c>Checks</c> is null for a guest without service checks.</summary>
 internal sealed record UpdateVerdict(GuestVerification? Checks, ComparisonResult Comparison)
 {
-    public bool ChecksFail => Checks?.Status is ServiceCheckStatus.Failing;
-
     /// <summary>
     /// Whether something that the update touched keeps failing. A service check on something unknown counts only if no
     /// other failure explains it.
@@ -34,9 +32,6 @@ internal sealed record UpdateVerdict(GuestVerification? Checks, ComparisonResult
             return worst is ServiceCheckStatus.Passing && Comparison.HasStoppedItems ? null : worst;
         }
     }
-
-    /// <summary>Whether the service checks alone would have led to another result.</summary>
-    public bool RestsOnComparison => Status != Checks?.Status && Checks?.Status is not ServiceCheckStatus.Unknown;
 
     /// <param name="passing">The sentence for service checks that pass.</param>
     public string Describe(string passing = "The service checks pass.") =>

@@ -52,8 +52,6 @@ public sealed record RollingUpdateChoices(
     bool SkipFailedRepositories = false
 )
 {
-    public bool DeleteSnapshots { get; init; }
-
     internal UpgradeOptions GetUpgradeOptions() => new(SecurityOnly, SkipFailedRepositories) { Refresh = true };
 }
 

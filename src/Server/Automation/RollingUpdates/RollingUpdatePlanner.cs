@@ -43,7 +43,7 @@ internal sealed class RollingUpdatePlanner(
     {
         var nodes = update.Nodes.Select(n => new NodeUpdatePlan(GetResumePoint(cluster, n))).ToArray();
         await ForEachDueAsync(nodes, (i, token) => PlanNodeAsync(cluster, update, nodes[i], token), cancellationToken);
-        var policy = SnapshotDeletionPolicy.ForPlan(snapshots, update.Choices.DeleteSnapshots);
+        var policy = SnapshotDeletionPolicy.ForPlan(snapshots);
         await PlanDrainsAsync(cluster, update.Choices, policy, nodes, cancellationToken);
         if (!Array.Exists(nodes, n => n.IsDue || n.Node.State is RollingUpdateNodeState.InProgress))
         {
@@ -59,7 +59,10 @@ internal sealed class RollingUpdatePlanner(
         var clearsNoout = await reporter.FindNooutAsync(cluster, update, cancellationToken) is not null;
         var plan = RollingUpdatePlanText.Create(cluster, update, nodes, clearsNoout);
         var returns = await checks.PlanReturnAsync(cluster, update.FindCurrentNode(), policy, cancellationToken);
-        plan = policy.AddToPlan(plan, returns.Migrations.Concat(nodes.SelectMany(n => n.Drain.Migrations)));
+        plan = SnapshotDeletionPolicy.AddToPlan(
+            plan,
+            returns.Migrations.Concat(nodes.SelectMany(n => n.Drain.Migrations))
+        );
         var startAtBoot = await checks.DescribeStartAtBootAsync(
             cluster,
             [.. nodes.Where(n => n.IsDue && update.Choices.Reboot).Select(n => n.Node.Name)],

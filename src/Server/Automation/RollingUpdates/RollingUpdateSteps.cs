@@ -159,7 +159,7 @@ internal sealed class RollingUpdateSteps(
     }
 
     private SnapshotDeletionPolicy GetSnapshotPolicy(RollingUpdateSession session) =>
-        SnapshotDeletionPolicy.ForRun(snapshots, session.Run, session.Update.Choices.DeleteSnapshots);
+        SnapshotDeletionPolicy.ForRun(snapshots, session.Run);
 
     private static NodeName Parse(RollingUpdateNode node) =>
         NodeName.TryParse(node.Name, out var name)

@@ -72,7 +72,6 @@ internal sealed class RollingUpdateTools(
         [Description("skip nodes without updates, and reboot only if required")] bool onlyIfNeeded = false,
         [Description("shut down guests that cannot migrate, instead of skipping their node")]
             bool allowShutdown = false,
-        [Description(SnapshotDeletionPolicy.ArgumentDescription)] bool deleteSnapshots = false,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     ) => runner.RunAsync(planner.GetApproved(run), run, cancellationToken);
@@ -106,7 +105,6 @@ internal sealed class RollingUpdateTools(
     )]
     public Task<RollingUpdate> ResumeRollingUpdateAsync(
         ToolRun run,
-        [Description(SnapshotDeletionPolicy.ArgumentDescription + "; default: as before")] bool? deleteSnapshots = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     ) => runner.RunAsync(planner.GetApproved(run), run, cancellationToken);
@@ -172,7 +170,6 @@ internal sealed class RollingUpdateTools(
         bool skipFailedRepositories,
         bool onlyIfNeeded,
         bool allowShutdown,
-        bool deleteSnapshots,
         ClusterKey? cluster,
         CancellationToken cancellationToken
     )
@@ -198,10 +195,7 @@ internal sealed class RollingUpdateTools(
             StartedAt = now,
             UpdatedAt = now,
             AuditIds = [],
-            Choices = new(upgrade, onlyIfNeeded, allowShutdown, reboot, securityOnly, skipFailedRepositories)
-            {
-                DeleteSnapshots = deleteSnapshots,
-            },
+            Choices = new(upgrade, onlyIfNeeded, allowShutdown, reboot, securityOnly, skipFailedRepositories),
             Nodes =
             [
                 .. SelectNodes(liveCluster, nodes)
@@ -219,11 +213,7 @@ internal sealed class RollingUpdateTools(
         return await planner.PlanAsync(liveCluster, update, warnings, cancellationToken);
     }
 
-    private async Task<Plan> PlanResumeAsync(
-        bool? deleteSnapshots,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
+    private async Task<Plan> PlanResumeAsync(ClusterKey? cluster, CancellationToken cancellationToken)
     {
         var liveCluster = GetIdleCluster(cluster);
         if (await store.FindLatestAsync(liveCluster.Key, cancellationToken) is not { } update || !IsUnfinished(update))
@@ -231,8 +221,7 @@ internal sealed class RollingUpdateTools(
             throw new WrongStateException($"{liveCluster.Key} has no unfinished rolling update.");
         }
 
-        var choices = update.Choices with { DeleteSnapshots = deleteSnapshots ?? update.Choices.DeleteSnapshots };
-        return await planner.PlanAsync(liveCluster, update with { Choices = choices }, [], cancellationToken);
+        return await planner.PlanAsync(liveCluster, update, [], cancellationToken);
     }
 
     private Plan PlanPause(ClusterKey? cluster)

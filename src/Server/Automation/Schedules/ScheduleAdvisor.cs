@@ -52,27 +52,11 @@ internal sealed class ScheduleAdvisor(
             );
         }
 
-        var refreshesByDefault = action.Tool is "upgrade_container" && action.GetArgument("refresh") is null;
-        if (
-            action.Tool is "upgrade_node" or "upgrade_container"
-            && !refreshesByDefault
-            && !action.IsTrue("refresh")
-            && !action.IsTrue("skip_failed_repositories")
-        )
+        if (action.Tool is "upgrade_node" && !action.IsTrue("refresh") && !action.IsTrue("skip_failed_repositories"))
         {
             warnings.Add(
                 "The package lists are not refreshed, so a run can miss updates, and is refused if it finds none. "
                     + "Turn on Refresh."
-            );
-        }
-
-        if (action.IsTrue("delete_snapshots"))
-        {
-            warnings.Add(
-                PlanWarning.DataLoss(
-                    "A run deletes all of Jarvis's snapshots that block a migration at that time, also those that this "
-                        + "plan does not list."
-                )
             );
         }
 

@@ -45,9 +45,7 @@ internal sealed class ScheduleEntity : IClusterOwned
     public string? PausedReason { get; set; }
 
     public ScheduleApproval GetApproval() =>
-        StoredArguments.WithEarlierBehavior(
-            JsonSerializer.Deserialize(Approval, ScheduleApprovalJson.Default.ScheduleApproval)!
-        );
+        JsonSerializer.Deserialize(Approval, ScheduleApprovalJson.Default.ScheduleApproval)!;
 
     /// <summary>Stops the schedule for good, because the account of its creator or approver was deleted.</summary>
     public void Disown(string user)

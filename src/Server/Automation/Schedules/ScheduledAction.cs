@@ -45,7 +45,7 @@ internal sealed class ScheduledAction(string tool, string arguments)
 
     public bool IsDrill => tool is "test_restore";
 
-    public bool IsUpdate => IsUpdateTool(tool);
+    public bool IsUpdate => tool is "safe_update_guest";
 
     public bool IsPowerAction => Facts.Has(ToolTraits.ChangesGuestPower) || (tool is "bulk_guests" && !IsBackup);
 
@@ -60,8 +60,6 @@ internal sealed class ScheduledAction(string tool, string arguments)
             return TimeSpan.FromHours(keepsGuestsRunning ? 24 : 4);
         }
     }
-
-    public static bool IsUpdateTool(string name) => name is "safe_update_guest" or "upgrade_container";
 
     /// <summary>Returns an argument as text, or null if it is not set.</summary>
     public string? GetArgument(string name) => GetText(_arguments, name);

@@ -1,5 +1,4 @@
 using Jarvis.Server.Operations.Provisioning.Templates;
-using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Workers;
 
@@ -16,12 +15,10 @@ internal static class SchedulesSetup
             .AddClusterTable<ScheduleEntity>("Schedules and their runs")
             .AddClusterTable<ScheduleRunEntity>(description: null)
             .AddSingleton<IGuestScheduleSource, GuestScheduleSource>()
-            .AddSingleton<ISnapshotExpirySource, SnapshotExpirySource>()
             .AddSingleton<ScheduleService>()
             .AddAccountData<ScheduleOwnership>()
             .AddGuestData<GuestScheduleCleanup>()
             .AddSingleton<ScheduleAdvisor>()
-            .AddSingleton<SnapshotLimits>()
             .AddSingleton<BackupJobTimetable>()
             .AddSingleton<GuestLockWaiter>()
             .AddSingleton<GuestSequence>()

@@ -9,7 +9,7 @@ using Jarvis.Server.Platform.Formatting;
 namespace Jarvis.Server.Automation.Schedules;
 
 /// <summary>Recommends a limit for each schedule that never deletes its snapshots.</summary>
-internal sealed class SnapshotLimitScan(ScheduleStore store, SnapshotLimits limits) : IHealthScanStep
+internal sealed class SnapshotLimitScan(ScheduleStore store) : IHealthScanStep
 {
     public const string Kind = "schedule-keeps-snapshots";
     private const int MaxListed = 25;
@@ -23,7 +23,7 @@ internal sealed class SnapshotLimitScan(ScheduleStore store, SnapshotLimits limi
                 var schedule in (await store.ListAsync(cancellationToken)).Where(s => s.Cluster == scan.Cluster.Key)
             )
             {
-                if (await limits.FindLimitedArgumentsAsync(schedule, cancellationToken) is not null)
+                if (SnapshotLimits.FindLimitedArguments(schedule) is not null)
                 {
                     unlimited.Add(schedule);
                 }

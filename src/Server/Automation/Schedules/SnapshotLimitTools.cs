@@ -7,7 +7,7 @@ using Jarvis.Server.Platform.Tools;
 namespace Jarvis.Server.Automation.Schedules;
 
 /// <summary>Gives a schedule a snapshot limit. That makes it delete snapshots, so it gets a new standing approval.</summary>
-internal sealed class SnapshotLimitTools(ScheduleStore store, SnapshotLimits limits)
+internal sealed class SnapshotLimitTools(ScheduleStore store)
 {
     public const string ToolName = "limit_schedule_snapshots";
 
@@ -39,7 +39,7 @@ internal sealed class SnapshotLimitTools(ScheduleStore store, SnapshotLimits lim
         await store.SaveNarrowedAsync(schedule, cancellationToken);
         await run.VerifyAsync(async token =>
         {
-            var isLimited = await limits.FindLimitedArgumentsAsync(await FindAsync(id, token), token) is null;
+            var isLimited = SnapshotLimits.FindLimitedArguments(await FindAsync(id, token)) is null;
             return Verification.FromRead(isLimited, $"the schedule has {(isLimited ? "a" : "no")} snapshot limit");
         });
         return "Limited the snapshots of the schedule. Its next run deletes the old ones.";
@@ -58,7 +58,7 @@ internal sealed class SnapshotLimitTools(ScheduleStore store, SnapshotLimits lim
     private async Task<Plan> PlanLimitAsync(string id, CancellationToken cancellationToken)
     {
         var schedule = await FindAsync(id, cancellationToken);
-        var arguments = await limits.FindLimitedArgumentsAsync(schedule, cancellationToken)
+        var arguments = SnapshotLimits.FindLimitedArguments(schedule)
             ?? throw new WrongStateException("The schedule does not accumulate snapshots.", "id");
         return new()
         {

@@ -1,13 +1,13 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
-using Jarvis.Server.Operations.Snapshots;
+using Jarvis.Safety;
 
 namespace Jarvis.Server.Automation.Schedules;
 
 /// <summary>Finds the schedules whose snapshots accumulate, and the arguments that limit them.</summary>
-internal sealed class SnapshotLimits(ISnapshotExpirySource expiry)
+internal static class SnapshotLimits
 {
-    public const string ReplaceArgument = "replace_snapshots";
+    [Limit("Snapshots per guest that a schedule keeps by default")]
+    public const int DefaultKeep = 7;
 
     /// <summary>Sets the retention of a scheduled snapshot that has none. Returns whether it did.</summary>
     public static bool AddRetention(string tool, JsonObject arguments)
@@ -17,35 +17,13 @@ internal sealed class SnapshotLimits(ISnapshotExpirySource expiry)
             return false;
         }
 
-        arguments["keep"] = ManagedSnapshotService.DefaultKeep;
+        arguments["keep"] = DefaultKeep;
         return true;
     }
 
     /// <summary>Returns the schedule's arguments with limits, or null if it needs none.</summary>
-    public async Task<string?> FindLimitedArgumentsAsync(ScheduleEntity schedule, CancellationToken cancellationToken)
-    {
-        if (schedule.PausedReason is not null || schedule.TryGetTiming() is not { IsRecurring: true })
-        {
-            return null;
-        }
-
-        var safetySnapshotsExpire = await expiry.GetExpiryDaysAsync(schedule.Cluster, cancellationToken) is not null;
-        return StoredArguments.Edit(schedule.Tool, schedule.GetApproval().Arguments, (tool, arguments) =>
-            AddRetention(tool, arguments) || (!safetySnapshotsExpire && AddReplacement(tool, arguments))
-        );
-    }
-
-    private static bool AddReplacement(string tool, JsonObject arguments)
-    {
-        var deletesOwnSnapshot = IsSet("delete_snapshot") && IsSet("scheduled_comparison");
-        if (!ScheduledAction.IsUpdateTool(tool) || IsSet(ReplaceArgument) || deletesOwnSnapshot)
-        {
-            return false;
-        }
-
-        arguments[ReplaceArgument] = true;
-        return true;
-
-        bool IsSet(string name) => arguments[name]?.GetValueKind() is JsonValueKind.True;
-    }
+    public static string? FindLimitedArguments(ScheduleEntity schedule) =>
+        schedule.PausedReason is null && schedule.TryGetTiming() is { IsRecurring: true }
+            ? StoredArguments.Edit(schedule.Tool, schedule.GetApproval().Arguments, AddRetention)
+            : null;
 }

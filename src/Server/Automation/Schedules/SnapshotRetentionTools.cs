@@ -16,7 +16,7 @@ using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
 namespace Jarvis.Server.Automation.Schedules;
 
-/// <summary>Tools that create scheduled snapshots, and delete old snapshots of which Jarvis has a record.</summary>
+/// <summary>Creates the snapshots of a schedule, and deletes its old ones.</summary>
 internal sealed class SnapshotRetentionTools(
     TargetResolver resolver,
     ProxmoxTaskRunner taskRunner,
@@ -124,46 +124,6 @@ internal sealed class SnapshotRetentionTools(
         }
     }
 
-    [
-        Tool(
-            Tier.Red,
-            Outside = true,
-            MinRole = Role.Admin,
-            TimeoutSeconds = TwelveHours,
-            Plan = nameof(PlanExpireAsync)
-        ),
-        ClusterWide,
-        Description("Deletes old safety snapshots that Jarvis took before changes. Schedule it to turn on expiry.")
-    ]
-    [Examples(
-        "delete safety snapshots older than {number} days",
-        "clean up the snapshots that Jarvis took before changes",
-        "expire old safety snapshots",
-        "prune your automatic pre-change snapshots"
-    )]
-    [ReadBack("each guest's snapshots", MayChangeNothing = true)]
-    [Destructive]
-    [Title("Delete old safety snapshots")]
-    [Phrase("delete old safety snapshots")]
-    [Traits(ToolTraits.PublicPlan | ToolTraits.OnlySnapshots)]
-    [ReportsTargets]
-    public Task ExpireSafetySnapshotsAsync(
-        [Range(1, 3650)] int olderThanDays,
-        ClusterKey cluster,
-        ToolRun run,
-        CancellationToken cancellationToken = default
-    )
-    {
-        var cutoff = time.GetUtcNow().AddDays(-olderThanDays);
-        return sequence.RunAsync(run, "Deleted old snapshots of", ExpireAsync, cancellationToken);
-
-        async Task<string?> ExpireAsync(GuestHandle handle)
-        {
-            var existing = await FindExistingAsync(handle, null, cancellationToken);
-            return await DeleteAsync(handle, existing.FindAll(r => r.CreatedAt < cutoff), run, cancellationToken);
-        }
-    }
-
     private static Raised? RaiseForRetention(int? keep) => keep > 0 ? new(Tier.Red, "it deletes old snapshots") : null;
 
     private async Task<Plan> PlanCreateAsync(
@@ -224,32 +184,6 @@ internal sealed class SnapshotRetentionTools(
         };
     }
 
-    private async Task<Plan> PlanExpireAsync(int olderThanDays, ClusterKey cluster, CancellationToken cancellationToken)
-    {
-        var liveCluster = resolver.GetClusters(cluster)[0];
-        var cutoff = time.GetUtcNow().AddDays(-olderThanDays);
-        var expired = (await records.ListAsync(liveCluster.Key, null, cancellationToken))
-            .Where(r => r.CreatedAt < cutoff)
-            .GroupBy(r => r.Vmid)
-            .Select(group => (Guest: liveCluster.Current.Guest(group.Key), Names: group.Select(r => r.Name)))
-            .Where(e => e.Guest is { Missing: false } guest && !protections.IsProtected(liveCluster, guest))
-            .Take(MaxGuests)
-            .ToList();
-        return new()
-        {
-            Summary =
-                $"Delete the safety snapshots in {liveCluster.Entry.Name} that are older than {Plural.Format(olderThanDays, "day")}.",
-            Changes = [.. expired.Select(e => new Change(e.Guest!.DisplayName, string.Join(", ", e.Names), null))],
-            Touches = [.. expired.Select(e => GuestSequence.ToTarget(liveCluster.Key, e.Guest!.Vmid, Effect.Changes))],
-            WarningDetails =
-            [
-                PlanWarning.DataLoss(
-                    "Only snapshots that Jarvis recorded will be deleted. A deleted snapshot cannot be recovered."
-                ),
-            ],
-        };
-    }
-
     private List<GuestHandle> SelectGuests(GuestSelector selector, ClusterKey? cluster)
     {
         var (liveCluster, selected) = BulkTools.SelectGuests(resolver, selector, BulkOrder.Number, cluster);
@@ -299,7 +233,7 @@ internal sealed class SnapshotRetentionTools(
     /// <summary>Returns the records whose snapshots still exist, oldest first, and deletes the other records.</summary>
     private async Task<List<ManagedSnapshotEntity>> FindExistingAsync(
         GuestHandle handle,
-        string? scheduleId,
+        string scheduleId,
         CancellationToken cancellationToken
     )
     {

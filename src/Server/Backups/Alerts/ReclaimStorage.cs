@@ -14,7 +14,7 @@ using Jarvis.Server.Platform.Formatting;
 namespace Jarvis.Server.Backups.Alerts;
 
 /// <summary>Proposes deleting a backup that newer ones have superseded, and lists other uses of space.</summary>
-internal sealed class ReclaimStorage(IUndoSnapshotSource undoSnapshots, LiveClusters clusters) : Runbook
+internal sealed class ReclaimStorage(ManagedSnapshotStore restorePoints, LiveClusters clusters) : Runbook
 {
     /// <summary>This many of each guest's newest backups are never proposed for deletion.</summary>
     [Limit("Newest backups of a guest that the fix for a full storage never deletes")]
@@ -89,7 +89,7 @@ internal sealed class ReclaimStorage(IUndoSnapshotSource undoSnapshots, LiveClus
                     v.At
                 )),
         ];
-        var needed = await undoSnapshots.ListUndoSnapshotsAsync(context.Snapshot.View.Key, cancellationToken);
+        var needed = await restorePoints.ListNeededAsync(context.Snapshot.View.Key, cancellationToken);
         ProposedCall[] alternatives =
         [
             .. CreateSnapshotDeletions(context, usage, needed).Take(MaxListed),

@@ -3,6 +3,9 @@ namespace Jarvis.Server.Clusters.Activities;
 /// <summary>Names the callers of the safety gate for users.</summary>
 internal static class ActorNames
 {
+    /// <summary>The runbook name under which Jarvis deletes expired restore points, which fixes no problem.</summary>
+    public const string RestorePointExpiry = "restore-point-expiry";
+
     /// <summary>Returns the subject of a sentence, such as "admin" or "A schedule of admin".</summary>
     /// <param name="actor">The gate's name of the caller, such as <c>model:admin</c>.</param>
     /// <param name="user">The user on whose behalf the caller acted.</param>
@@ -19,6 +22,7 @@ internal static class ActorNames
             ["mcp", var key] => showKeyName ? $"The MCP client “{key}”{owner}" : $"An MCP client{owner}",
             ["schedule", _] => $"A schedule{owner}",
             ["power-plan", _] => "The power plan",
+            ["runbook", var name] when name.StartsWith($"{RestorePointExpiry}:", StringComparison.Ordinal) => "Jarvis",
             ["runbook", _] => isApproved ? "An approved fix" : "An automatic fix",
             _ => user ?? "Jarvis",
         };

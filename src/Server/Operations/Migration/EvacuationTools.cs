@@ -45,7 +45,7 @@ internal sealed class EvacuationTools(
     [ReadBack("each guest's node", MayChangeNothing = true)]
     [ReportsTargets]
     [Title("Migrate all guests")]
-    [Phrase("migrate all guests from {node}[{delete_snapshots=true}, deleting Jarvis's snapshots that block it]")]
+    [Phrase("migrate all guests from {node}")]
     [Traits(ToolTraits.PublicPlan | ToolTraits.AffectsAllGuests)]
     [OfferedTo(Audiences.SmallChat)]
     [NeedsPrivileges(AclPaths.AnyGuest, "VM.Migrate")]
@@ -53,7 +53,6 @@ internal sealed class EvacuationTools(
         [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
         ToolRun run,
         [Description("default: any online node"), MaxLength(50)] IReadOnlyList<NodeName>? targetNodes = null,
-        [Description(SnapshotDeletionPolicy.ArgumentDescription)] bool deleteSnapshots = false,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
@@ -63,7 +62,7 @@ internal sealed class EvacuationTools(
         var targets = TargetAssigner.GetTargetNodes(liveCluster, node.Value, targetNodes);
         var (batch, migrations) = await BeginAsync(
             node,
-            new(liveCluster, guests, targets, SnapshotDeletionPolicy.ForRun(snapshots, run, deleteSnapshots))
+            new(liveCluster, guests, targets, SnapshotDeletionPolicy.ForRun(snapshots, run))
             {
                 HasNamedTargets = targetNodes?.Count > 0,
             },
@@ -103,7 +102,6 @@ internal sealed class EvacuationTools(
         ToolRun run,
         [Description("VMIDs or exact names; default: those that Jarvis migrated off it"), MaxLength(MaxNamedGuests)]
             IReadOnlyList<GuestRef>? guests = null,
-        [Description(SnapshotDeletionPolicy.ArgumentDescription)] bool deleteSnapshots = false,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
@@ -112,10 +110,7 @@ internal sealed class EvacuationTools(
         var away = await FindReturningAsync(liveCluster, node, guests, cancellationToken);
         var (batch, migrations) = await BeginAsync(
             node,
-            new(liveCluster, away, [view], SnapshotDeletionPolicy.ForRun(snapshots, run, deleteSnapshots))
-            {
-                HasNamedTargets = true,
-            },
+            new(liveCluster, away, [view], SnapshotDeletionPolicy.ForRun(snapshots, run)) { HasNamedTargets = true },
             run,
             cancellationToken
         );
@@ -187,7 +182,6 @@ internal sealed class EvacuationTools(
     private async Task<Plan> PlanEvacuateNodeAsync(
         NodeName node,
         IReadOnlyList<NodeName>? targetNodes,
-        bool deleteSnapshots,
         ClusterKey? cluster,
         CancellationToken cancellationToken
     )
@@ -200,7 +194,7 @@ internal sealed class EvacuationTools(
         }
 
         var targets = TargetAssigner.GetTargetNodes(liveCluster, node.Value, targetNodes);
-        var policy = SnapshotDeletionPolicy.ForPlan(snapshots, deleteSnapshots);
+        var policy = SnapshotDeletionPolicy.ForPlan(snapshots);
         var request = new AssignmentRequest(liveCluster, guests, targets, policy)
         {
             HasNamedTargets = targetNodes?.Count > 0,
@@ -215,13 +209,12 @@ internal sealed class EvacuationTools(
             WarningDetails = [.. plan.WarningDetails, .. balancer],
             Undo = $"migrate the guests back to {node}",
         };
-        return policy.AddToPlan(plan, assignment.Migrations);
+        return SnapshotDeletionPolicy.AddToPlan(plan, assignment.Migrations);
     }
 
     private async Task<Plan> PlanReturnGuestsAsync(
         NodeName node,
         IReadOnlyList<GuestRef>? guests,
-        bool deleteSnapshots,
         ClusterKey? cluster,
         CancellationToken cancellationToken
     )
@@ -240,11 +233,11 @@ internal sealed class EvacuationTools(
             );
         }
 
-        var policy = SnapshotDeletionPolicy.ForPlan(snapshots, deleteSnapshots);
+        var policy = SnapshotDeletionPolicy.ForPlan(snapshots);
         var request = new AssignmentRequest(liveCluster, away, [view], policy) { HasNamedTargets = true };
         var assignment = await assigner.AssignAsync(request, cancellationToken);
         var plan = CreatePlan(assignment, $"to {node}", $"No guest can be migrated to {node}.");
-        return policy.AddToPlan(
+        return SnapshotDeletionPolicy.AddToPlan(
             plan with
             {
                 Undo = "migrate each guest back to its previous node",

@@ -43,9 +43,7 @@ internal sealed class MigrateAndCloneTools(
         "migrate {guest} to {node} with the target storage {storage}"
     )]
     [ReadBack("the guest's node")]
-    [Phrase(
-        "migrate {guest} to {target_node}[, with its disks on {target_storage}][{delete_snapshots=true}, deleting Jarvis's snapshots that block it]"
-    )]
+    [Phrase("migrate {guest} to {target_node}[, with its disks on {target_storage}]")]
     [Traits(ToolTraits.PublicPlan | ToolTraits.SingleRequest | ToolTraits.ChangesVolumes)]
     [OfferedTo(Audiences.SmallChat | Audiences.InvestigationFix)]
     [SucceedsOnce("the guest stays on the target node")]
@@ -55,7 +53,6 @@ internal sealed class MigrateAndCloneTools(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName targetNode,
         ToolRun run,
         [Description("allow migrating a running guest")] bool online = true,
-        [Description(SnapshotDeletionPolicy.ArgumentDescription)] bool deleteSnapshots = false,
         [Description("for its local disks; default: the same storages")] StorageId? targetStorage = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
@@ -66,7 +63,7 @@ internal sealed class MigrateAndCloneTools(
             handle,
             targetNode.Value,
             targetStorage,
-            SnapshotDeletionPolicy.ForRun(snapshots, run, deleteSnapshots),
+            SnapshotDeletionPolicy.ForRun(snapshots, run),
             new(handle.Cluster, handle.Client),
             cancellationToken
         );
@@ -160,14 +157,13 @@ internal sealed class MigrateAndCloneTools(
         GuestRef guest,
         NodeName targetNode,
         bool online,
-        bool deleteSnapshots,
         StorageId? targetStorage,
         ClusterKey? cluster,
         CancellationToken cancellationToken
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
-        var policy = SnapshotDeletionPolicy.ForPlan(snapshots, deleteSnapshots);
+        var policy = SnapshotDeletionPolicy.ForPlan(snapshots);
         var migration = await GuestMigrator.PrepareAsync(
             handle,
             targetNode.Value,
@@ -215,7 +211,7 @@ internal sealed class MigrateAndCloneTools(
             Duration = TransferTime.Describe(migration.Duration),
             Undo = $"migrate it back to {handle.Guest.Node}",
         };
-        return policy.AddToPlan(plan, [migration]);
+        return SnapshotDeletionPolicy.AddToPlan(plan, [migration]);
     }
 
     private static StepOutline OutlineCloneGuest() => new() { Undo = "delete the clone" };

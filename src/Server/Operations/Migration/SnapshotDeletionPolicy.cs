@@ -7,7 +7,7 @@ using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Operations.Migration;
 
-/// <summary>A snapshot of Jarvis that is deleted before a migration.</summary>
+/// <summary>A restore point that is deleted before a migration.</summary>
 internal sealed record SnapshotDeletion(GuestHandle Handle, ManagedSnapshotEntity Snapshot)
 {
     /// <summary>Binds an approval to this snapshot, and not to a later one with its name.</summary>
@@ -21,29 +21,38 @@ internal sealed record SnapshotDeletion(GuestHandle Handle, ManagedSnapshotEntit
 }
 
 /// <summary>
-/// Decides which snapshots a migration may delete. Only snapshots that Jarvis recorded qualify: a plan lists them if
-/// the request allows it, and a run deletes only those that its plan lists.
+/// Decides which snapshots a migration may delete. Only restore points that no repair needs qualify: a plan lists them,
+/// and a run deletes only those that its plan lists.
 /// </summary>
 internal sealed class SnapshotDeletionPolicy
 {
-    public const string ArgumentDescription = "delete Jarvis's own snapshots that block a migration";
-
     private readonly ManagedSnapshotService _snapshots;
-    private readonly bool _isRequested;
     private readonly ToolRun? _run;
 
-    private SnapshotDeletionPolicy(ManagedSnapshotService snapshots, bool isRequested, ToolRun? run)
+    private SnapshotDeletionPolicy(ManagedSnapshotService snapshots, ToolRun? run)
     {
         _snapshots = snapshots;
-        _isRequested = isRequested;
         _run = run;
     }
 
-    public static SnapshotDeletionPolicy ForPlan(ManagedSnapshotService snapshots, bool deleteSnapshots) =>
-        new(snapshots, deleteSnapshots, null);
+    public static SnapshotDeletionPolicy ForPlan(ManagedSnapshotService snapshots) => new(snapshots, null);
 
-    public static SnapshotDeletionPolicy ForRun(ManagedSnapshotService snapshots, ToolRun run, bool deleteSnapshots) =>
-        new(snapshots, deleteSnapshots, run);
+    public static SnapshotDeletionPolicy ForRun(ManagedSnapshotService snapshots, ToolRun run) => new(snapshots, run);
+
+    /// <summary>Lists the deletions in the plan, and binds the approval to them.</summary>
+    public static Plan AddToPlan(Plan plan, IEnumerable<PreparedMigration> migrations)
+    {
+        var deletions = migrations.SelectMany(m => m.Deletions).DistinctBy(d => d.Binding).ToList();
+        return deletions.Count == 0
+            ? plan
+            : plan with
+            {
+                Summary =
+                    $"{plan.Summary} Delete {Plural.Format(deletions.Count, "restore point")} that would block migration.",
+                Changes = [.. deletions.Select(ToChange), .. plan.Changes],
+                Binds = [.. plan.Binds, .. deletions.Select(d => d.Binding)],
+            };
+    }
 
     /// <summary>Returns the deletions that remove the obstacle.</summary>
     /// <exception cref="WrongStateException">At least one of the snapshots must not be deleted.</exception>
@@ -56,73 +65,38 @@ internal sealed class SnapshotDeletionPolicy
         var own = await _snapshots.FindAsync(handle, obstacle.Snapshots, cancellationToken);
         if (own.Count < obstacle.Snapshots.Count)
         {
-            // Deleting only Jarvis's snapshots would lose them without making the migration possible.
-            throw new WrongStateException($"{obstacle.Cause} {obstacle.Advice}{DescribeOwners(obstacle, own)}");
+            // Deleting only the restore points would lose them without making the migration possible.
+            throw Refuse(obstacle, obstacle.Advice + DescribeOwners(obstacle, own));
         }
 
-        if (_snapshots.IsReserved(handle))
+        if (own.FindAll(RestorePointRule.IsNeeded) is { Count: > 0 } needed)
         {
-            throw new WrongStateException(
-                $"{obstacle.Cause} A running update may need to roll the guest back. Try again when it has finished."
+            throw Refuse(
+                obstacle,
+                $"Jarvis keeps the {ManagedSnapshotService.Describe(needed)} for a change that is running, has failed or "
+                    + $"is not verified. If the guest works, delete {(needed.Count == 1 ? "it" : "them")} first."
             );
         }
 
         var deletions = own.ConvertAll(snapshot => new SnapshotDeletion(handle, snapshot));
-        if (_isRequested && deletions.TrueForAll(d => _run is null || _run.Plan!.Binds.Contains(d.Binding)))
-        {
-            return deletions;
-        }
-
-        var pronoun = own.Count == 1 ? "it" : "them";
-        throw new WrongStateException(
-            _isRequested
-                ? $"{obstacle.Cause} Jarvis deletes only the snapshots that the approved plan lists. Try again for a new plan."
-                : $"{obstacle.Cause} Jarvis created {pronoun}. Turn on “Delete snapshots” to delete {pronoun} first."
-        )
-        {
-            Cause = _isRequested ? null : CauseCode.SnapshotsBlock,
-        };
+        return deletions.TrueForAll(d => _run is null || _run.Plan!.Binds.Contains(d.Binding))
+            ? deletions
+            : throw Refuse(
+                obstacle,
+                "Jarvis deletes only the snapshots that the approved plan lists. Try again for a new plan."
+            );
     }
 
-    /// <summary>Lists the deletions in the plan, and binds the approval to them.</summary>
-    public Plan AddToPlan(Plan plan, IEnumerable<PreparedMigration> migrations)
-    {
-        if (!_isRequested)
-        {
-            return plan;
-        }
+    private static WrongStateException Refuse(SnapshotObstacle obstacle, string advice) =>
+        new($"{obstacle.Cause} {advice}") { Cause = CauseCode.SnapshotsBlock };
 
-        var deletions = migrations.SelectMany(m => m.Deletions).ToList();
-        return plan with
-        {
-            Summary =
-                deletions.Count == 0
-                    ? plan.Summary
-                    : $"{plan.Summary} Delete {Plural.Format(deletions.Count, "snapshot")} that would block migration.",
-            Changes = [.. deletions.Select(ToChange), .. plan.Changes],
-            // Also without deletions, because each run of a schedule deletes the snapshots that block it at that time.
-            WarningDetails =
-            [
-                PlanWarning.DataLoss(
-                    "Safety snapshots and scheduled snapshots that Jarvis created are deleted if they block a migration, "
-                        + "and cannot be recovered. Other snapshots are never deleted."
-                ),
-                .. plan.WarningDetails,
-            ],
-            Binds = [.. plan.Binds, .. deletions.Select(d => d.Binding)],
-        };
-    }
-
-    private static Change ToChange(SnapshotDeletion deletion)
-    {
-        var kind = deletion.Snapshot.ScheduleId is null ? "safety snapshot" : "scheduled snapshot";
-        return new(deletion.DisplayName, $"{kind} from {Timestamps.Format(deletion.Snapshot.CreatedAt)}", "deleted");
-    }
+    private static Change ToChange(SnapshotDeletion deletion) =>
+        new(deletion.DisplayName, $"restore point from {Timestamps.Format(deletion.Snapshot.CreatedAt)}", "deleted");
 
     private static string DescribeOwners(SnapshotObstacle obstacle, List<ManagedSnapshotEntity> own) =>
         own.Count == 0
             ? ""
-            : " Jarvis can delete only the snapshots that it created, and did not create "
+            : " Jarvis deletes only its own restore points, and not "
                 + $"{SnapshotObstacle.FormatNames([.. obstacle.Snapshots.Where(s => !own.Exists(r => r.Name == s.Name))])}.";
 }
 

@@ -140,7 +140,7 @@ internal sealed class TargetAssigner(TargetResolver resolver)
                 var (migration, refusal) = results[guest];
                 if (migration is null)
                 {
-                    refusals[guest] = refusal!;
+                    Refuse(refusal!);
                 }
                 else if (migration.CannotStart)
                 {
@@ -187,11 +187,20 @@ internal sealed class TargetAssigner(TargetResolver resolver)
             return reserved;
         }
 
+        // Snapshots are checked last, so they are the only obstacle on their node, whatever the other nodes lack.
+        void Refuse(UnmovableGuest refusal)
+        {
+            if (refusals.GetValueOrDefault(refusal.Guest)?.Cause is not CauseCode.SnapshotsBlock)
+            {
+                refusals[refusal.Guest] = refusal;
+            }
+        }
+
         bool TryAccept(GuestView guest, PreparedMigration migration)
         {
             if (capacity.TryReserveSpace(migration) is { } fullStorage)
             {
-                refusals[guest] = new(guest, $"{fullStorage} does not have enough free space.", CauseCode.FreeSpace);
+                Refuse(new(guest, $"{fullStorage} does not have enough free space.", CauseCode.FreeSpace));
                 return false;
             }
 
@@ -210,7 +219,7 @@ internal sealed class TargetAssigner(TargetResolver resolver)
         UnmovableGuest Explain(GuestView guest)
         {
             var refusal = refusals.GetValueOrDefault(guest);
-            if (untried[guest].Count == 0 && refusal is not null)
+            if (refusal is not null && (untried[guest].Count == 0 || refusal.Cause is CauseCode.SnapshotsBlock))
             {
                 return refusal;
             }

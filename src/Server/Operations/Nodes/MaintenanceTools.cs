@@ -64,13 +64,12 @@ internal sealed class MaintenanceTools(
         [Description(UpgradeOptions.SkipFailedRepositoriesDescription)] bool skipFailedRepositories = false,
         [Description("nodes that host the guests meanwhile; default: any online node"), MaxLength(50)]
             IReadOnlyList<NodeName>? targetNodes = null,
-        [Description(SnapshotDeletionPolicy.ArgumentDescription)] bool deleteSnapshots = false,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
         var (liveCluster, _) = resolver.GetNode(node, cluster);
-        var policy = SnapshotDeletionPolicy.ForRun(snapshots, run, deleteSnapshots);
+        var policy = SnapshotDeletionPolicy.ForRun(snapshots, run);
         var options = new UpgradeOptions(securityOnly, skipFailedRepositories) { Refresh = true };
         var request = CreateRequest(liveCluster, node, targetNodes, policy).LimitToApproved(run);
         var steps = await runner.RunAsync(
@@ -110,13 +109,12 @@ internal sealed class MaintenanceTools(
         bool securityOnly,
         bool skipFailedRepositories,
         IReadOnlyList<NodeName>? targetNodes,
-        bool deleteSnapshots,
         ClusterKey? cluster,
         CancellationToken cancellationToken
     )
     {
         var (liveCluster, _) = reboots.GetOnlineNode(node, cluster);
-        var policy = SnapshotDeletionPolicy.ForPlan(snapshots, deleteSnapshots);
+        var policy = SnapshotDeletionPolicy.ForPlan(snapshots);
         var drain = await drains.PlanAsync(
             node.Value,
             CreateRequest(liveCluster, node, targetNodes, policy),
@@ -172,7 +170,7 @@ internal sealed class MaintenanceTools(
             Binds = [.. packages?.Binds ?? [], .. reboot?.Binds ?? [], .. drain.Binds],
             Undo = migrations.Count > 0 ? $"migrate the guests back to {node}" : null,
         };
-        return policy.AddToPlan(plan, migrations);
+        return SnapshotDeletionPolicy.AddToPlan(plan, migrations);
 
         IEnumerable<string> DescribeSteps()
         {

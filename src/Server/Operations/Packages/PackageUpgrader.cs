@@ -49,7 +49,7 @@ public sealed record UpgradeReport(
     }
 }
 
-/// <summary>Plans and runs the upgrades of nodes and their containers over SSH.</summary>
+/// <summary>Plans and runs the upgrades of nodes over SSH.</summary>
 internal sealed class PackageUpgrader(
     NodeShellService shellService,
     TargetResolver resolver,
@@ -126,7 +126,7 @@ internal sealed class PackageUpgrader(
                 $"Update {(pending.Steps.Count == 1 ? "1 package" : $"{pending.Steps.Count} packages")} on "
                 + $"{host.DisplayName}{(pending.SecurityCount > 0 ? $", including {pending.SecurityCount} for security" : "")}.",
             Changes = GetChanges(pending),
-            WarningDetails = GetWarnings(pending, options, host.IsContainer),
+            WarningDetails = GetWarnings(pending, options),
             Duration = "a few minutes",
             Binds = pending.Binds,
         };
@@ -142,11 +142,7 @@ internal sealed class PackageUpgrader(
                 }),
         ];
 
-    public static IReadOnlyList<PlanWarning> GetWarnings(
-        PendingUpgrade? pending,
-        UpgradeOptions options,
-        bool isContainer = false
-    )
+    public static IReadOnlyList<PlanWarning> GetWarnings(PendingUpgrade? pending, UpgradeOptions options)
     {
         if (pending is null)
         {
@@ -154,7 +150,7 @@ internal sealed class PackageUpgrader(
         }
 
         List<PlanWarning> warnings = [.. WarnOfRepository(pending), .. pending.ReleaseWarnings, .. options.Describe()];
-        if (options.SecurityOnly && !isContainer)
+        if (options.SecurityOnly)
         {
             warnings.Add("Proxmox does not mark security updates, so its own packages and its kernel are left out.");
         }
@@ -263,13 +259,7 @@ internal sealed class PackageUpgrader(
         if (pending.Steps.Count > 0)
         {
             result = await InstallAndVerifyAsync(host, pending, run, cancellationToken);
-            restarts = host.IsContainer
-                ? await OutdatedServices.RestartAsync(host, cancellationToken)
-                : new([], await OutdatedServices.FindAsync(host, cancellationToken), null);
-            if (restarts.Error is not null)
-            {
-                throw new ShellFailedException($"Updated the packages of {host.DisplayName}. {restarts.Error}");
-            }
+            restarts = new([], await OutdatedServices.FindAsync(host, cancellationToken), null);
         }
 
         ReportIfIncomplete(host, pending, run);
@@ -283,15 +273,15 @@ internal sealed class PackageUpgrader(
         // Compare only kernels of the same flavor: a node may have Debian's kernel installed beside the Proxmox one.
         var newest = status["has"].LastOrDefault(k => k.Split('-')[^1] == kernel?.Split('-')[^1]);
         // A replaced library alone does not justify the reboot of a node.
-        var isOutdated = host.IsContainer ? restarts.Pending?.Count > 0 : newest is not null && newest != kernel;
+        var isOutdated = newest is not null && newest != kernel;
         return new(
             host.Shell.Cluster.Key,
             host.DisplayName,
             [.. pending.Steps.Take(MaxListedPackages)],
             Math.Max(0, pending.Steps.Count - MaxListedPackages),
             [.. pending.KeptBack.Union(status["held"])],
-            host.IsContainer ? null : kernel,
-            host.IsContainer ? null : newest,
+            kernel,
+            newest,
             statusOutput is null ? null : status.Contains("asks") || isOutdated,
             result.Output
         )
@@ -304,11 +294,6 @@ internal sealed class PackageUpgrader(
 
     private async Task<string?> FindRepositoryProblemAsync(SshAptHost host, CancellationToken cancellationToken)
     {
-        if (host.IsContainer)
-        {
-            return null;
-        }
-
         var client = resolver.GetClient(host.Shell.Cluster);
         return await NodeRepositories.FindProblemAsync(client, host.Shell.Node, cancellationToken) is { } problem
             ? $"{host.TargetName} may not get the updates of Proxmox VE. {problem}"

@@ -3,23 +3,20 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Nodes;
-using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Tools;
 using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
 namespace Jarvis.Server.Operations.Packages;
 
-/// <summary>Tools that upgrade the packages of nodes and containers.</summary>
+/// <summary>Tools that upgrade the packages of nodes, and check those of containers.</summary>
 internal sealed class UpgradeTools(
     TargetResolver resolver,
     NodeShellService shellService,
     PackageUpgrader upgrader,
     AptRunner apt,
     RebootTools reboots,
-    ManagedSnapshotService snapshots,
     PendingUpdateCache pendingUpdates
 )
 {
@@ -174,62 +171,6 @@ internal sealed class UpgradeTools(
         return report;
     }
 
-    [Tool(
-        Tier.Orange,
-        Outside = true,
-        Scope = ScopeAccess.AnyScope,
-        SnapshotFirst = true,
-        TimeoutSeconds = ThreeHours,
-        Plan = nameof(PlanUpgradeContainerAsync),
-        Outline = nameof(OutlineUpgrade)
-    )]
-    [Description("Upgrades all packages in a running apt-based container. Keeps modified configuration files.")]
-    [Examples(
-        "upgrade the packages in {guest}",
-        "apt upgrade inside {guest}",
-        "update the container {guest}",
-        "install the pending updates in {guest}",
-        "patch the LXC {guest}"
-    )]
-    [ReadBack("the remaining updates", MayChangeNothing = true)]
-    [Title("Update container")]
-    [Phrase("install updates in {guest}")]
-    [Traits(ToolTraits.PublicPlan)]
-    public async Task<UpgradeReport> UpgradeContainerAsync(
-        [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
-        ToolRun run,
-        [Description(UpgradeOptions.SecurityOnlyDescription)] bool securityOnly = false,
-        [Description(UpgradeOptions.SkipFailedRepositoriesDescription)] bool skipFailedRepositories = false,
-        [Description(UpgradeOptions.RefreshDescription)] bool refresh = true,
-        [Description("delete the guest's safety snapshots beyond the newest 7")] bool replaceSnapshots = true,
-        ClusterKey? cluster = null,
-        CancellationToken cancellationToken = default
-    )
-    {
-        var (handle, host) = ResolveContainer(guest, cluster);
-        pendingUpdates.Invalidate(handle.Cluster, handle.Vmid);
-        using var reservation = snapshots.Reserve(handle.Cluster.Key, handle.Vmid);
-        var report = await upgrader.RunAsync(
-            host,
-            new(securityOnly, skipFailedRepositories) { Refresh = refresh },
-            run,
-            cancellationToken
-        );
-        if (!replaceSnapshots || run.Snapshot is not { } snapshot)
-        {
-            return report;
-        }
-
-        // No service is checked, so an earlier snapshot may be the last one that works.
-        var replaced = await snapshots.ReplaceEarlierAsync(
-            _ => Task.FromResult(handle),
-            new(handle.Cluster.Key, handle.Vmid, snapshot, IsVerified: false),
-            run,
-            cancellationToken
-        );
-        return replaced is null ? report : report with { Notes = [.. report.Notes, replaced] };
-    }
-
     private static StepOutline OutlineUpgrade() => new() { NeedsPlan = true };
 
     private async Task<Plan> PlanUpgradeNodeAsync(
@@ -262,45 +203,6 @@ internal sealed class UpgradeTools(
             WarningDetails = [.. plan.WarningDetails, .. rebootPlan.WarningDetails],
             Binds = [.. plan.Binds, .. rebootPlan.Binds],
         };
-    }
-
-    private async Task<Plan> PlanUpgradeContainerAsync(
-        GuestRef guest,
-        bool securityOnly,
-        bool skipFailedRepositories,
-        bool refresh,
-        bool replaceSnapshots,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var (handle, host) = ResolveContainer(guest, cluster);
-        var plan = await upgrader.PlanAsync(
-            host,
-            new(securityOnly, skipFailedRepositories) { Refresh = refresh },
-            cancellationToken
-        );
-        var config = await handle.Client.GetGuestConfigNowAsync(
-            handle.Guest.Node,
-            handle.Type,
-            handle.Vmid,
-            cancellationToken
-        );
-        var retention = await snapshots.DescribeRetentionAsync(handle.Cluster.Key, replaceSnapshots, cancellationToken);
-        return SnapshotRules.FindObstacle(handle, config) is null
-            ? plan with
-            {
-                WarningDetails =
-                [
-                    .. plan.WarningDetails,
-                    PlanWarning.Note($"The snapshot is kept {retention}."),
-                    .. replaceSnapshots
-                        ? await snapshots.WarnOfReplacementAsync(handle, canVerify: false, cancellationToken)
-                        : [],
-                    .. MigrationRules.WarnOfSnapshot(handle, config),
-                ],
-            }
-            : plan;
     }
 
     private Plan PlanGetContainerUpdates(NodeName node, ClusterKey? cluster)

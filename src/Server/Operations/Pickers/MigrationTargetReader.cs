@@ -21,7 +21,7 @@ internal static class MigrationTargetReader
         CancellationToken cancellationToken
     )
     {
-        var policy = SnapshotDeletionPolicy.ForPlan(snapshots, deleteSnapshots: true);
+        var policy = SnapshotDeletionPolicy.ForPlan(snapshots);
         var facts = new NodeFactsReader(handle.Cluster, handle.Client);
         var nodes = handle
             .Cluster.Current.View.Nodes.Where(n => n.Name != handle.Guest.Node)
@@ -136,16 +136,9 @@ internal static class MigrationTargetReader
         return withLittleSpace ?? target with { Reason = firstReason ?? target.Reason };
     }
 
-    private static MigrationTarget Describe(MigrationTarget target, PreparedMigration migration)
-    {
-        var blocking = string.Join(", ", migration.Deletions.Select(d => d.DisplayName));
-        return target with
+    private static MigrationTarget Describe(MigrationTarget target, PreparedMigration migration) =>
+        target with
         {
-            Available = target.Available && migration.Deletions.Count == 0,
-            Reason =
-                migration.Deletions.Count == 0
-                    ? target.Reason
-                    : $"Snapshots that Jarvis created block the migration: {blocking}.",
             Warnings =
             [
                 .. MigrationPlanText
@@ -154,10 +147,8 @@ internal static class MigrationTargetReader
                     .Select(w => w.Text),
             ],
             CannotStart = migration.CannotStart,
-            BlockingSnapshots = [.. migration.Deletions.Select(d => d.Snapshot.Name)],
             Storages = migration.LocalDisks.Count > 0 ? GetStorages(migration.Handle, target.Node) : [],
         };
-    }
 
     private static List<StorageOption> GetStorages(GuestHandle handle, string node) =>
         TargetStorageRules.CanChoose(handle)

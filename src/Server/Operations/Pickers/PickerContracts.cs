@@ -14,9 +14,6 @@ public sealed record MigrationTarget(
     IReadOnlyList<string> Warnings
 )
 {
-    /// <summary>The snapshots of Jarvis whose deletion would make this node available.</summary>
-    public IReadOnlyList<string> BlockingSnapshots { get; init; } = [];
-
     /// <summary>The node's storages that can be chosen for the guest's local disks. Empty if there is no such choice.</summary>
     public IReadOnlyList<StorageOption> Storages { get; init; } = [];
 

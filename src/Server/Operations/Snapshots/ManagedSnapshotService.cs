@@ -1,52 +1,22 @@
 using System.Data.Common;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Operations.Snapshots;
 
-/// <summary>The safety snapshot of an update that has ended, and whether that update was verified.</summary>
-internal sealed record UpdateSnapshot(string Cluster, int Vmid, string Name, bool IsVerified);
-
-/// <summary>Finds, reserves and deletes the snapshots that Jarvis created before an update or on a schedule.</summary>
+/// <summary>Applies <see cref="RestorePointRule"/> to the restore points that Jarvis has recorded, and deletes them.</summary>
 internal sealed class ManagedSnapshotService(
     ManagedSnapshotStore records,
-    ISnapshotExpirySource expiry,
-    IUndoSnapshotSource updates,
-    ProxmoxTaskRunner taskRunner
+    TargetResolver resolver,
+    ProxmoxTaskRunner taskRunner,
+    TimeProvider time
 )
 {
-    public const string ReplaceDescription = "delete the guest's earlier safety snapshots after a verified update";
-
-    /// <summary>How many snapshots of a guest a recurring schedule keeps, and an update that is not verified.</summary>
-    [Limit("Snapshots per guest that a schedule keeps by default, and safety snapshots of unverified updates")]
-    public const int DefaultKeep = 7;
-
     private const int MaxListedNames = 5;
 
-    private readonly List<(string Cluster, int Vmid)> _reserved = [];
-    private readonly Lock _lock = new();
-
-    /// <summary>Keeps migrations from deleting the guest's snapshots while an update may need to roll back.</summary>
-    public IDisposable Reserve(string cluster, int vmid)
-    {
-        lock (_lock)
-        {
-            _reserved.Add((cluster, vmid));
-        }
-
-        return new Reservation(this, cluster, vmid);
-    }
-
-    public bool IsReserved(GuestHandle handle)
-    {
-        lock (_lock)
-        {
-            return _reserved.Contains((handle.Cluster.Key, handle.Vmid));
-        }
-    }
-
-    /// <summary>Returns the records of those snapshots that Jarvis created. A name alone does not identify one.</summary>
+    /// <summary>Returns the records of those snapshots that are restore points. A name alone does not identify one.</summary>
     public async Task<List<ManagedSnapshotEntity>> FindAsync(
         GuestHandle handle,
         IEnumerable<Proxmox.Wire.Snapshot> snapshots,
@@ -55,7 +25,7 @@ internal sealed class ManagedSnapshotService(
     {
         try
         {
-            var recorded = await records.ListForGuestAsync(handle.Cluster.Key, handle.Vmid, cancellationToken);
+            var recorded = await records.ListRestorePointsAsync(handle.Cluster.Key, handle.Vmid, cancellationToken);
             return
             [
                 .. snapshots
@@ -68,6 +38,147 @@ internal sealed class ManagedSnapshotService(
             // Without the records, every snapshot counts as a user's.
             return [];
         }
+    }
+
+    /// <summary>Records how a change has ended, which sets the expiry of its restore point and of the earlier ones.</summary>
+    /// <returns>Whether one of them has expired.</returns>
+    public async Task<bool> SettleAsync(string cluster, int vmid, string name, ChangeOutcome outcome)
+    {
+        try
+        {
+            var points = await records.ListRestorePointsAsync(cluster, vmid, CancellationToken.None);
+            var index = points.FindLastIndex(point => point.Name == name);
+            if (index < 0)
+            {
+                return false;
+            }
+
+            var now = time.GetUtcNow();
+            points[index].Outcome = outcome;
+            points[index].ExpiresAt = now + RestorePointRule.GetRetention(outcome);
+            RestorePointRule.Supersede(points[..index], outcome, now);
+            await records.SaveRetentionAsync(points[..(index + 1)]);
+            return points.Exists(point => point.HasExpired(now));
+        }
+        catch (DbException)
+        {
+            // The restore point stays unresolved, and is therefore kept.
+            return false;
+        }
+    }
+
+    /// <summary>
+    /// Deletes the restore points that a change has replaced, and returns a sentence for its result. Throws only if the run
+    /// is cancelled, because an error here must not hide that result. The expiry repeats a deletion that has failed.
+    /// </summary>
+    public async Task<string?> ReplaceEarlierAsync(
+        LiveCluster cluster,
+        int vmid,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            await run.RequireAllowedAsync(
+                [new(cluster.Key, Kind.Guest, PlanText.FormatNumber(vmid))],
+                cancellationToken
+            );
+            var guest = cluster.Current.Guest(vmid) ?? throw new WrongStateException("The guest no longer exists.");
+            var deleted = await DeleteExpiredAsync(resolver.CreateHandle(cluster, guest), run, cancellationToken);
+            return deleted.Count == 0 ? null : $"Deleted the earlier {Describe(deleted)}.";
+        }
+        catch (Exception e)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            return $"Could not delete the earlier restore points. {e.Message}";
+        }
+    }
+
+    /// <summary>Names the restore points that a verified change of the guest would delete, for a plan.</summary>
+    public async Task<IReadOnlyList<PlanWarning>> WarnOfReplacementAsync(
+        GuestHandle handle,
+        CancellationToken cancellationToken
+    )
+    {
+        var now = time.GetUtcNow();
+        var earlier = await records.ListRestorePointsAsync(handle.Cluster.Key, handle.Vmid, cancellationToken);
+        RestorePointRule.Supersede(earlier, ChangeOutcome.Verified, now);
+        var replaced = earlier.FindAll(point => point.HasExpired(now));
+        return replaced.Count == 0
+            ? []
+            :
+            [
+                PlanWarning.Note(
+                    $"A verified change deletes the earlier {Describe(replaced)} of {handle.Guest.DisplayName}."
+                ),
+            ];
+    }
+
+    /// <summary>
+    /// Returns the guest's restore points that are due for deletion, and deletes the records of those that are gone. A
+    /// guest's last backup is never due.
+    /// </summary>
+    public async Task<List<ManagedSnapshotEntity>> ListExpiredAsync(
+        GuestHandle handle,
+        CancellationToken cancellationToken
+    )
+    {
+        var points = await records.ListRestorePointsAsync(handle.Cluster.Key, handle.Vmid, cancellationToken);
+        var snapshots = points.Exists(point => !point.IsBackup)
+            ? await handle.Client.GetSnapshotsAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken)
+            : [];
+        List<ManagedSnapshotEntity> expired = [];
+        foreach (var point in points)
+        {
+            var exists = point.IsBackup
+                ? await HasBackupAsync(handle, point.Name, cancellationToken)
+                : snapshots.Any(s => s.Name == point.Name && s.SnapTime == point.SnapTime);
+            if (exists is false)
+            {
+                await records.DeleteAsync(point.Id, cancellationToken);
+            }
+            else if (
+                exists is true
+                && point.HasExpired(time.GetUtcNow())
+                && !(point.IsBackup && await RestorePointBackups.IsLastAsync(handle, point.Name, cancellationToken))
+            )
+            {
+                expired.Add(point);
+            }
+        }
+
+        return expired;
+    }
+
+    /// <summary>Returns the restore points that it has deleted.</summary>
+    public async Task<List<ManagedSnapshotEntity>> DeleteExpiredAsync(
+        GuestHandle handle,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        List<ManagedSnapshotEntity> deleted = [];
+        foreach (var point in await ListExpiredAsync(handle, cancellationToken))
+        {
+            if (!point.IsBackup)
+            {
+                await DeleteAsync(handle, point, run, cancellationToken);
+                deleted.Add(point);
+            }
+            else if (
+                // An earlier deletion can have made it the last one.
+                !await RestorePointBackups.IsLastAsync(handle, point.Name, cancellationToken)
+                && await RestorePointBackups.FindAsync(handle, point.Name, cancellationToken) is { } backup
+            )
+            {
+                await RestorePointBackups.DeleteAsync(handle, backup, taskRunner, run, cancellationToken);
+                await records.TryDeleteAsync(point.Cluster, point.Vmid, point.Name);
+                deleted.Add(point);
+            }
+        }
+
+        return deleted;
     }
 
     /// <exception cref="TaskFailedException">Proxmox could not delete the snapshot.</exception>
@@ -87,122 +198,29 @@ internal sealed class ManagedSnapshotService(
             cancellationToken
         );
         await run.RequireSnapshotAsync(handle, snapshot.Name, exists: false);
-        try
-        {
-            await records.DeleteAsync(snapshot.Id, cancellationToken);
-        }
-        catch (DbException)
-        {
-            // A record without its snapshot matches nothing, and the next cleanup removes it.
-        }
+        await records.TryDeleteAsync(snapshot.Cluster, snapshot.Vmid, snapshot.Name);
     }
 
-    /// <summary>
-    /// Deletes the safety snapshots that an update has made obsolete. Returns a sentence for its result, or null if there
-    /// were none. Throws only if the run is cancelled, because an error here must not hide the update's result.
-    /// </summary>
-    public async Task<string?> ReplaceEarlierAsync(
-        Func<CancellationToken, Task<GuestHandle>> getGuest,
-        UpdateSnapshot current,
-        ToolRun run,
+    /// <summary>Returns "snapshot a" or "restore points a and b".</summary>
+    public static string Describe(List<ManagedSnapshotEntity> points) =>
+        points is [var only]
+            ? only.Describe()
+            : $"restore points {NameList.Format([.. points.Select(point => point.Name)], MaxListedNames)}";
+
+    /// <summary>Returns null if the backup's storage is unavailable.</summary>
+    private static async Task<bool?> HasBackupAsync(
+        GuestHandle handle,
+        string volume,
         CancellationToken cancellationToken
     )
     {
         try
         {
-            var recorded = await records.ListForGuestAsync(current.Cluster, current.Vmid, cancellationToken);
-            var kept = current.IsVerified ? 0 : DefaultKeep - 1;
-            if (recorded.Count(record => record.ScheduleId is null && record.Name != current.Name) <= kept)
-            {
-                return null;
-            }
-
-            var handle = await getGuest(cancellationToken);
-            var obsolete = (await ListReplaceableAsync(handle, cancellationToken))
-                .Where(snapshot => snapshot.Name != current.Name)
-                .SkipLast(kept)
-                .ToList();
-            foreach (var snapshot in obsolete)
-            {
-                await DeleteAsync(handle, snapshot, run, cancellationToken);
-                await updates.RecordDeletionAsync(current.Cluster, current.Vmid, snapshot.Name);
-            }
-
-            return obsolete.Count == 0 ? null : $"Deleted the earlier {Describe(obsolete)}.";
+            return await RestorePointBackups.FindAsync(handle, volume, cancellationToken) is not null;
         }
-        catch (Exception e)
+        catch (WrongStateException)
         {
-            cancellationToken.ThrowIfCancellationRequested();
-            return $"Could not delete the earlier snapshots. {e.Message}";
-        }
-    }
-
-    /// <summary>Names the snapshots that <see cref="ReplaceEarlierAsync"/> would delete, for a plan.</summary>
-    public async Task<IReadOnlyList<PlanWarning>> WarnOfReplacementAsync(
-        GuestHandle handle,
-        bool canVerify,
-        CancellationToken cancellationToken
-    )
-    {
-        var earlier = (await ListReplaceableAsync(handle, cancellationToken))
-            .SkipLast(canVerify ? 0 : DefaultKeep - 1)
-            .ToList();
-        var update = canVerify ? "A verified update" : "The update";
-        return earlier.Count == 0
-            ? []
-            : [new($"{update} deletes the earlier {Describe(earlier)} of {handle.Guest.DisplayName}.")];
-    }
-
-    /// <summary>Says how long a safety snapshot that is created now is kept, such as "until you delete it".</summary>
-    public async Task<string> DescribeRetentionAsync(
-        string cluster,
-        bool replacesEarlier,
-        CancellationToken cancellationToken
-    )
-    {
-        var retention = await expiry.GetExpiryDaysAsync(cluster, cancellationToken) is { } days
-            ? $"for {Plural.Format(days, "day")}, and then deleted by the next scheduled snapshot cleanup"
-            : "until you delete it";
-        return replacesEarlier
-            ? $"{retention}, unless a later update replaces it. A verified update deletes the guest's earlier safety "
-                + $"snapshots, and any other keeps the newest {DefaultKeep}. Those of failed updates are kept"
-            : retention;
-    }
-
-    private static string Describe(List<ManagedSnapshotEntity> snapshots) =>
-        $"{(snapshots.Count == 1 ? "snapshot" : "snapshots")} "
-        + NameList.Format([.. snapshots.Select(snapshot => snapshot.Name)], MaxListedNames);
-
-    /// <summary>Returns the safety snapshots that no failed or running update needs, oldest first.</summary>
-    private async Task<List<ManagedSnapshotEntity>> ListReplaceableAsync(
-        GuestHandle handle,
-        CancellationToken cancellationToken
-    )
-    {
-        var recorded = await records.ListForGuestAsync(handle.Cluster.Key, handle.Vmid, cancellationToken);
-        if (!recorded.Exists(record => record.ScheduleId is null))
-        {
-            return [];
-        }
-
-        var needed = await updates.ListUnresolvedSnapshotsAsync(handle.Cluster.Key, handle.Vmid, cancellationToken);
-        var all = await handle.Client.GetSnapshotsAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken);
-        return
-        [
-            .. (await FindAsync(handle, all, cancellationToken))
-                .Where(snapshot => snapshot.ScheduleId is null && !needed.Contains(snapshot.Name))
-                .OrderBy(snapshot => snapshot.Id),
-        ];
-    }
-
-    private sealed class Reservation(ManagedSnapshotService service, string cluster, int vmid) : IDisposable
-    {
-        public void Dispose()
-        {
-            lock (service._lock)
-            {
-                service._reserved.Remove((cluster, vmid));
-            }
+            return null;
         }
     }
 }

@@ -12,7 +12,9 @@ namespace Jarvis.Server.Operations.Snapshots;
 
 /// <summary>Tools that create, roll back and delete guest snapshots.</summary>
 internal sealed class SnapshotTools(
-    IUndoSnapshotSource undoSnapshots,
+    IRollbackRecorder rollbacks,
+    ManagedSnapshotService restorePoints,
+    ManagedSnapshotStore records,
     TargetResolver resolver,
     SnapshotCreator creator,
     ProxmoxTaskRunner taskRunner
@@ -100,7 +102,8 @@ internal sealed class SnapshotTools(
         var handle = resolver.GetGuest(guest, cluster);
         var wasRunning = handle.Guest.Status is GuestStatus.Running or GuestStatus.Paused;
         var report = await taskRunner.RollBackAsync(handle, name.Value, start: wasRunning, run, cancellationToken);
-        await undoSnapshots.RecordRollbackAsync(handle.Cluster.Key, handle.Vmid, name.Value);
+        await rollbacks.RecordRollbackAsync(handle.Cluster.Key, handle.Vmid, name.Value);
+        await restorePoints.SettleAsync(handle.Cluster.Key, handle.Vmid, name.Value, ChangeOutcome.Unchanged);
         return report;
     }
 
@@ -146,6 +149,7 @@ internal sealed class SnapshotTools(
             cancellationToken
         );
         await run.RequireSnapshotAsync(handle, name.Value, exists: false);
+        await records.TryDeleteAsync(handle.Cluster.Key, handle.Vmid, name.Value);
         return report;
     }
 

@@ -66,17 +66,6 @@ public sealed class PendingPlanChatTests
     }
 
     [Fact]
-    public async Task A_safe_update_of_a_container_is_not_the_plain_upgrade()
-    {
-        await using var rig = await BuiltInChat.StartAsync("lab");
-
-        var answer = await rig.ChatAsync("safely update dns");
-
-        Assert.Empty(answer.Tools);
-        Assert.Equal("safe_update_guest", Assert.Single(answer.Proposals).GetProperty("tool").GetString());
-    }
-
-    [Fact]
     public async Task A_time_replaces_the_approval_request_with_the_proposal_of_a_schedule()
     {
         await using var rig = await BuiltInChat.StartAsync("lab");

@@ -139,7 +139,7 @@ public sealed class ClaimDetectorTests(ITestOutputHelper output)
     [InlineData("I rolled nas back.", "safe_update_guest", """{"guest":102,"rollback":true}""", false)]
     [InlineData("I updated web and db.", "safe_update_guest", """{"selector":{"tag":"prod"}}""", true)]
     [InlineData("I updated web and db.", "safe_update_guest", """{"selector":{"names":["web"]}}""", false)]
-    [InlineData("I upgraded plex.", "upgrade_container", """{"guest":103}""", true)]
+    [InlineData("I upgraded plex.", "safe_update_guest", """{"guest":103}""", true)]
     [InlineData("pve2 was updated and rebooted.", "rolling_update", "{}", true)]
     [InlineData("I rebooted pve2.", "upgrade_node", """{"node":"pve2","reboot_if_needed":true}""", true)]
     [InlineData("I rebooted pve2.", "upgrade_node", """{"node":"pve2"}""", false)]

@@ -60,11 +60,6 @@ public sealed class CapabilityMatcherTests
         """{"guest":"immich","rollback":false}"""
     )]
     [InlineData("rolling update and skip the reboot", "rolling_update", """{"reboot":false}""")]
-    [InlineData(
-        "migrate gitea to atlas and delete the snapshots",
-        "migrate_guest",
-        """{"guest":"gitea","target_node":"atlas","delete_snapshots":true}"""
-    )]
     [InlineData("attach a second 50 GB disk to nextcloud", "add_disk", """{"guest":"nextcloud","size_gib":50}""")]
     [InlineData(
         "create a container called Wiki on hermes with 2 cores and 1 GB of RAM",

@@ -60,7 +60,8 @@ public sealed class GuestChangeTests
         AssertEnded(details, GuestChangeState.Verified, "2 checks passed");
         Assert.Equal(("admin", true), (details.Change.ApprovedBy, details.Change.CanUndo));
         Assert.Equal(plan.ListBlockLines(), details.Blocks.SelectMany(block => block.Lines.Prepend(block.Title)));
-        Assert.Contains(details.Change.Snapshot!, (await rig.GetGuestStatesAsync())[Web], StringComparison.Ordinal);
+        Assert.Null(details.Change.Snapshot);
+        Assert.Empty(await rig.GetSnapshotNamesAsync("/nodes/pve1/qemu/100/snapshot"));
         AssertContainsAll(
             $"{await rig.ReadAsync("list_guest_changes", new { guest = Web })}",
             "Raise the upload limit",

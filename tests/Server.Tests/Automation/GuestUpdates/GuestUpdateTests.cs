@@ -45,55 +45,7 @@ public sealed class GuestUpdateTests
         Assert.Contains("Skipped spare (105): It is not running.", plan, StringComparison.Ordinal);
         await rig.AssertRefusedAsync(Tool, new { guest = 105 }, "not running");
         await rig.AssertRefusedAsync(Tool, new { }, "either guest or selector");
-        Assert.Contains(
-            "The snapshot is kept until you delete it, unless a later update replaces it.",
-            plan,
-            StringComparison.Ordinal
-        );
-        Assert.Matches(@"While they have a snapshot, \S+ \(102\) and ci \(104\) cannot migrate", plan);
-
-        var cleanup = new
-        {
-            tool = "expire_safety_snapshots",
-            args = new { older_than_days = 7, cluster = rig.Cluster.Clusters.Only!.Key },
-            schedule = "0 4 * * *",
-            time_zone = "UTC",
-        };
-        await rig.RunAsync("create_schedule", cleanup, confirmed: true);
-        Assert.Contains(
-            "After any other result, it is kept for 7 days",
-            await rig.PlanTextAsync(Tool, new { guest = 102, delete_snapshot = true }),
-            StringComparison.Ordinal
-        );
-    }
-
-    [Theory]
-    [Trait(TestLevel.Name, TestLevel.Full)]
-    [InlineData("guest-bad-upgrade", GuestUpdateState.RolledBack)]
-    [InlineData("app-engine-hang", GuestUpdateState.NotVerified)]
-    public async Task Only_a_verified_update_loses_its_snapshot(string fault, GuestUpdateState expected)
-    {
-        await using var rig = await StartAsync(102);
-        await rig.FaultAsync(fault, "104");
-
-        await rig.ApproveAsync(
-            Tool,
-            new
-            {
-                selector = BothGuests,
-                delete_snapshot = true,
-                check_timeout_s = 30,
-            }
-        );
-
-        var (good, bad) = (await WaitForEndAsync(rig, 102), await WaitForEndAsync(rig, 104));
-        Assert.True(good is { State: GuestUpdateState.Updated, Snapshot: null }, good.Message);
-        Assert.Contains("Deleted snapshot jarvis-", good.Message, StringComparison.Ordinal);
-        Assert.DoesNotContain(await rig.GetSnapshotNamesAsync("/nodes/pve2/qemu/102/snapshot"), name =>
-            name.StartsWith("jarvis-", StringComparison.Ordinal)
-        );
-        Assert.True(bad.State == expected, bad.Message);
-        Assert.Equal([bad.Snapshot!], await rig.GetSnapshotNamesAsync("/nodes/pve3/qemu/104/snapshot"));
+        Assert.Contains("The snapshot is deleted 3 days after a verified change", plan, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -121,7 +73,7 @@ public sealed class GuestUpdateTests
         Assert.Equal((GuestUpdateState.Updated, true), (good.State, good.Rebooted));
         Assert.Equal(GuestUpdateState.RolledBack, bad.State);
         Assert.Contains("The service checks pass again.", bad.Message, StringComparison.Ordinal);
-        Assert.Equal((0, 1), (await CountRollbacksAsync(rig, "pve2"), await CountRollbacksAsync(rig, "pve3")));
+        Assert.Equal((1, 1), (await CountRollbacksAsync(rig, "pve2"), await CountRollbacksAsync(rig, "pve3")));
         await WaitForEventAsync(rig, "guest-update.rolled-back");
     }
 
@@ -219,7 +171,7 @@ public sealed class GuestUpdateTests
 
     [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
-    public async Task A_schedule_rolls_back_only_the_guests_that_it_lists()
+    public async Task A_schedule_rolls_back_each_guest_that_its_update_breaks()
     {
         await using var rig = await StartAsync(102, 104);
         rig.AccessGuest(102, guest => guest.Apps = [new() { Name = "nginx", Ports = ["127.0.0.1:80"] }]);
@@ -228,7 +180,6 @@ public sealed class GuestUpdateTests
         var args = new
         {
             selector = BothGuests,
-            scheduled_rollback = new[] { 104 },
             stop_at_failure = false,
             check_timeout_s = 60,
         };
@@ -247,9 +198,9 @@ public sealed class GuestUpdateTests
             )
         );
 
-        Assert.Contains("to other guests", (await WaitForEndAsync(rig, 102)).Message, StringComparison.Ordinal);
+        Assert.Equal(GuestUpdateState.RolledBack, (await WaitForEndAsync(rig, 102)).State);
         Assert.Equal(GuestUpdateState.RolledBack, (await WaitForEndAsync(rig, 104)).State);
-        Assert.Equal((0, 1), (await CountRollbacksAsync(rig, "pve2"), await CountRollbacksAsync(rig, "pve3")));
+        Assert.Equal((1, 1), (await CountRollbacksAsync(rig, "pve2"), await CountRollbacksAsync(rig, "pve3")));
     }
 
     [Fact]

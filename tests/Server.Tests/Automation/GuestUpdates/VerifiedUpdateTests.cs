@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Jarvis.Server.Automation.GuestUpdates;
-using Jarvis.Server.Automation.GuestUpdates.RestorePoints;
 using Jarvis.Server.Automation.Schedules;
+using Jarvis.Server.Tests.Automation.Schedules;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Simulator.Engine.Guests;
 using Microsoft.Extensions.DependencyInjection;
@@ -70,65 +70,12 @@ public sealed class VerifiedUpdateTests
     }
 
     [Fact]
-    public async Task A_schedule_of_an_earlier_release_stops_at_a_broken_guest_without_a_rollback()
-    {
-        await using var rig = await StartAsync();
-        rig.AccessGuest(102, guest => guest.Apps = [new() { Name = "nginx", Ports = ["127.0.0.1:80"] }]);
-        await rig.FaultAsync("guest-bad-upgrade", "102");
-        rig.ConfigureAsRoot(100, ("scsi1", "/dev/sdb,backup=0"));
-        await ScheduleAsync(
-            rig,
-            new
-            {
-                selector = new { names = new[] { 100, 102, 104 } },
-                scheduled_rollback = new[] { 100, 102 },
-                delete_snapshot = true,
-                check_timeout_s = 30,
-            }
-        );
-        var store = rig.Cluster.Server.Services.GetRequiredService<ScheduleStore>();
-        var schedule = Assert.Single(await store.ListAsync(ToolRig.Cancellation));
-        var approval = JsonNode.Parse(schedule.Approval)!.AsObject();
-        var key = approval.Single(p => p.Key.Equals("arguments", StringComparison.OrdinalIgnoreCase)).Key;
-        var arguments = JsonNode.Parse((string)approval[key]!)!.AsObject();
-        string[] added =
-        [
-            "packages",
-            "compose",
-            "community_script",
-            "scheduled_comparison",
-            "backup_fallback",
-            "apt_only",
-            "replace_snapshots",
-        ];
-        Assert.All(added, name => Assert.True(arguments.Remove(name)));
-        approval[key] = arguments.ToJsonString();
-        schedule.Approval = approval.ToJsonString();
-        await store.SaveNarrowedAsync(schedule, ToolRig.Cancellation);
-
-        AssertResult(await WaitForEndAsync(rig, 100), GuestUpdateState.Skipped, "cannot create a snapshot");
-        AssertResult(
-            await WaitForEndAsync(rig, 102),
-            GuestUpdateState.Failed,
-            "only after a failed service check",
-            "has failed"
-        );
-        AssertResult(await WaitForEndAsync(rig, 104), GuestUpdateState.Skipped, "the update of db failed");
-        Assert.Equal(0, await CountRollbacksAsync(rig, "pve2"));
-    }
-
-    [Fact]
-    public async Task A_scheduled_update_that_only_the_comparison_verifies_replaces_earlier_snapshots_but_keeps_its_own()
+    public async Task A_verified_update_replaces_earlier_snapshots_but_keeps_its_own()
     {
         await using var rig = await StartAsync();
         await rig.CreateSafetySnapshotAsync(104, "jarvis-00000001");
         await rig.RunInProxmoxAsync(SnapshotsPath, ("snapname", "jarvis-by-hand"));
-        var args = new
-        {
-            guest = 104,
-            delete_snapshot = true,
-            scheduled_comparison = false,
-        };
+        var args = new { guest = 104 };
         AssertContainsAll(
             await rig.PlanTextAsync(Tool, args),
             "deletes the earlier snapshot jarvis-00000001 of ci (104)"
@@ -137,7 +84,13 @@ public sealed class VerifiedUpdateTests
         await ScheduleAsync(rig, args);
 
         var update = await WaitForEndAsync(rig, 104);
-        AssertResult(update, GuestUpdateState.Updated, "Deleted the earlier snapshot jarvis-00000001.", "is kept");
+        AssertResult(
+            update,
+            GuestUpdateState.Updated,
+            "Deleted the earlier snapshot jarvis-00000001.",
+            "is kept for 3 days"
+        );
+        Assert.Matches("^jarvis-update-[0-9a-f]{4}$", update.Snapshot);
         Assert.Equivalent(
             new[] { "jarvis-by-hand", update.Snapshot },
             await rig.GetSnapshotNamesAsync(SnapshotsPath),
@@ -148,24 +101,16 @@ public sealed class VerifiedUpdateTests
     [Theory]
     [InlineData("app-engine-hang", GuestUpdateState.NotVerified)]
     [InlineData("guest-bad-upgrade", GuestUpdateState.RolledBack)]
-    public async Task An_update_that_is_not_verified_keeps_the_newest_seven_snapshots(
-        string fault,
-        GuestUpdateState expected
-    )
+    public async Task An_update_that_is_not_verified_replaces_no_snapshot(string fault, GuestUpdateState expected)
     {
         await using var rig = await StartAsync();
-        var earlier = Enumerable.Range(1, 8).Select(number => $"jarvis-0000000{number}").ToList();
-        foreach (var name in earlier)
-        {
-            await rig.CreateSafetySnapshotAsync(104, name);
-        }
-
+        await rig.CreateSafetySnapshotAsync(104, "jarvis-00000001");
         await rig.FaultAsync(fault, "104");
         var update = await UpdateAsync(rig, new { guest = 104, check_timeout_s = 30 });
 
-        AssertResult(update, expected, "Deleted the earlier snapshots jarvis-00000001");
+        AssertResult(update, expected);
         Assert.Equivalent(
-            earlier.Skip(2).Append(update.Snapshot),
+            new[] { "jarvis-00000001", update.Snapshot },
             await rig.GetSnapshotNamesAsync(SnapshotsPath),
             strict: true
         );
@@ -226,7 +171,7 @@ public sealed class VerifiedUpdateTests
 
     [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
-    public async Task A_listed_guest_whose_plan_ruled_a_rollback_out_gets_none_after_its_obstacle_is_gone()
+    public async Task A_scheduled_guest_whose_plan_ruled_a_rollback_out_gets_none_after_its_obstacle_is_gone()
     {
         await using var rig = await StartAsync();
         await rig.FaultAsync("guest-bad-upgrade", "104");
@@ -237,12 +182,7 @@ public sealed class VerifiedUpdateTests
             restore = () => rig.AccessGuest(104, same => same.Apps = apps);
             guest.Apps = [new() { Name = "smbd", Ports = ["445"] }];
         });
-        var args = new
-        {
-            guest = 104,
-            scheduled_rollback = new[] { 104 },
-            check_timeout_s = 30,
-        };
+        var args = new { guest = 104, check_timeout_s = 30 };
         AssertContainsAll(await rig.PlanTextAsync(Tool, args), "never rolls ci (104) back automatically");
         await ScheduleAsync(rig, args);
 
@@ -270,7 +210,7 @@ public sealed class VerifiedUpdateTests
         var selected = await PlanAsync(Tool, new { selector = new { node = "pve3" } });
         Assert.Equal(2, selected.Split(Later).Length);
 
-        var off = new { guest = 104, scheduled_rollback = Array.Empty<int>() };
+        var off = new { guest = 104, rollback = false };
         var job = new { title = "Updates", steps = new[] { new { tool = Tool, args = off } } };
         foreach (var plan in new[] { await PlanAsync(Tool, off), await PlanAsync("run_job", job) })
         {
@@ -413,8 +353,9 @@ public sealed class VerifiedUpdateTests
         const string Backups = "/nodes/pve1/storage/nfs/content?content=backup&vmid=100";
         await using var rig = await StartAsync();
         rig.ConfigureAsRoot(100, ("scsi1", "/dev/sdb,backup=0"));
+        await rig.SendToProxmoxAsync(HttpMethod.Put, "/cluster/backup/backup-3f6c1a70-41d2", ("enabled", "0"));
         var before = (await rig.GetFromProxmoxAsync(Backups)).GetRawText();
-        var args = new { guest = 100, delete_snapshot = true };
+        var args = new { guest = 100 };
         AssertContainsAll(await rig.PlanTextAsync(Tool, args), "create a backup", "does not cover: scsi1 (/dev/sdb)");
         AssertContainsAll(
             await rig.PlanTextAsync(Tool, new { guest = 104, check_timeout_s = 600 }),
@@ -426,7 +367,9 @@ public sealed class VerifiedUpdateTests
         rig.AccessGuest(100, guest => Assert.Equal(PackageState.Outdated, guest.Packages));
         await rig.Cluster.Simulators[0].RemoveFaultAsync(fault, ToolRig.Cancellation);
 
-        AssertResult(await UpdateAsync(rig, args), GuestUpdateState.Updated, "Deleted backup nfs:backup/");
+        AssertResult(await UpdateAsync(rig, args), GuestUpdateState.Updated, "is kept for 3 days");
+        await rig.JumpToAsync(rig.GetNow().AddDays(3).AddMinutes(1));
+        await rig.Cluster.Server.Time.RunForAsync(TimeSpan.FromMinutes(1), ClockStep);
         Assert.Equal(before, (await rig.GetFromProxmoxAsync(Backups)).GetRawText());
     }
 
@@ -466,24 +409,6 @@ public sealed class VerifiedUpdateTests
         var result = await WaitForEndAsync(rig, 100);
         AssertResult(result, GuestUpdateState.Updated, "Running as before");
         Assert.DoesNotContain("shop-cache", result.Message, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task Protected_backups_do_not_pile_up()
-    {
-        await using var rig = await StartAsync();
-        rig.AccessGuest(104, guest => guest.Config["scsi0"] = "nfs:104/vm-104-disk-0.raw,size=1G");
-        var args = new { guest = 104, reboot = false };
-        for (var count = 0; count < GuestUpdateBackups.MaxKeptBackups; count++)
-        {
-            AssertResult(await UpdateAsync(rig, args), GuestUpdateState.Updated, "is kept");
-            rig.AccessGuest(104, guest => guest.Packages = PackageState.Outdated);
-        }
-
-        var update = await UpdateAsync(rig, args);
-
-        AssertResult(update, GuestUpdateState.Blocked, "still has 3 protected backups");
-        Assert.Null(update.Backup);
     }
 
     private static async Task ScheduleAsync(ToolRig rig, object args)

@@ -14,9 +14,8 @@ public sealed class RollingUpdateSnapshotTests
     {
         await using var rig = await RollingUpdateRig.StartAsync();
         await rig.Tools.CreateSafetySnapshotAsync(101, "jarvis-00000001");
-        await rig.Tools.AssertRefusedAsync("rolling_update", new { nodes = SecondNode }, "Turn on “Delete snapshots”");
 
-        await rig.ApproveAsync(args: new { nodes = SecondNode, delete_snapshots = true });
+        await rig.ApproveAsync(args: new { nodes = SecondNode });
         await rig.WaitForRebootAsync("node002");
         var snapshots = $"/nodes/{rig.Cluster.Current.Guest(101)!.Node}/qemu/101/snapshot";
         await rig.Tools.CreateSafetySnapshotAsync(101, "jarvis-00000002");
@@ -29,8 +28,8 @@ public sealed class RollingUpdateSnapshotTests
         );
         Assert.Equal(["jarvis-00000002"], await rig.Tools.GetSnapshotNamesAsync(snapshots));
         Assert.Contains(
-            "Turn on “Delete snapshots”",
-            await rig.Tools.PlanTextAsync("resume_rolling_update", new { delete_snapshots = false }),
+            "Delete 1 restore point",
+            await rig.Tools.PlanTextAsync("resume_rolling_update", new { }),
             StringComparison.Ordinal
         );
 

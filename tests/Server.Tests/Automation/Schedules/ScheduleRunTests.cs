@@ -4,7 +4,6 @@ using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Events;
 using Jarvis.Server.Notifications.Routing;
-using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Tests.Clusters.Identity;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
@@ -107,31 +106,6 @@ public sealed class ScheduleRunTests
         var window = JsonElement.Parse(await created.Content.ReadAsStringAsync(Cancellation));
         Assert.Equal("0 23 * * 6", window.GetProperty("repeat").GetProperty("schedule").GetString());
         Assert.Equal("every Saturday at 23:00", window.GetProperty("repeatDescription").GetString());
-    }
-
-    [Fact]
-    [CoversTools("expire_safety_snapshots")]
-    public async Task Expiry_deletes_only_recorded_safety_snapshots()
-    {
-        await using var rig = await ToolRig.StartAsync();
-        var guest = rig.Cluster.Clusters.All[0].Current.Guest(104)!;
-        var snapshots = rig.Cluster.Server.Services.GetRequiredService<SafetySnapshotService>();
-        foreach (var name in new[] { "jarvis-00000001", "jarvis-00000002" })
-        {
-            await rig.WithClockAsync(snapshots.TryCreateAsync(rig.Cluster.Clusters.All[0], guest, name, Cancellation));
-        }
-
-        // A user replaces one of them with a snapshot of the same name.
-        await rig.RunAsync("delete_snapshot", new { guest = 104, name = "jarvis-00000002" }, confirmed: true);
-        rig.Cluster.Server.Time.Advance(TimeSpan.FromHours(25));
-        await rig.RunInProxmoxAsync(SnapshotsPath, ("snapname", "jarvis-00000002"));
-        rig.Cluster.Signed = await rig.Cluster.Server.SignInAsync();
-        var cluster = rig.Cluster.Clusters.All[0].Key;
-
-        await rig.RunAsync("expire_safety_snapshots", new { older_than_days = 1, cluster }, confirmed: true);
-
-        var names = await GetSnapshotNamesAsync(rig);
-        Assert.Equal(["jarvis-00000002"], names.Where(name => name.StartsWith("jarvis-", StringComparison.Ordinal)));
     }
 
     [Fact]

@@ -3,7 +3,6 @@ using Jarvis.Safety;
 using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Tests.Automation.Jobs;
-using Jarvis.Server.Tests.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -86,80 +85,6 @@ public sealed class SnapshotLimitTests
         ScheduleTestSupport.AssertSucceeded(await rig.FinishRunsAsync(9));
         Assert.Equal(7, (await rig.GetSnapshotNamesAsync(SnapshotsPath)).Count);
         Assert.Empty(await ScanAsync(rig));
-    }
-
-    [Fact]
-    public async Task An_earlier_job_deletes_no_snapshot_until_its_fix_is_approved()
-    {
-        await using var rig = await ScheduleTestSupport.StartAsync();
-        await rig.SetKeywordAsync();
-        var job = JobTestSupport.Job(("safe_update_guest", new { guest = 104 }));
-        await rig.WaitForSuccessAsync(
-            await rig.ApproveAsync("create_schedule", ScheduleTestSupport.Request(JobTestSupport.Tool, job, Nightly))
-        );
-        Assert.Empty(await ScanAsync(rig));
-        await RemoveArgumentAsync(rig, SnapshotLimits.ReplaceArgument);
-        Assert.Equal((false, false), await ReadReplacementAsync());
-
-        var fix = Assert.Single(Assert.Single(await ScanAsync(rig)).Proposals);
-        await rig.WaitForSuccessAsync(await rig.ApproveAsync(fix.Tool, JsonElement.Parse(fix.Arguments)));
-
-        Assert.Equal((true, true), await ReadReplacementAsync());
-
-        async Task<(bool InJob, bool InStep)> ReadReplacementAsync()
-        {
-            var approval = Assert.Single(await rig.GetStore().ListAsync(ToolRig.Cancellation)).GetApproval();
-            return (
-                new ScheduledAction(approval.Tool, approval.Arguments)
-                    .Steps[0]
-                    .GetArgument(SnapshotLimits.ReplaceArgument) != bool.FalseString,
-                new ScheduledAction(approval.Steps![0].Tool, approval.Steps[0].Arguments).GetArgument(
-                    SnapshotLimits.ReplaceArgument
-                ) != bool.FalseString
-            );
-        }
-    }
-
-    [Fact]
-    public async Task An_earlier_update_schedule_that_deletes_its_own_snapshot_needs_no_fix()
-    {
-        await using var rig = await ScheduleTestSupport.StartAsync();
-        await rig.SetKeywordAsync();
-        var args = new
-        {
-            guest = 104,
-            delete_snapshot = true,
-            scheduled_comparison = true,
-        };
-        var request = ScheduleTestSupport.Request("safe_update_guest", args, Nightly);
-        await rig.WaitForSuccessAsync(await rig.ApproveAsync("create_schedule", request));
-
-        await RemoveArgumentAsync(rig, SnapshotLimits.ReplaceArgument);
-
-        Assert.Empty(await ScanAsync(rig));
-    }
-
-    [Fact]
-    public async Task A_protected_guest_does_not_stop_the_cleanup_of_the_others()
-    {
-        await using var rig = new ToolRig
-        {
-            Cluster = await ClusterRig.StartAsync(
-                [1],
-                [("Safety:ProtectedGuests:0", "104")],
-                TestServices.RemoveMonitor
-            ),
-        };
-        await rig.CreateSafetySnapshotAsync(102, "jarvis-00000001");
-        await rig.CreateSafetySnapshotAsync(104, "jarvis-00000002");
-        rig.Cluster.Server.Time.Advance(TimeSpan.FromHours(25));
-        rig.Cluster.Signed = await rig.Cluster.Server.SignInAsync();
-
-        var args = new { older_than_days = 1, cluster = rig.Cluster.Clusters.Only!.Key };
-        await rig.RunAsync("expire_safety_snapshots", args, confirmed: true);
-
-        Assert.DoesNotContain("jarvis-00000001", await rig.GetSnapshotNamesAsync("/nodes/pve2/qemu/102/snapshot"));
-        Assert.Equal(["jarvis-00000002"], await rig.GetSnapshotNamesAsync(SnapshotsPath));
     }
 
     private static async Task<ScheduledAction> GetActionAsync(ToolRig rig)

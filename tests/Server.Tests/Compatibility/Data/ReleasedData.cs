@@ -27,6 +27,7 @@ internal sealed class ReleasedData(string release)
             RenamedFields.Apply(expected);
         }
 
+        RemovedArguments.Apply(expected);
         return expected;
     }
 

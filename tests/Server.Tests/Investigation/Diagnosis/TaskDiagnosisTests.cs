@@ -147,7 +147,7 @@ public sealed class TaskDiagnosisTests
     public void A_failed_upgrade_by_Jarvis_is_explained_like_a_task()
     {
         const string error = "E: Could not get lock /var/lib/dpkg/lock-frontend. It is held by process 812 (apt)";
-        var action = new ActionFacts("upgrade_container", Now.AddMinutes(-5), DiagnosisActionOutcome.Failed, error);
+        var action = new ActionFacts("safe_update_guest", Now.AddMinutes(-5), DiagnosisActionOutcome.Failed, error);
 
         var result = Diagnose(Symptom.UpdateFailed, Healthy with { Tasks = [action.ToUpdateTask("pve1", 200)!] });
 

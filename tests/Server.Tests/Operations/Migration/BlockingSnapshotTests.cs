@@ -1,7 +1,6 @@
 using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Operations.Snapshots;
-using Jarvis.Server.Tests.Assistant.Chat;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Operations.Migration;
@@ -11,46 +10,26 @@ public sealed class BlockingSnapshotTests
 {
     private const string Own = "jarvis-00000001";
     private const string Snapshots = "/nodes/pve3/qemu/104/snapshot";
-    private const string Offer = "Jarvis created it. Turn on “Delete snapshots” to delete it first.";
     private static readonly object Migration = new { guest = 104, target_node = "pve1" };
-    private static readonly object MigrationWithDeletion = new
-    {
-        guest = 104,
-        target_node = "pve1",
-        delete_snapshots = true,
-    };
 
     [Fact]
-    public async Task A_migration_offers_to_delete_a_snapshot_of_Jarvis_and_does_so_only_on_request()
+    public async Task A_migration_deletes_the_restore_point_of_a_verified_change_and_its_plan_lists_it()
     {
         await using var rig = await ToolRig.StartAsync();
-        await rig.CreateSafetySnapshotAsync(104, Own);
+        await rig.CreateSafetySnapshotAsync(104, Own, ChangeOutcome.Verified);
 
-        await rig.AssertRefusedAsync("migrate_guest", Migration, $"it has a snapshot ({Own}) on local-lvm");
-        Assert.Contains(
-            Offer,
-            await rig.PlanTextAsync("evacuate_node", new { node = "pve3" }),
-            StringComparison.Ordinal
-        );
         var cluster = rig.Cluster.Clusters.Only!.Key;
         var picker = await rig.Cluster.RequestAsync($"/api/clusters/{cluster}/guests/104/migration-targets");
-        var target = picker.GetProperty("targets")[0];
-        Assert.False(target.GetProperty("available").GetBoolean());
-        Assert.Equal(Own, target.GetProperty("blockingSnapshots")[0].GetString());
+        Assert.True(picker.GetProperty("targets")[0].GetProperty("available").GetBoolean());
         foreach (var tool in new[] { "evacuate_node", "maintain_node" })
         {
-            var (_, preview) = await rig.CallAsync(tool, new { node = "pve3", delete_snapshots = true }, dryRun: true);
+            var (_, preview) = await rig.CallAsync(tool, new { node = "pve3" }, dryRun: true);
             var change = preview.GetProperty("plan").GetProperty("changes")[0];
             Assert.Equal(($"{Own} of ci (104)", "deleted"), (Read(change, "what"), Read(change, "after")));
         }
 
-        using (rig.Cluster.Server.Services.GetRequiredService<ManagedSnapshotService>().Reserve(cluster, 104))
-        {
-            await rig.AssertRefusedAsync("migrate_guest", MigrationWithDeletion, "A running update may need to roll");
-        }
-
         Assert.Equal([Own], await rig.GetSnapshotNamesAsync(Snapshots));
-        await rig.RunAsync("migrate_guest", MigrationWithDeletion, confirmed: true);
+        await rig.RunAsync("migrate_guest", Migration, confirmed: true);
 
         Assert.Empty(await rig.GetSnapshotNamesAsync("/nodes/pve1/qemu/104/snapshot"));
         var records = rig.Cluster.Server.Services.GetRequiredService<ManagedSnapshotStore>();
@@ -58,18 +37,34 @@ public sealed class BlockingSnapshotTests
     }
 
     [Fact]
-    public async Task The_chat_says_how_to_request_the_deletion()
+    public async Task The_restore_point_of_a_failed_change_is_named_as_the_cause()
     {
-        await using var rig = await LlmRig.StartAsync();
-        await rig.Tools.CreateSafetySnapshotAsync(104, Own);
+        const string Cause = $"Jarvis keeps the snapshot {Own} for a change that is running, has failed";
+        await using var rig = await ToolRig.StartAsync();
+        await rig.CreateSafetySnapshotAsync(104, Own, ChangeOutcome.Unresolved);
+        await rig.AssertRefusedAsync("migrate_guest", Migration, Cause);
 
-        var answer = await rig.AskAsync("migrate 104 to pve1", provider: "built-in");
+        var plan = await rig.PlanTextAsync("evacuate_node", new { node = "pve3" });
 
-        Assert.Contains(
-            "repeat the request with “and delete the snapshots”",
-            Read(answer, "text"),
-            StringComparison.Ordinal
+        Assert.Contains(Cause, plan, StringComparison.Ordinal);
+        Assert.Equal([Own], await rig.GetSnapshotNamesAsync(Snapshots));
+    }
+
+    /// <summary>The VM ci-runner (124) has more vCPUs than the node pico, and would fit on atlas.</summary>
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_snapshot_is_named_as_the_cause_whatever_another_node_lacks()
+    {
+        await using var rig = await ActionTestSupport.StartAsync(new() { Scenario = "homelab" });
+        await rig.CreateSafetySnapshotAsync(124, Own, ChangeOutcome.Unresolved);
+
+        var plan = await rig.PlanTextAsync("evacuate_node", new { node = "hermes" });
+
+        var warning = Assert.Single(plan.Split('\n'), line =>
+            line.StartsWith("ci-runner (124)", StringComparison.Ordinal)
         );
+        Assert.Contains($"Jarvis keeps the snapshot {Own}", warning, StringComparison.Ordinal);
+        Assert.DoesNotContain("vCPUs", warning, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -79,14 +74,14 @@ public sealed class BlockingSnapshotTests
         await rig.CreateSafetySnapshotAsync(104, Own);
         await rig.RunAsync("create_snapshot", new { guest = 104, name = "jarvis-00000002" });
 
-        await rig.AssertRefusedAsync("migrate_guest", MigrationWithDeletion, "did not create jarvis-00000002.");
+        await rig.AssertRefusedAsync("migrate_guest", Migration, "and not jarvis-00000002.");
 
         // The user replaces Jarvis's snapshot with one of the same name.
         await rig.RunAsync("delete_snapshot", new { guest = 104, name = "jarvis-00000002" }, confirmed: true);
         await rig.RunAsync("delete_snapshot", new { guest = 104, name = Own }, confirmed: true);
         await rig.RunInProxmoxAsync(Snapshots, ("snapname", Own));
 
-        await rig.AssertRefusedAsync("migrate_guest", MigrationWithDeletion, "Delete the snapshot first.");
+        await rig.AssertRefusedAsync("migrate_guest", Migration, "Delete the snapshot first.");
         Assert.Equal([Own], await rig.GetSnapshotNamesAsync(Snapshots));
     }
 
@@ -96,7 +91,7 @@ public sealed class BlockingSnapshotTests
     {
         await using var rig = await ToolRig.StartAsync();
         await rig.CreateSafetySnapshotAsync(104, Own);
-        var (status, waiting) = await rig.CallAsync("migrate_guest", MigrationWithDeletion);
+        var (status, waiting) = await rig.CallAsync("migrate_guest", Migration);
         Assert.Equal(HttpStatusCode.Accepted, status);
         await rig.CreateSafetySnapshotAsync(104, "jarvis-00000002");
 
@@ -108,7 +103,7 @@ public sealed class BlockingSnapshotTests
 
     [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
-    public async Task A_drain_deletes_a_scheduled_snapshot_and_reports_it()
+    public async Task A_drain_deletes_no_snapshot_of_a_schedule_but_reports_a_deleted_restore_point()
     {
         await using var rig = await ToolRig.StartAsync();
         await rig.RunInProxmoxAsync(Snapshots, ("snapname", "auto-1"));
@@ -128,13 +123,17 @@ public sealed class BlockingSnapshotTests
             )
         );
 
-        var run = await rig.RunAsync("evacuate_node", new { node = "pve3", delete_snapshots = true }, confirmed: true);
+        await rig.AssertRefusedAsync("migrate_guest", Migration, "Delete the snapshot first.");
+        await rig.RunAsync("delete_snapshot", new { guest = 104, name = "auto-1" }, confirmed: true);
+        await rig.CreateSafetySnapshotAsync(104, Own);
+
+        var run = await rig.RunAsync("evacuate_node", new { node = "pve3" }, confirmed: true);
 
         var step = run.GetProperty("result")
             .GetProperty("guests")
             .EnumerateArray()
             .Single(g => Read(g, "name") == "ci");
-        Assert.Equal(("done", "auto-1"), (Read(step, "outcome"), step.GetProperty("deletedSnapshots")[0].GetString()));
+        Assert.Equal(("done", Own), (Read(step, "outcome"), step.GetProperty("deletedSnapshots")[0].GetString()));
         Assert.Empty(await rig.GetSnapshotNamesAsync($"/nodes/{Read(step, "target")}/qemu/104/snapshot"));
     }
 

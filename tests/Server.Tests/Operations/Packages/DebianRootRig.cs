@@ -16,7 +16,6 @@ public enum AptPath
 
     /// <summary>A node with the sudo rules of an earlier release.</summary>
     EarlierNode,
-    Container,
     GuestUpdate,
 }
 
@@ -197,7 +196,6 @@ internal sealed class DebianRootRig(HostRig rig, TestFolder folder) : IAsyncDisp
 
         return path switch
         {
-            AptPath.Container => ("upgrade_container", args),
             AptPath.GuestUpdate => ("safe_update_guest", args),
             _ => ("upgrade_node", args),
         };

@@ -20,7 +20,7 @@ public sealed class RealAptTests(SharedServers shared) : IClassFixture<SharedSer
 
     public static TheoryData<AptPath> AllPaths => [.. Enum.GetValues<AptPath>()];
 
-    public static TheoryData<AptPath> CurrentPaths => [AptPath.Node, AptPath.Container, AptPath.GuestUpdate];
+    public static TheoryData<AptPath> CurrentPaths => [AptPath.Node, AptPath.GuestUpdate];
 
     [Theory]
     [MemberData(nameof(CurrentPaths))]
@@ -72,7 +72,7 @@ public sealed class RealAptTests(SharedServers shared) : IClassFixture<SharedSer
     [Theory]
     [InlineData(AptPath.Node, "/var/lib/dpkg/lock-frontend")]
     [InlineData(AptPath.EarlierNode, "/var/lib/apt/lists/lock")]
-    [InlineData(AptPath.Container, "/var/cache/apt/archives/lock")]
+    [InlineData(AptPath.GuestUpdate, "/var/cache/apt/archives/lock")]
     [InlineData(AptPath.GuestUpdate, "/var/lib/apt/lists/lock")]
     [InlineData(AptPath.GuestUpdate, "/var/lib/dpkg/lock-frontend")]
     public async Task The_upgrade_waits_for_a_lock(AptPath path, string file)
@@ -152,7 +152,6 @@ public sealed class RealAptTests(SharedServers shared) : IClassFixture<SharedSer
 
     [Theory]
     [InlineData(AptPath.Node, "still use replaced files: alpha.")]
-    [InlineData(AptPath.Container, "Restarted alpha.")]
     [InlineData(AptPath.GuestUpdate, "Restarted alpha.")]
     public async Task A_service_with_replaced_code_is_restarted_in_a_guest_and_reported_on_a_node(
         AptPath path,

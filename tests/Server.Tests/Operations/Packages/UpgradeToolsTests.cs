@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using Jarvis.Server.Tests.Hosts;
 
 namespace Jarvis.Server.Tests.Operations.Packages;
 
@@ -81,8 +82,8 @@ public sealed class UpgradeToolsTests
     }
 
     [Fact]
-    [CoversTools("get_container_updates", "refresh_container_updates", "upgrade_container")]
-    public async Task Container_updates_are_listed_and_installed()
+    [CoversTools("get_container_updates", "refresh_container_updates")]
+    public async Task Container_updates_are_listed()
     {
         await using var rig = await HostRig.StartAsync();
         var apt = await AptRoot.CreateForContainerAsync(rig, 101, ("alpha", "1.0", "1.1", ""));
@@ -95,15 +96,7 @@ public sealed class UpgradeToolsTests
 
         await rig.RunAsync("refresh_container_updates", new { guest = 101 });
         Assert.Equal((1, null), await GetPendingAsync());
-        await rig.Tools.CreateSafetySnapshotAsync(101, "jarvis-00000001");
-        var (plan, answer) = await rig.ApproveAsync("upgrade_container", new { guest = 101 }, step: Second);
-
-        Assert.Equal(["alpha 1.0 → 1.1"], GetChanges(plan));
-        Assert.Equal(
-            ["jarvis-00000001", answer.GetProperty("snapshot").GetString()!],
-            await rig.Tools.GetSnapshotNamesAsync("/nodes/pve1/lxc/101/snapshot")
-        );
-        Assert.True(answer.GetProperty("outcome").GetString() == "completed", answer.ToString());
+        await Sshd.RunAsync("env", "IN=101", Path.Combine(rig.Host.StubFolder, "apt-get"), "-y", "upgrade");
         Assert.Equal("1.1", await apt.GetVersionAsync("alpha"));
         Assert.Equal((0, null), await GetPendingAsync());
         var checks = await rig.Tools.Cluster.RequestAsync(
@@ -130,30 +123,6 @@ public sealed class UpgradeToolsTests
                 row.GetProperty("reason").GetString()
             );
         }
-    }
-
-    [Fact]
-    public async Task A_container_upgrade_refreshes_first_and_keeps_seven_snapshots()
-    {
-        await using var rig = await HostRig.StartAsync();
-        var apt = await AptRoot.CreateForContainerAsync(rig, 101, ("alpha", "1.0", "1.1", ""));
-        var earlier = Enumerable.Range(1, 7).Select(number => $"jarvis-0000000{number}").ToList();
-        foreach (var name in earlier)
-        {
-            await rig.Tools.CreateSafetySnapshotAsync(101, name);
-        }
-
-        var (plan, answer) = await rig.ApproveAsync("upgrade_container", new { guest = 101 }, step: Second);
-
-        Assert.Equal("1.1", await apt.GetVersionAsync("alpha"));
-        Assert.Contains(
-            "The update deletes the earlier snapshot jarvis-00000001 of dns (101).",
-            plan.GetWarningTexts().EnumerateArray().Select(w => w.GetString())
-        );
-        Assert.Equal(
-            [.. earlier.Skip(1), answer.GetProperty("snapshot").GetString()!],
-            await rig.Tools.GetSnapshotNamesAsync("/nodes/pve1/lxc/101/snapshot")
-        );
     }
 
     [Fact]

@@ -17,7 +17,6 @@ const COMMON_ARGUMENTS = [
   'compose',
   'community_script',
   'rollback',
-  'delete_snapshot',
   'prune',
   'params',
 ]

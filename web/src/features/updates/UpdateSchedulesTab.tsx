@@ -9,7 +9,6 @@ const UPDATE_TOOLS = [
   'refresh_vm_updates',
   'rolling_update',
   'safe_update_guest',
-  'upgrade_container',
   'upgrade_node',
 ]
 

@@ -31,7 +31,7 @@ public sealed record GuestChange
     /// <summary>The paths of the files that it writes.</summary>
     public required IReadOnlyList<string> Files { get; init; }
 
-    /// <summary>The snapshot that was taken first. It may have been deleted since.</summary>
+    /// <summary>The snapshot that was taken first. Null if there was none, or if it has been deleted.</summary>
     public string? Snapshot { get; init; }
 
     /// <summary>The change that this one undoes.</summary>

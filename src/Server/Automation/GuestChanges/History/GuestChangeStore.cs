@@ -4,6 +4,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Secrets;
 using Microsoft.EntityFrameworkCore;
@@ -11,9 +12,13 @@ using Microsoft.EntityFrameworkCore;
 namespace Jarvis.Server.Automation.GuestChanges.History;
 
 /// <summary>Stores each guest's changes. A write cannot be cancelled, because a stopped run must still record how far it got.</summary>
-internal sealed class GuestChangeStore(AppDb db, SecretProtector protector, LongRunTracker runs, TimeProvider time)
-    : IClusterData,
-        IGuestData
+internal sealed class GuestChangeStore(
+    AppDb db,
+    SecretProtector protector,
+    LongRunTracker runs,
+    ManagedSnapshotStore restorePoints,
+    TimeProvider time
+) : IClusterData, IGuestData
 {
     [Limit("Stored changes inside a guest, per guest")]
     private const int MaxPerGuest = 100;
@@ -110,10 +115,12 @@ internal sealed class GuestChangeStore(AppDb db, SecretProtector protector, Long
         var key = cluster.Key;
         var changes = await ReadAsync(e => e.Cluster == key && (vmid == null || e.Vmid == vmid), cancellationToken);
         var active = runs.All.Concat(before).SelectMany(run => run.RecordIds).ToHashSet();
+        var existing = await restorePoints.ListRestorePointNamesAsync(key, cancellationToken);
         return
         [
-            .. from change in changes
-            where cluster.CanSeeGuest(change.Vmid) && !cluster.Ledger.IsEarlierRecord(change.Vmid, change.StartedAt)
+            .. from stored in changes
+            where cluster.CanSeeGuest(stored.Vmid) && !cluster.Ledger.IsEarlierRecord(stored.Vmid, stored.StartedAt)
+            let change = existing.Contains((stored.Vmid, stored.Snapshot)) ? stored : stored with { Snapshot = null }
             select change.State is GuestChangeState.Running && !active.Contains(change.Id)
                 ? change with
                 {

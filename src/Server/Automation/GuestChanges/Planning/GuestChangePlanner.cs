@@ -7,23 +7,28 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Hosts.Guests;
 using Jarvis.Server.Hosts.Tools;
-using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Automation.GuestChanges.Planning;
 
 /// <summary>Builds the plans of a change and of its undo. It only reads the guest.</summary>
-internal sealed class GuestChangePlanner(FileWritePlanner files, GuestChangeStore store, GuestScriptRunner scripts)
+internal sealed class GuestChangePlanner(
+    FileWritePlanner files,
+    GuestChangeStore store,
+    GuestScriptRunner scripts,
+    ManagedSnapshotService restorePoints
+)
 {
     private const string NoSnapshotRisk = "A script's effects then cannot be reversed.";
 
     public static StepOutline Outline(GuestChangeRequest request, bool snapshot)
     {
+        snapshot &= request.Script is not null;
         PlanBlock[] blocks = [.. request.Files.Select(PlanBlocks.ForArguments), .. PlanBlocks.ForCommands(request)];
         var hasFiles = request.Files.Count > 0;
         // The guest cannot be read yet, and an earlier step may add what prevents a snapshot, such as a bind mount.
-        var condition = snapshot && request.Script is not null ? ", if the guest supports snapshots" : null;
+        var condition = snapshot ? ", if the guest supports snapshots" : null;
         var undo = DescribeUndo(request, hasFiles, snapshot);
         return new()
         {
@@ -68,7 +73,8 @@ internal sealed class GuestChangePlanner(FileWritePlanner files, GuestChangeStor
 
         var config = await handle.ReadConfigAsync(cancellationToken);
         var obstacle = SnapshotRules.FindObstacle(handle, config);
-        var hasSnapshot = snapshot && obstacle is null;
+        // The undo restores files without a snapshot.
+        var hasSnapshot = snapshot && request.Script is not null && obstacle is null;
         List<PlanWarning> warnings = [.. ListWarnings(request)];
         if (hasSnapshot)
         {
@@ -79,19 +85,16 @@ internal sealed class GuestChangePlanner(FileWritePlanner files, GuestChangeStor
                 "effects on other computers",
             ];
             warnings.Add(PlanWarning.Note($"The snapshot does not cover {DisplayFormat.List(uncovered)}."));
-            warnings.AddRange(
-                MigrationRules
-                    .WarnOfSnapshot(handle, config)
-                    .Select(warning => warning with { Severity = WarningSeverity.Note })
-            );
+            warnings.Add(RestorePointRule.Describe("snapshot"));
+            warnings.AddRange(await restorePoints.WarnOfReplacementAsync(handle, cancellationToken));
             warnings.AddRange(
                 StorageSpace.WarnOfSnapshot(handle.Cluster.Current, handle.Guest.Node, GuestVolume.From(config))
             );
         }
-        else if (snapshot || request.Script is not null)
+        else if (request.Script is not null)
         {
             var cause = snapshot ? $", because {obstacle}" : "";
-            warnings.Add($"No snapshot is taken{cause}. {(request.Script is null ? "" : NoSnapshotRisk)}".Trim());
+            warnings.Add($"No snapshot is taken{cause}. {NoSnapshotRisk}");
         }
 
         PlanBlock[] blocks = [.. writes.Select(write => write.Diff), .. PlanBlocks.ForCommands(request)];
@@ -104,6 +107,7 @@ internal sealed class GuestChangePlanner(FileWritePlanner files, GuestChangeStor
             Binds = [.. writes.Select(write => write.Binding)],
             BindsOnlyState = true,
             WithoutSnapshot = !hasSnapshot,
+            SnapshotTitle = title,
             Undo = DescribeUndo(request, writes.Count > 0, hasSnapshot),
         };
     }

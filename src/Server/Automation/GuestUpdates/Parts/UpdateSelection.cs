@@ -33,8 +33,6 @@ internal sealed record UpdateSelection(
         {
             _ when system.UsesApt => null,
             null => GuestSystem.UnsupportedReason,
-            var manager when request.AptOnly =>
-                $"It uses {manager.Name}, and this update is limited to guests with apt.",
             ApkPackageProgram when request.Options.SecurityOnly => "apk cannot install only security updates.",
             _ => null,
         };

@@ -2,7 +2,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Apps.Discovery;
 using Jarvis.Server.Automation.GuestUpdates.Comparison;
 using Jarvis.Server.Automation.GuestUpdates.Parts;
-using Jarvis.Server.Automation.GuestUpdates.RestorePoints;
+using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Automation.GuestUpdates.Planning;
@@ -46,11 +46,10 @@ internal static class GuestUpdatePlanText
     public static IEnumerable<Change> ListChanges(GuestUpdateRequest request, List<GuestUpdateCandidate> planned)
     {
         var isOnlyGuest = planned.Count == 1;
-        var failure = request.ActsOnComparison ? "something stops working" : "a service check fails";
         foreach (var candidate in planned)
         {
             var outcome = RollbackPlanText.CanRollBack(request, candidate)
-                ? $"updated, or rolled back if {failure}"
+                ? "updated, or rolled back if something stops working"
                 : "updated and verified, without automatic rollback";
             yield return new(candidate.Handle.DisplayName, null, outcome) { IsDetail = isOnlyGuest };
         }
@@ -157,28 +156,15 @@ internal static class GuestUpdatePlanText
         }
     }
 
-    public static IEnumerable<PlanWarning> DescribeRetention(
-        GuestUpdateRequest request,
-        List<GuestUpdateCandidate> planned,
-        string retention
-    )
+    public static IEnumerable<PlanWarning> DescribeRetention(List<GuestUpdateCandidate> planned)
     {
-        var verified = request.ActsOnComparison ? "the update is verified" : "a service check has verified the update";
-        if (planned.Exists(c => c.BackupStorage is null))
+        var backups = planned.Count(c => c.BackupStorage is not null);
+        yield return RestorePointRule.Describe(backups == 0 ? "snapshot" : "snapshot or backup");
+        if (backups > 0)
         {
             yield return PlanWarning.Note(
-                request.DeleteSnapshot
-                    ? $"The snapshot is deleted once {verified}. After any other result, it is kept {retention}."
-                    : $"The snapshot is kept {retention}."
-            );
-        }
-
-        if (planned.Exists(c => c.BackupStorage is not null))
-        {
-            yield return PlanWarning.Note(
-                "The backup is protected: it prunes no other backup, and no retention removes it. "
-                    + (request.DeleteSnapshot ? $"It is deleted once {verified}." : "It is kept until you delete it.")
-                    + $" A guest that has {GuestUpdateBackups.MaxKeptBackups} of these backups on the storage is not updated."
+                "The backup is protected: it prunes no other backup, and no backup job removes it. It does not expire "
+                    + "while it is the guest's only backup."
             );
         }
     }

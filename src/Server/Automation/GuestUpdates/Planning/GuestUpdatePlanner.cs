@@ -10,7 +10,6 @@ using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Monitoring.ServiceChecks;
 using Jarvis.Server.Operations;
-using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Outbound;
 using GuestStatus = Jarvis.Server.Clusters.State.GuestStatus;
@@ -42,9 +41,6 @@ internal sealed class GuestUpdatePlanner(
     /// <summary>Binds the approval to the guests for which the plan announced a rollback.</summary>
     public static string GetRollbackBinding(int vmid) => $"may roll back {PlanText.FormatNumber(vmid)}";
 
-    /// <summary>Binds a schedule to the guests for which its plan ruled a rollback out, even if its arguments list them.</summary>
-    public static string GetNoRollbackBinding(int vmid) => $"never roll back {PlanText.FormatNumber(vmid)}";
-
     private static string GetSkipBinding(int vmid) => $"skip {PlanText.FormatNumber(vmid)}";
 
     /// <summary>Binds the approval to the guests whose app turned out to be a community script.</summary>
@@ -66,7 +62,7 @@ internal sealed class GuestUpdatePlanner(
     )
     {
         var candidates = guests.Select(handle => new GuestUpdateCandidate(handle)).ToList();
-        await ForEachAsync(candidates, (c, token) => ReadConfigAsync(c, request, fallback, token), cancellationToken);
+        await ForEachAsync(candidates, (c, token) => ReadConfigAsync(c, fallback, token), cancellationToken);
         var mapRequest = new MapRequest([.. guests.Select(handle => handle.Guest)], RollbackRisks.Parts);
         var map = maps.ReadAsync(guests[0].Cluster, mapRequest, cancellationToken);
         var inspection = OptionalPlanRead.TryAsync(
@@ -115,28 +111,20 @@ internal sealed class GuestUpdatePlanner(
             };
         }
 
-        var retention = await snapshots.DescribeRetentionAsync(
-            guests[0].Cluster.Key,
-            request.ReplaceSnapshots,
-            cancellationToken
-        );
         var scheduled = request with { IsScheduled = true };
-        var rollbacks = planned.Select(c =>
-            RollbackPlanText.CanRollBack(scheduled, c)
-                ? GetRollbackBinding(c.Handle.Vmid)
-                : GetNoRollbackBinding(c.Handle.Vmid)
-        );
-        return CreatePlan(request, planned, skipped, retention) with
+        var rollbacks = planned
+            .Where(c => RollbackPlanText.CanRollBack(scheduled, c))
+            .Select(c => GetRollbackBinding(c.Handle.Vmid));
+        return CreatePlan(request, planned, skipped) with
         {
-            OnSchedule = CreatePlan(scheduled, planned, skipped, retention) with { Binds = [.. rollbacks] },
+            OnSchedule = CreatePlan(scheduled, planned, skipped) with { Binds = [.. rollbacks] },
         };
     }
 
     private static Plan CreatePlan(
         GuestUpdateRequest request,
         List<GuestUpdateCandidate> planned,
-        List<GuestUpdateCandidate> skipped,
-        string retention
+        List<GuestUpdateCandidate> skipped
     )
     {
         var undo = planned.TrueForAll(c => c.BackupStorage is null)
@@ -165,13 +153,13 @@ internal sealed class GuestUpdatePlanner(
                 .. planned.SelectMany(c =>
                     GuestUpdatePlanText.DescribeGuest(request, c).Concat(c.RestorePointWarnings)
                 ),
-                .. GuestUpdatePlanText.DescribeRetention(request, planned, retention),
+                .. GuestUpdatePlanText.DescribeRetention(planned),
                 .. skipped.Select(c =>
                     PlanWarning.Skip(c.Handle.Vmid, c.Handle.Guest.DisplayName, c.SkipReason!, c.SkipCause)
                 ),
             ],
             Duration = "a few minutes per guest",
-            Undo = request.DeleteSnapshot ? $"none after a verified update; otherwise, {undo}" : undo,
+            Undo = undo,
             Binds =
             [
                 .. planned.SelectMany(c => GetBindings(c, request)).OfType<string>(),
@@ -267,7 +255,6 @@ internal sealed class GuestUpdatePlanner(
 
     private async ValueTask ReadConfigAsync(
         GuestUpdateCandidate candidate,
-        GuestUpdateRequest request,
         BackupFallback fallback,
         CancellationToken cancellationToken
     )
@@ -297,19 +284,8 @@ internal sealed class GuestUpdatePlanner(
             if (SnapshotRules.FindObstacle(handle, config) is not { } snapshotObstacle)
             {
                 candidate.RestorePointWarnings.AddRange(
-                    MigrationRules
-                        .WarnOfSnapshot(handle, config)
-                        .Select(w => w with { Severity = WarningSeverity.Note })
-                );
-                candidate.RestorePointWarnings.AddRange(
                     StorageSpace.WarnOfSnapshot(handle.Cluster.Current, handle.Guest.Node, GuestVolume.From(config))
                 );
-                if (request.ReplaceSnapshots)
-                {
-                    candidate.RestorePointWarnings.AddRange(
-                        await snapshots.WarnOfReplacementAsync(handle, canVerify: true, cancellationToken)
-                    );
-                }
             }
             else if (fallback.IsAllowed)
             {
@@ -321,6 +297,7 @@ internal sealed class GuestUpdatePlanner(
                 return;
             }
 
+            candidate.RestorePointWarnings.AddRange(await snapshots.WarnOfReplacementAsync(handle, cancellationToken));
             candidate.Uncovered.AddRange(FindExternalSettings(config.Settings));
             candidate.Checks = (await checks.Value.ListAsync(handle.Cluster.Key, handle.Vmid, cancellationToken)).Count;
             if (handle.Type is GuestType.Lxc && !appShell.IsSimulated(handle.Cluster.Key))

@@ -7,13 +7,11 @@ namespace Jarvis.Server.Automation.GuestUpdates.Planning;
 internal static class RollbackPlanText
 {
     public static bool CanRollBack(GuestUpdateRequest request, GuestUpdateCandidate candidate) =>
-        request.AllowsRollback(candidate.Handle.Vmid) && candidate.RollbackObstacle is null;
+        request.Rollback && candidate.RollbackObstacle is null;
 
     /// <summary>The warning of a schedule whose update cannot be planned right now.</summary>
-    public static PlanWarning Outline(bool listsGuests) =>
-        listsGuests
-            ? DescribeLoss("snapshot or backup")
-            : "The schedule gets no automatic rollback, because its update cannot be planned right now.";
+    public static PlanWarning Outline =>
+        "The schedule gets no automatic rollback, because its update cannot be planned right now.";
 
     /// <param name="request">The arguments.</param>
     /// <param name="planned">The guests that the plan updates.</param>
@@ -24,7 +22,7 @@ internal static class RollbackPlanText
         bool hasUnlisted
     )
     {
-        if (!request.Rollback || request is { IsScheduled: true, ScheduledRollback: [] })
+        if (!request.Rollback)
         {
             yield return PlanWarning.DataLoss(
                 "Automatic rollback is off. A manual rollback discards everything written since the snapshot."
@@ -34,24 +32,20 @@ internal static class RollbackPlanText
 
         if (request.IsScheduled && hasUnlisted)
         {
-            yield return DescribeUnlisted(request);
+            yield return DescribeUnlisted();
         }
 
-        var mayRollBackUnlisted = request is { IsScheduled: true, ScheduledRollback: not null } && hasUnlisted;
-        if (!mayRollBackUnlisted && !planned.Exists(c => CanRollBack(request, c)))
+        if (!planned.Exists(c => CanRollBack(request, c)))
         {
             yield break;
         }
 
         yield return DescribeLoss(planned.TrueForAll(c => c.BackupStorage is null) ? "snapshot" : "snapshot or backup");
-        yield return request.ActsOnComparison
-            ? PlanWarning.Note(
-                "Jarvis stops the guest and rolls it back without asking again if a service, container, port or service "
-                    + "check that the update touched keeps failing. If an app has opened a port or anyone has connected over SSH, "
-                    + "it keeps the snapshot and notifies you instead."
-            )
-            : "Only a failing service check causes a rollback. To let the comparison of services, containers and ports "
-                + "decide too, turn on Scheduled comparison.";
+        yield return PlanWarning.Note(
+            "Jarvis stops the guest and rolls it back without asking again if a service, container, port or service "
+                + "check that the update touched keeps failing. If an app has opened a port or anyone has connected over SSH, "
+                + "it keeps the snapshot and notifies you instead."
+        );
         yield return PlanWarning.Note(
             $"The services have {Plural.Format((int)request.CheckTimeout.TotalSeconds, "second")} to start. "
                 + "Allow more time if an app migrates its database, because a longer start counts as a failure."
@@ -74,10 +68,6 @@ internal static class RollbackPlanText
                     $"No automatic rollback for {{0}}: in each case, {obstacle}. If the update breaks one, {remedy}",
             };
         }
-        else if (request is { Rollback: true, ScheduledRollback: [_, ..] } && !CanRollBack(request, candidate))
-        {
-            yield return $"No automatic rollback for {candidate.Name}: Scheduled rollback lists only other guests.";
-        }
         else if (isBackup)
         {
             yield return PlanWarning.Note(
@@ -93,11 +83,8 @@ internal static class RollbackPlanText
         );
 
     /// <summary>Without a rollback, a broken guest stays down, so no client may collapse this.</summary>
-    private static PlanWarning DescribeUnlisted(GuestUpdateRequest request)
-    {
-        var exception = request.ScheduledRollback is null ? "" : ", unless the selector and Scheduled rollback name it";
-        return PlanWarning.Downtime(
-            $"A guest that is skipped now or selected only later is updated without automatic rollback{exception}."
+    private static PlanWarning DescribeUnlisted() =>
+        PlanWarning.Downtime(
+            "A guest that is skipped now or selected only later is updated without automatic rollback."
         );
-    }
 }

@@ -4,56 +4,35 @@ using Jarvis.Server.Backups.Actions;
 using Jarvis.Server.Backups.Drills;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Operations.Power;
+using Jarvis.Server.Operations.Snapshots;
 
 namespace Jarvis.Server.Automation.GuestUpdates.RestorePoints;
 
-/// <summary>Creates, restores and deletes the backup of a guest that cannot have a snapshot.</summary>
+/// <summary>Creates and restores the backup of a guest that cannot have a snapshot.</summary>
 internal sealed class GuestUpdateBackups(
     GuestUpdateSteps steps,
+    ManagedSnapshotStore records,
     ProxmoxTaskRunner taskRunner,
     DrillPlanner drillPlanner,
     DrillRunner drillRunner
 )
 {
-    /// <summary>No retention removes these backups, so a schedule would otherwise fill the storage.</summary>
-    [Limit("Protected backups from earlier updates that block a guest's next update")]
-    public const int MaxKeptBackups = 3;
-
-    /// <summary>Marks the backups in Proxmox, including those of earlier releases, so it must not be reworded.</summary>
-    private const string NotesPrefix = "Before an update of ";
-
     private static readonly TimeSpan BootTimeout = TimeSpan.FromMinutes(5);
 
     public async Task CreateAsync(GuestUpdateJob job, GuestHandle handle, CancellationToken cancellationToken)
     {
         var storage = job.BackupStorage!;
-        var earlier = await handle.Client.GetGuestBackupsNowAsync(
-            handle.Guest.Node,
-            storage,
-            handle.Vmid,
-            cancellationToken
-        );
-        var kept = earlier.Count(volume =>
-            volume.Protected is true && volume.Notes?.StartsWith(NotesPrefix, StringComparison.Ordinal) is true
-        );
-        if (kept >= MaxKeptBackups)
-        {
-            throw new WrongStateException(
-                $"{storage} still has {kept} protected backups from its earlier updates. "
-                    + "Turn off their protection in Proxmox, and delete those that you no longer need."
-            );
-        }
-
         job.BackedUpConfig = await ReadConfigAsync(handle, cancellationToken);
         var backup = await taskRunner.CreateProtectedBackupAsync(
             handle,
             storage,
             "backup",
-            NotesPrefix + "{{guestname}}",
+            RestorePointBackups.NotesPrefix + "{{guestname}}",
             job.Run,
             cancellationToken
         );
         job.Update = job.Update with { Backup = backup.VolId };
+        await records.RecordBackupAsync(job.Cluster.Key, handle.Vmid, backup.VolId);
     }
 
     /// <summary>Proves that the backup restores and boots, because the restore deletes the guest's disks first.</summary>
@@ -138,20 +117,6 @@ internal sealed class GuestUpdateBackups(
                 job.Run,
                 wait.Token
             );
-    }
-
-    public async Task DeleteAsync(GuestUpdateJob job, GuestHandle handle, CancellationToken cancellationToken)
-    {
-        var (node, storage, volume) = (handle.Guest.Node, job.BackupStorage!, job.Update.Backup!);
-        await handle.Client.SetBackupProtectionAsync(node, storage, volume, false, cancellationToken);
-        await taskRunner.RunAsync(
-            handle.Cluster,
-            handle.Client,
-            "Deleting the backup",
-            token => handle.Client.DeleteVolumeAsync(node, storage, volume, token),
-            job.Run,
-            cancellationToken
-        );
     }
 
     private static Task<GuestConfig> ReadConfigAsync(GuestHandle handle, CancellationToken cancellationToken) =>

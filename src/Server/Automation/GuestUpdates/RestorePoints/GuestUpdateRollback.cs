@@ -97,14 +97,9 @@ internal sealed class GuestUpdateRollback(GuestUpdateSteps steps, GuestUpdateBac
             return reason;
         }
 
-        if (!verdict.PointsToUpdate)
-        {
-            return "The update did not change the failing service or container, or a user may have stopped it.";
-        }
-
-        return verdict.ChecksFail || job.Request.ActsOnComparison
+        return verdict.PointsToUpdate
             ? null
-            : "This schedule rolls back only after a failed service check.";
+            : "The update did not change the failing service or container, or a user may have stopped it.";
     }
 
     private static bool IsRefusal(Exception error) =>

@@ -74,7 +74,7 @@ internal sealed record ActionFacts(string Tool, DateTimeOffset At, DiagnosisActi
     /// <summary>Jarvis runs apt without a Proxmox task. Returns such a run as a task, or null for any other action.</summary>
     public TaskFacts? ToUpdateTask(string? node, int? vmid)
     {
-        var isUpdate = vmid is null ? Tool is "upgrade_node" : Tool is "safe_update_guest" or "upgrade_container";
+        var isUpdate = vmid is null ? Tool is "upgrade_node" : Tool is "safe_update_guest";
         if (
             !isUpdate
             || node is null

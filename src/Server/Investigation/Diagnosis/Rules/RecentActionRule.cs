@@ -21,7 +21,6 @@ internal static class RecentActionRule
     >
     {
         ["safe_update_guest"] = ("the package update", UpdateStep),
-        ["upgrade_container"] = ("the package update", UpdateStep),
         ["rollback_snapshot"] = ("the rollback", RestoreStep),
         ["restore_backup"] = ("the restore", RestoreStep),
         ["change_guest"] = ("the change of files or software", ChangeStep),

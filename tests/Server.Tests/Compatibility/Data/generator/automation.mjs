@@ -55,7 +55,7 @@ export async function createDefaultSchedules() {
   const calls = [
     ['create_scheduled_snapshot', { selector: { pool: 'prod' } }],
     ['safe_update_guest', { guest: 101 }],
-    ['safe_update_guest', { guest: 104, scheduled_comparison: true, scheduled_rollback: [104] }],
+    ['safe_update_guest', { guest: 104 }],
     ['rolling_update', { only_if_needed: true, allow_shutdown: true }],
   ]
   for (const [index, [tool, args]] of calls.entries()) {

@@ -196,20 +196,20 @@ it('lets an administrator set a missing passphrase, and keeps the form’s value
 
 it('checks a missing privilege again, and keeps the form’s values', async () => {
   const denial = {
-    tool: 'evacuate_node',
+    tool: 'maintain_node',
     missing: [],
     reason: 'It lacks VM.Migrate.',
     commands: ['pveum acl'],
   }
-  await open(async () => openActionDialog({ kind: 'evacuate', cluster: 'lab', node: 'pve1' }), {
+  await open(async () => openActionDialog({ kind: 'maintenance', cluster: 'lab', node: 'pve1' }), {
     'GET /api/clusters/lab/nodes/pve1/denied-actions': [ok({ actions: [denial] }), ok({ actions: [] })],
     [EXECUTE]: planned({ verdict: 'NEEDS_HUMAN' }),
   })
   expect((await screen.findByRole('alert')).textContent).toMatch(/lacks VM\.Migrate.*pveum acl/)
-  fireEvent.click(screen.getByLabelText('Delete snapshots'))
+  fireEvent.click(screen.getByLabelText('Update packages'))
   await press('Check again')
-  await waitFor(() => expect(button('Migrate guests').disabled).toBe(false))
-  expect(screen.getByLabelText('Delete snapshots')).toHaveProperty('checked', true)
+  await waitFor(() => expect(button('Reboot pve1').disabled).toBe(false))
+  expect(screen.getByLabelText('Update packages')).toHaveProperty('checked', false)
 })
 
 it('opens a confirmation again with what has changed and the new plan', async () => {

@@ -6,7 +6,6 @@ import { ActionForm } from '../form/ActionForm.tsx'
 import { useFormModel } from '../form/FormModel.ts'
 import { OptionsInput } from '../form/inputs.tsx'
 import { formatGuest } from '../resourceActions.ts'
-import { DeleteSnapshotsInput, getDeleteSnapshots } from './DeleteSnapshotsInput.tsx'
 import { StorageSelect } from './pickers.tsx'
 import type { GuestFormProps } from './props.ts'
 import { useMigrationTargets } from './queries.ts'
@@ -53,8 +52,6 @@ const toOption = ({
 const getDistinctWarnings = ({ warnings }: MigrationTarget, targets: readonly MigrationTarget[]) =>
   warnings.filter((warning) => targets.some((other) => other.available && !other.warnings.includes(warning)))
 
-const isBlockedBySnapshots = ({ blockingSnapshots = [] }: MigrationTarget) => blockingSnapshots.length > 0
-
 function TargetForm({
   cluster,
   guest,
@@ -62,12 +59,9 @@ function TargetForm({
   onClose,
 }: GuestFormProps & { targets: readonly MigrationTarget[] }) {
   const form = useFormModel({ target_node: '', target_storage: '' })
-  const deleteSnapshots = getDeleteSnapshots(form)
   const targets = candidates.map((target) => ({
     ...target,
-    available: isBlockedBySnapshots(target)
-      ? deleteSnapshots === true
-      : target.available || Boolean(target.suggestedStorage),
+    available: target.available || Boolean(target.suggestedStorage),
   }))
   // The server lists the best target first.
   const available = targets.filter((target) => target.available).map(({ node }) => node)
@@ -85,7 +79,6 @@ function TargetForm({
       guest: guest.vmid,
       target_node: target,
       target_storage: storage || undefined,
-      delete_snapshots: deleteSnapshots,
       cluster,
     },
   }
@@ -103,7 +96,6 @@ function TargetForm({
           {...(!suggestedStorage && { defaultLabel: 'Same as now' })}
         />
       )}
-      {candidates.some(isBlockedBySnapshots) && <DeleteSnapshotsInput />}
     </ActionForm>
   )
 }

@@ -4,7 +4,6 @@ import { ActionForm } from '../form/ActionForm.tsx'
 import { useFormModel } from '../form/FormModel.ts'
 import { CheckboxInput } from '../form/inputs.tsx'
 import type { NodeDialog } from '../store.ts'
-import { DeleteSnapshotsInput, getDeleteSnapshots } from './DeleteSnapshotsInput.tsx'
 import { describeNode, useNodes } from './pickers.tsx'
 import { UpgradeOptions } from './UpgradeOptions.tsx'
 import { getUpgradeArgs } from './upgradeArgs.ts'
@@ -35,7 +34,6 @@ export function NodeActionDialog({ dialog: { kind, cluster, node }, onClose }: P
   const args = {
     node,
     target_nodes: targets.length < online.length ? targets : undefined,
-    delete_snapshots: getDeleteSnapshots(form),
     cluster,
   }
   const isMaintenance = kind === 'maintenance'
@@ -58,12 +56,7 @@ export function NodeActionDialog({ dialog: { kind, cluster, node }, onClose }: P
         form={form}
         request={request}
         submitLabel={isMaintenance ? `${label} ${node}` : 'Migrate guests'}
-        options={
-          <>
-            {isMaintenance && upgrade && <UpgradeOptions />}
-            <DeleteSnapshotsInput />
-          </>
-        }
+        options={isMaintenance && upgrade ? <UpgradeOptions /> : undefined}
         onClose={onClose}
       >
         {isMaintenance && (

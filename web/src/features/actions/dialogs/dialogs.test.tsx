@@ -114,29 +114,6 @@ it('preselects the best migration target and confirms the plan on screen', async
   await waitFor(() => expect(useToolRunStore.getState().dialog).toBeNull())
 })
 
-it('offers to delete the snapshots of Jarvis that block a migration', async () => {
-  const blocked = {
-    node: 'pve2',
-    available: false,
-    reason: 'Blocked by jarvis-1.',
-    freeMemory: null,
-    warnings: [],
-    blockingSnapshots: ['jarvis-1'],
-  }
-  const { executed } = open(
-    { ...edit, kind: 'migrate' },
-    {
-      [`${GUEST}/migration-targets`]: ok({ targets: [blocked] }),
-      [EXECUTE]: [planned('a'), completed],
-    },
-  )
-  await screen.findByText('Blocked by jarvis-1.')
-  expect(button('Migrate').disabled).toBe(true)
-  fireEvent.click(screen.getByLabelText('Delete snapshots'))
-  await submit('Migrate')
-  expect(executed()).toMatchObject([{ args: { target_node: 'pve2', delete_snapshots: true }, seen: 'a' }])
-})
-
 it('never confirms values whose plan has not been shown', async () => {
   const { executed } = open(edit, { [EXECUTE]: [planned('a'), planned('b'), completed] })
   expect(await screen.findByLabelText('Memory (GiB)')).toHaveProperty('value', '2')

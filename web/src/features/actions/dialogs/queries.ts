@@ -25,7 +25,7 @@ export const useGuestConfig = (cluster: string, vmid: number) =>
     }),
   )
 
-export const useSnapshots = (cluster: string, vmid: number) =>
+export const useSnapshots = (cluster: string, vmid: number | undefined) =>
   useDialogQuery(cluster, 'snapshots', vmid, (vmid) =>
     api.get('/api/clusters/{key}/guests/{vmid}/snapshots', {
       path: { key: cluster, vmid },

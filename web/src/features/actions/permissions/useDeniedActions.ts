@@ -45,7 +45,7 @@ export const isScopeDenial = (denial: DeniedAction | null | undefined): boolean 
   scopeDenials.some((scopeDenial) => scopeDenial === denial)
 
 /** These run over SSH and do not depend on the API token. */
-const sshTools = new Set(['refresh_container_updates', 'upgrade_container'])
+const sshTools = new Set(['refresh_container_updates'])
 
 const getDeniedActions = (key: string, target: number | string): Promise<DeniedActions> =>
   typeof target === 'number'

@@ -14,9 +14,9 @@ afterEach(() => {
 it('calls back only for runs that match the filter', () => {
   const [all, filtered] = [vi.fn(), vi.fn()]
   renderHook(() => useOnToolRunFinished(all))
-  renderHook(() => useOnToolRunFinished(filtered, ({ tool }) => tool === 'upgrade_container'))
+  renderHook(() => useOnToolRunFinished(filtered, ({ tool }) => tool === 'safe_update_guest'))
   finish('one', 'start_vm')
   expect([all.mock.calls.length, filtered.mock.calls.length]).toEqual([1, 0])
-  finish('two', 'upgrade_container')
+  finish('two', 'safe_update_guest')
   expect([all.mock.calls.length, filtered.mock.calls.length]).toEqual([2, 1])
 })

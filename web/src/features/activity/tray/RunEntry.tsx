@@ -12,10 +12,12 @@ import { CommandSnippet } from '../../../components/CommandSnippet.tsx'
 import { Details } from '../../../components/layout/Details.tsx'
 import { guestChangesPath, jobPath } from '../../../lib/routing/paths.ts'
 import { buildPath } from '../../../lib/routing/urlPath.ts'
+import { useSnapshots } from '../../actions/dialogs/queries.ts'
 import { isGuestChange } from '../../actions/guestChangeTools.ts'
 import { JOB_TOOL } from '../../actions/jobs/jobCall.ts'
 import { AllowChangesButton } from '../../actions/permissions/AllowChangesButton.tsx'
 import { cancelToolRun, runTool } from '../../actions/runs/runTool.ts'
+import { useOnToolRunFinished } from '../../actions/runs/useOnToolRunFinished.ts'
 import {
   isRunFailure,
   isRunFinished,
@@ -71,12 +73,11 @@ const EntryButton = ({ label, onClick }: { readonly label: string; readonly onCl
 
 function SnapshotOffer({ run }: { readonly run: ToolRun }) {
   const { guest, cluster } = run.args
-  const isDeleted = useToolRunStore(({ runs }) =>
-    [...runs.values()].some(
-      ({ tool, outcome, args }) =>
-        tool === 'delete_snapshot' && outcome === 'completed' && args.name === run.snapshot,
-    ),
-  )
+  // A later change, a migration or the expiry can delete the snapshot.
+  const vmid = typeof guest === 'number' && typeof cluster === 'string' ? guest : undefined
+  const snapshots = useSnapshots(String(cluster), vmid)
+  useOnToolRunFinished(() => vmid !== undefined && void snapshots.refetch())
+  const isDeleted = snapshots.data?.every(({ name }) => name !== run.snapshot)
   const start = (title: string, tool: string, confirmLabel: string) =>
     runTool({ title, tool, confirmLabel, args: { guest, cluster, name: run.snapshot } })
   if (isDeleted) {
@@ -84,7 +85,7 @@ function SnapshotOffer({ run }: { readonly run: ToolRun }) {
   }
   return (
     <div className="inline">
-      <span>Safety snapshot {run.snapshot} uses storage.</span>
+      <span>Restore point: {run.snapshot}</span>
       <EntryButton
         label="Delete snapshot"
         onClick={() => start(`Delete snapshot ${run.snapshot}`, 'delete_snapshot', 'Delete snapshot')}

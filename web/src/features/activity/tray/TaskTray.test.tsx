@@ -6,6 +6,8 @@ import { buildPlan } from '../../../../tests/support/toolFixtures.ts'
 import { setToolRun, type ToolRun, useToolRunStore } from '../../actions/store.ts'
 import { TaskTray } from './TaskTray.tsx'
 
+const SNAPSHOTS = 'GET /api/clusters/lab/guests/101/snapshots'
+
 const buildRun = (change: Partial<ToolRun>): ToolRun => ({
   id: 'one',
   title: 'Start all guests of pve1',
@@ -111,6 +113,7 @@ it.each([
   ['Roll back', 'rollback_snapshot'],
 ])('offers "%s" for a safety snapshot, and asks for confirmation', async (label, tool) => {
   const requests = mockFetch({
+    [SNAPSHOTS]: { status: 200, body: [{ name: 'jarvis-1a2b' }] },
     'POST /api/tools/execute': {
       status: 200,
       body: { verdict: 'NEEDS_HUMAN', plan: buildPlan(), seen: 'digest' },
@@ -119,9 +122,16 @@ it.each([
   showRun({ args: { guest: 101, cluster: 'lab' }, snapshot: 'jarvis-1a2b' })
   fireEvent.click(await screen.findByText(label))
   await waitFor(() => expect(useToolRunStore.getState().dialog?.kind).toBe('confirm'))
-  expect(requests.map(({ body }) => body)).toEqual([
+  expect(requests.map(({ body }) => body).filter(Boolean)).toEqual([
     { tool, args: { guest: 101, cluster: 'lab', name: 'jarvis-1a2b' }, dryRun: true },
   ])
+})
+
+it('offers no rollback to a snapshot that is gone', async () => {
+  const requests = mockFetch({ [SNAPSHOTS]: { status: 200, body: [] } })
+  showRun({ args: { guest: 101, cluster: 'lab' }, snapshot: 'jarvis-1a2b' })
+  await waitFor(() => expect(requests).not.toHaveLength(0))
+  await waitFor(() => expect(screen.queryByText('Roll back')).toBeNull())
 })
 
 it('no longer offers an undo that has run', async () => {

@@ -178,7 +178,7 @@ function ScheduleForm({ cluster, draft, tools, onClose }: Props & { readonly too
             guest: guest && values.guest,
             ...(name === 'backup_guest' && timing.frequency !== 'once' ? { prune: true } : {}),
             // Today's package lists are out of date when the run is due.
-            ...(name === 'upgrade_node' || name === 'upgrade_container' ? { refresh: true } : {}),
+            ...(name === 'upgrade_node' ? { refresh: true } : {}),
           })
         }}
       />

@@ -22,14 +22,12 @@ import {
   describeArguments,
   describeJob,
   describeRunState,
-  EXPIRY_TOOL,
   formatCall,
   RunStatusBadge,
   SNAPSHOT_TOOL,
 } from './scheduleDisplay.tsx'
 
 const SNAPSHOT_DRAFT: ScheduleDraft = { tool: SNAPSHOT_TOOL, args: { keep: 7 } }
-const EXPIRY_DRAFT: ScheduleDraft = { tool: EXPIRY_TOOL, args: { older_than_days: 14 } }
 
 const COLUMNS: readonly Column<ScheduleView>[] = [
   {
@@ -112,10 +110,7 @@ function readDraftFromUrl(): ScheduleDraft | null {
 }
 
 export default function SchedulesTab({ cluster }: PageProps) {
-  const presets = [
-    ...(useHasRole('admin') ? [{ label: 'Schedule snapshot cleanup…', draft: EXPIRY_DRAFT }] : []),
-    { label: 'Create schedule…', draft: SNAPSHOT_DRAFT },
-  ]
+  const presets = [{ label: 'Create schedule…', draft: SNAPSHOT_DRAFT }]
   return <SchedulesPanel cluster={cluster} title="Schedules" presets={presets} />
 }
 

@@ -5,7 +5,7 @@ import { fitsGuest, getActionOptions, isSchedulable } from './scheduleActions.ts
 import { describeArguments } from './scheduleDisplay.tsx'
 
 const tools = [
-  ...['suspend_vm', 'start_container', 'start_vm', 'upgrade_container', 'backup_guest'].map((name) =>
+  ...['suspend_vm', 'start_container', 'start_vm', 'update_guest', 'backup_guest'].map((name) =>
     buildTool(name, 'red', ['guest']),
   ),
   buildTool('create_vm', 'red', ['node']),
@@ -18,7 +18,7 @@ it('offers common actions first, and each power action once', () => {
     'Common actions: Start guest',
     'More actions: Create VM',
     'More actions: Pause VM',
-    'More actions: Update container',
+    'More actions: Update guest',
   ])
 })
 
@@ -27,7 +27,7 @@ it('offers only the actions that fit the selected guest', () => {
     'backup_guest',
     'start_container',
     'create_vm',
-    'upgrade_container',
+    'update_guest',
   ])
 })
 

@@ -46,7 +46,6 @@ const COMMON_TOOLS = [
   'test_restore',
   'bulk_guests',
   'rolling_update',
-  'expire_safety_snapshots',
 ]
 
 const TEMPLATE_TOOLS = new Set(['backup_guest', 'clone_guest', 'migrate_guest'])

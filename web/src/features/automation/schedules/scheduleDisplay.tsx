@@ -7,7 +7,6 @@ import { RUN_RESULTS } from '../../safety/runResults.ts'
 import { formatFieldLabel } from '../../tools/schema.ts'
 
 export const SNAPSHOT_TOOL = 'create_scheduled_snapshot'
-export const EXPIRY_TOOL = 'expire_safety_snapshots'
 
 interface RunDisplay {
   readonly label: string

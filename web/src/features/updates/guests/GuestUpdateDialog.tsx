@@ -75,7 +75,6 @@ export function GuestUpdateDialog(props: Props) {
     backup_fallback: true,
     reboot: true,
     rollback: true,
-    replace_snapshots: true,
     stop_at_failure: true,
     check_timeout_s: '180',
   })
@@ -103,8 +102,6 @@ export function GuestUpdateDialog(props: Props) {
     backup_fallback: form.flag('backup_fallback'),
     reboot: form.flag('reboot'),
     rollback: form.flag('rollback'),
-    replace_snapshots: form.flag('replace_snapshots'),
-    delete_snapshot: form.flag('delete_snapshot'),
     stop_at_failure: form.flag('stop_at_failure'),
     check_timeout_s: form.integer('check_timeout_s', 30, 1800),
     cluster,
@@ -123,8 +120,6 @@ export function GuestUpdateDialog(props: Props) {
       )}
       <CheckboxInput name="rollback" label="Roll back if something stops working" />
       <CheckboxInput name="backup_fallback" label="Create a backup if a snapshot is not possible" />
-      <CheckboxInput name="replace_snapshots" label="Delete the snapshots of earlier updates" />
-      <CheckboxInput name="delete_snapshot" label="Delete the snapshot or backup after a verified update" />
       <NumberInput name="check_timeout_s" label="Time for the services to start (seconds)" />
       {!onlyGuest && (
         <CheckboxInput name="stop_at_failure" label="Skip the remaining guests after a failure" />

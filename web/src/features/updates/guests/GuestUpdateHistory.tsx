@@ -22,6 +22,7 @@ const states: Readonly<Record<GuestUpdateState, { label: string; tone: BadgeTone
 }
 
 const UNDOABLE: readonly GuestUpdateState[] = ['failed', 'unknown', 'interrupted', 'notVerified']
+const UNCHANGED: readonly GuestUpdateState[] = ['pending', 'upToDate', 'skipped', 'blocked']
 
 const getDisplay = ({ state, gap }: GuestUpdate): (typeof states)[GuestUpdateState] =>
   state === 'updated' && gap ? { label: 'Partly verified', tone: 'warn' } : states[state]
@@ -97,7 +98,7 @@ interface Props {
 
 export function GuestUpdateHistory({ title, updates }: Props) {
   const isLatest = (update: GuestUpdate) =>
-    updates.find(({ vmid, snapshot }) => vmid === update.vmid && snapshot) === update
+    updates.find(({ vmid, state }) => vmid === update.vmid && !UNCHANGED.includes(state)) === update
   const details: Column<GuestUpdate> = {
     id: 'message',
     header: 'Details',

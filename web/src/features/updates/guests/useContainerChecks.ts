@@ -18,10 +18,8 @@ const listContainerNodes = ({ guests }: Cluster) =>
       .map(({ node }) => node),
   )
 
-const changesContainers = ({ tool, args }: ToolRun, { key, guests }: Cluster, node: string) =>
-  args.cluster === key &&
-  (tool === 'safe_update_guest' ||
-    (tool === 'upgrade_container' && guests.get(Number(args.guest))?.node === node))
+const changesContainers = ({ tool, args }: ToolRun, { key }: Cluster) =>
+  args.cluster === key && tool === 'safe_update_guest'
 
 /**
  * Has the server check the running containers of each node with SSH. That runs a command in each, so only an update or
@@ -57,7 +55,7 @@ export function useContainerChecks(clusters: readonly Cluster[], onlyNode?: stri
   })
   useOnToolRunFinished((runs) => {
     for (const { cluster, node } of targets) {
-      if (runs.some((run) => changesContainers(run, cluster, node))) {
+      if (runs.some((run) => changesContainers(run, cluster))) {
         void client.invalidateQueries({ queryKey: ['containerUpdates', cluster.key, node] })
       }
     }

@@ -1,6 +1,5 @@
 import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
 import type { RollingUpdate } from '../../../contract/rest.gen.ts'
-import { DeleteSnapshotsInput } from '../../actions/dialogs/DeleteSnapshotsInput.tsx'
 import { ActionForm } from '../../actions/form/ActionForm.tsx'
 import { useFormModel } from '../../actions/form/FormModel.ts'
 
@@ -11,9 +10,9 @@ interface Props {
 }
 
 export function ResumeUpdateDialog({ update, name, onClose }: Props) {
-  const form = useFormModel({ delete_snapshots: update.choices.deleteSnapshots === true })
+  const form = useFormModel({})
   const title = `Resume the rolling update of ${name}`
-  const args = { delete_snapshots: form.flag('delete_snapshots'), cluster: update.cluster }
+  const args = { cluster: update.cluster }
   return (
     <TitledDialog title={title} onClose={onClose}>
       <ActionForm
@@ -22,7 +21,7 @@ export function ResumeUpdateDialog({ update, name, onClose }: Props) {
         submitLabel="Resume update"
         onClose={onClose}
       >
-        {update.choices.reboot === false ? <p>The guests stay on their nodes.</p> : <DeleteSnapshotsInput />}
+        {update.choices.reboot === false && <p>The guests stay on their nodes.</p>}
       </ActionForm>
     </TitledDialog>
   )

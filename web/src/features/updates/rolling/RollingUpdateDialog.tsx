@@ -2,7 +2,6 @@ import { Link } from '@tanstack/react-router'
 import { Checkbox } from '../../../components/forms/Checkbox.tsx'
 import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
 import { scopedPath } from '../../../lib/routing/paths.ts'
-import { DeleteSnapshotsInput, getDeleteSnapshots } from '../../actions/dialogs/DeleteSnapshotsInput.tsx'
 import { useNodes } from '../../actions/dialogs/pickers.tsx'
 import { UpgradeOptions } from '../../actions/dialogs/UpgradeOptions.tsx'
 import { getUpgradeArgs } from '../../actions/dialogs/upgradeArgs.ts'
@@ -34,7 +33,6 @@ export function RollingUpdateDialog({ cluster, name, onClose }: Props) {
     ...getUpgradeArgs(form),
     only_if_needed: upgrade && form.flag('only_if_needed'),
     allow_shutdown: reboot && form.flag('allow_shutdown'),
-    delete_snapshots: reboot ? getDeleteSnapshots(form) : undefined,
     cluster,
   }
   const query = new URLSearchParams({ new: 'rolling_update', args: JSON.stringify(args) })
@@ -59,7 +57,6 @@ export function RollingUpdateDialog({ cluster, name, onClose }: Props) {
             {reboot && (
               <CheckboxInput name="allow_shutdown" label="Allow shutdowns of guests that cannot migrate" />
             )}
-            {reboot && <DeleteSnapshotsInput />}
             <Link className="link" to={scheduleUrl} href={scheduleUrl}>
               Schedule this update…
             </Link>

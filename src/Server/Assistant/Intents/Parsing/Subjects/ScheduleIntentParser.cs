@@ -91,11 +91,6 @@ internal static partial class ScheduleIntentParser
         if (
             request is not { NamedResources: [{ Guest: { Template: false } guest, Or: [] } target] }
             || FindGuestTool(request) is not { } tool
-            || (
-                tool is UpdateTool
-                && guest.Type is GuestType.Container
-                && !UpgradeIntentParser.AsksForSafeUpdate(request.Tokenized)
-            )
         )
         {
             return null;
@@ -228,7 +223,7 @@ internal static partial class ScheduleIntentParser
         }
 
         // Today's package lists are out of date when the run is due.
-        if (tool is "upgrade_node" or "upgrade_container")
+        if (tool is "upgrade_node")
         {
             arguments["refresh"] = true;
         }

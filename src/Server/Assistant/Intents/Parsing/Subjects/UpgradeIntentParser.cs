@@ -7,8 +7,6 @@ namespace Jarvis.Server.Assistant.Intents.Parsing.Subjects;
 /// <summary>Parses a request to upgrade the packages of one node or container, or to refresh those of a node.</summary>
 internal static class UpgradeIntentParser
 {
-    public static bool AsksForSafeUpdate(TokenizedText text) => text.HasAny("safe", "safely");
-
     /// <summary>Returns null if the message is a question or is about something else.</summary>
     /// <param name="original">The message with its names masked.</param>
     /// <param name="mentions">The resources that the message refers to.</param>
@@ -24,12 +22,6 @@ internal static class UpgradeIntentParser
             return null;
         }
 
-        // The search offers the update with checks and a rollback.
-        if (target.Guest is not null && AsksForSafeUpdate(original))
-        {
-            return null;
-        }
-
         var reboot = target.Guest is null
             ? Lexicon.Default.MarkWords("upgrade_node:reboot_if_needed", original.Words)
             : [];
@@ -39,7 +31,7 @@ internal static class UpgradeIntentParser
             (true, null) when reboot.Count == 0 => "refresh_updates",
             (false, var guest) when PhrasePatterns.Matches("packages.upgrade", input.Words) => guest is null
                 ? "upgrade_node"
-                : "upgrade_container",
+                : ScheduleIntentParser.UpdateTool,
             _ => null,
         };
         var verbs = input.Words.Select(

@@ -1,0 +1,69 @@
+using System.ComponentModel;
+using Jarvis.Safety;
+using Jarvis.Server.Automation.Schedules;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Operations.Snapshots;
+using Jarvis.Server.Platform.Formatting;
+using Jarvis.Server.Platform.Tools;
+
+namespace Jarvis.Server.Automation.RestorePoints;
+
+/// <summary>
+/// The tool through which restore points expire. It needs no approval of its own, because it deletes only what the
+/// approved plan of each change has announced, whoever calls it.
+/// </summary>
+internal sealed class RestorePointTools(
+    TargetResolver resolver,
+    ManagedSnapshotService restorePoints,
+    GuestSequence sequence
+)
+{
+    public const string ToolName = "delete_expired_restore_points";
+
+    private const int Hour = 3600;
+
+    [Tool(Tier.Yellow, Outside = true, MinRole = Role.Admin, TimeoutSeconds = Hour, Plan = nameof(PlanDeleteAsync))]
+    [Description("Deletes a guest's expired restore points. Jarvis runs this by itself every hour.")]
+    [Examples(
+        "delete the expired restore points of {guest}",
+        "purge expired restore points from {guest}",
+        "expire the restore points of {guest} that are due",
+        "apply the restore point expiry to {guest}"
+    )]
+    [ReadBack("the guest's snapshots and backups", MayChangeNothing = true)]
+    [Phrase("delete the expired restore points of {guest}")]
+    [Traits(
+        ToolTraits.PublicPlan
+            | ToolTraits.OnlySnapshots
+            | ToolTraits.NotSchedulable
+            | ToolTraits.NotInRunbooks
+            | ToolTraits.NotForModels
+    )]
+    [ReportsTargets]
+    public Task DeleteExpiredRestorePointsAsync(
+        [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
+        ToolRun run,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        return sequence.RunAsync(run, "Deleted the expired restore points of", DeleteAsync, cancellationToken);
+
+        async Task<string?> DeleteAsync(GuestHandle handle)
+        {
+            var deleted = await restorePoints.DeleteExpiredAsync(handle, run, cancellationToken);
+            return deleted.Count == 0 ? null : $"Deleted {ManagedSnapshotService.Describe(deleted)}.";
+        }
+    }
+
+    private async Task<Plan> PlanDeleteAsync(GuestRef guest, ClusterKey? cluster, CancellationToken cancellationToken)
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        var expired = await restorePoints.ListExpiredAsync(handle, cancellationToken);
+        return new()
+        {
+            Summary = $"Delete {Plural.Format(expired.Count, "expired restore point")} of {handle.DisplayName}.",
+            Changes = [.. expired.Select(point => new Change(point.Name, "expired", "deleted"))],
+        };
+    }
+}
