@@ -63,6 +63,7 @@ internal static class Features
         ["Updates"] =
         [
             "Automation.GuestUpdates",
+            "Automation.RestorePoints",
             "Automation.PendingUpdates",
             "Automation.RollingUpdates",
             "Operations.Packages",

@@ -91,6 +91,10 @@ public sealed class DataCompatibilityTests : IDisposable
         await restarted.VerifyRecoveryAsync();
     }
 
+    [Fact]
+    public Task Stored_schedules_with_removed_tools_and_arguments_keep_their_approval() =>
+        StoredCallChecks.VerifyAsync(new("8b80767d4/calls"), DataFolder, _folder.File("simulator"));
+
     private async Task RestoreAsync(ReleasedData data)
     {
         string[] restore = ["restore", data.BackupArchive, "--data", DataFolder];
