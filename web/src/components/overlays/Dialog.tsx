@@ -7,7 +7,7 @@ interface Props {
   readonly className?: string | undefined
   /** Traps focus without locking the page's scrolling, which avoids a layout of the whole page. */
   readonly light?: boolean | undefined
-  readonly onClose: () => void
+  readonly onClose: (() => void) | undefined
   readonly children: ReactNode
 }
 
@@ -36,7 +36,7 @@ export function Dialog({ label, className = '', light = false, onClose, children
   }, [number])
   const closeIfOnTop = (open: boolean) => {
     if (!open && number >= Math.max(...openDialogs)) {
-      onClose()
+      onClose?.()
     }
   }
   return (

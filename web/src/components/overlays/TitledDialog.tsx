@@ -6,25 +6,29 @@ import { Dialog } from './Dialog.tsx'
 interface Props {
   readonly title: string
   readonly wide?: boolean | undefined
+  /** If false, only a button in the content closes the dialog, as for a secret that is shown only once. */
+  readonly dismissible?: boolean | undefined
   readonly onClose: () => void
   readonly children: ReactNode
 }
 
 /** A dialog with a heading and a close button. */
-export function TitledDialog({ title, wide = false, onClose, children }: Props) {
+export function TitledDialog({ title, wide = false, dismissible = true, onClose, children }: Props) {
   return (
-    <Dialog label={title} className={wide ? 'dialog-wide' : ''} onClose={onClose}>
+    <Dialog label={title} className={wide ? 'dialog-wide' : ''} onClose={dismissible ? onClose : undefined}>
       <h2 className="dialog-title">{title}</h2>
       <div className="dialog-body">{children}</div>
       {/* Last in tab order, so the content gets the initial focus. */}
-      <button
-        type="button"
-        className="btn btn-bare btn-icon dialog-close"
-        aria-label="Close dialog"
-        onClick={onClose}
-      >
-        <X size={16} />
-      </button>
+      {dismissible && (
+        <button
+          type="button"
+          className="btn btn-bare btn-icon dialog-close"
+          aria-label="Close dialog"
+          onClick={onClose}
+        >
+          <X size={16} />
+        </button>
+      )}
     </Dialog>
   )
 }

@@ -123,6 +123,30 @@ it('saves quiet hours and the channels in the order of selection', async () => {
   })
 })
 
+it('removes a rule only after a confirmation, and keeps the unsaved schedule', async () => {
+  const withoutRules = { ...view(), settings: { ...settings, routes: [] } }
+  const requests = mockFetch({
+    'GET /api/notifications': [
+      { status: 200, body: view() },
+      { status: 200, body: withoutRules },
+    ],
+    'GET /api/notifications/deliveries': { status: 200, body: [] },
+    'PUT /api/notifications/settings': { status: 200, body: withoutRules },
+  })
+  const saved = () => requests.filter(({ method }) => method === 'PUT').map(({ body }) => body)
+  renderWithProviders(<NotificationSettings />)
+  fireEvent.change(await screen.findByLabelText('Time zone'), { target: { value: 'Europe/Paris' } })
+  press('Remove Everything')
+  await screen.findByText('Without a rule, no notifications are sent.')
+  expect(saved()).toEqual([])
+  press('Remove rule')
+  await screen.findByText('No routing rules. No notifications are sent.')
+  fireEvent.click(await screen.findByRole('button', { name: 'Save schedule' }))
+  await vi.waitFor(() =>
+    expect(saved()).toEqual([withoutRules.settings, { ...withoutRules.settings, timeZone: 'Europe/Paris' }]),
+  )
+})
+
 it('shows an operator the delivery log without edit buttons', async () => {
   useSessionStore.setState({ role: 'operator' })
   mockFetch({

@@ -20,7 +20,7 @@ export default function NotificationSettings() {
           {isAdmin && (
             <>
               <RouteList view={view} />
-              <ScheduleForm key={JSON.stringify(view.settings)} settings={view.settings} />
+              <ScheduleForm settings={view.settings} />
               <HeartbeatForm heartbeat={view.heartbeat} settings={view.settings} />
             </>
           )}

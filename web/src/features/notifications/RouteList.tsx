@@ -1,7 +1,7 @@
+import { useState } from 'react'
 import { Panel } from '../../components/layout/Panel.tsx'
-import { TitledDialog } from '../../components/overlays/TitledDialog.tsx'
+import { ConfirmDialog, TitledDialog } from '../../components/overlays/TitledDialog.tsx'
 import { RowButton } from '../../components/RowButton.tsx'
-import { ErrorMessage } from '../../components/status/ErrorMessage.tsx'
 import type { NotificationRoute, NotificationsView } from '../../contract/rest.gen.ts'
 import { useDraft } from '../auth/useDraft.ts'
 import { RouteForm } from './RouteForm.tsx'
@@ -42,14 +42,23 @@ function describeRoute(route: NotificationRoute, { channels }: NotificationsView
 
 export function RouteList({ view }: { readonly view: NotificationsView }) {
   const [editedIndex, setEditedIndex] = useDraft<number | null>('route', null)
+  const [nameToRemove, setNameToRemove] = useState<string | null>(null)
   const save = useSaveSettings()
   const { routes } = view.settings
   const edit = (index: number | null) => {
     save.reset()
     setEditedIndex(index)
   }
+  const confirmRemoval = (name: string | null) => {
+    save.reset()
+    setNameToRemove(name)
+  }
+  const closeDialogs = () => {
+    setEditedIndex(null)
+    setNameToRemove(null)
+  }
   const saveRoutes = (changed: readonly NotificationRoute[]) =>
-    save.mutate({ ...view.settings, routes: changed }, { onSuccess: () => setEditedIndex(null) })
+    save.mutate({ ...view.settings, routes: changed }, { onSuccess: closeDialogs })
   const addButton = (
     <button type="button" className="btn btn-small" onClick={() => edit(routes.length)}>
       Add rule
@@ -76,7 +85,7 @@ export function RouteList({ view }: { readonly view: NotificationsView }) {
                 subject={route.name}
                 danger
                 disabled={save.isPending}
-                onClick={() => saveRoutes(routes.filter((other) => other !== route))}
+                onClick={() => confirmRemoval(route.name)}
               />
             </div>
           </li>
@@ -84,9 +93,23 @@ export function RouteList({ view }: { readonly view: NotificationsView }) {
       </ul>
       {routes.length === 0 && <p className="text-warn">No routing rules. No notifications are sent.</p>}
       {routes.length > 0 && <p className="dim">To set quiet hours, edit a rule.</p>}
-      {editedIndex === null ? (
-        <ErrorMessage error={save.error} />
-      ) : (
+      {nameToRemove !== null && (
+        <ConfirmDialog
+          title={`Remove ${nameToRemove}?`}
+          confirmLabel="Remove rule"
+          busy={save.isPending}
+          error={save.error}
+          onConfirm={() => saveRoutes(routes.filter((route) => route.name !== nameToRemove))}
+          onClose={() => confirmRemoval(null)}
+        >
+          <p>
+            {routes.length === 1
+              ? 'Without a rule, no notifications are sent.'
+              : 'Notifications that match no other rule are no longer sent.'}
+          </p>
+        </ConfirmDialog>
+      )}
+      {editedIndex !== null && (
         <TitledDialog
           title={routes[editedIndex] ? 'Edit routing rule' : 'Add routing rule'}
           onClose={() => edit(null)}

@@ -16,9 +16,11 @@ interface Props {
 /** Notification timing and the base URL of links in messages. */
 export function ScheduleForm({ settings }: Props) {
   const save = useSaveSettings()
-  const [draft, setDraft] = useState(settings)
+  // Only the edited fields, so that the form follows what is saved beside it.
+  const [edits, setEdits] = useState<Partial<NotificationSettings>>({})
+  const draft = { ...settings, ...edits }
   const updateDraft = (change: Partial<NotificationSettings>) =>
-    setDraft((current) => ({ ...current, ...change }))
+    setEdits((current) => ({ ...current, ...change }))
   return (
     <Panel title="Schedule and links">
       <Form
@@ -27,7 +29,7 @@ export function ScheduleForm({ settings }: Props) {
         busy={save.isPending}
         canSubmit={JSON.stringify(draft) !== JSON.stringify(settings)}
         error={save.error}
-        onSubmit={() => save.mutate(draft)}
+        onSubmit={() => save.mutate(draft, { onSuccess: () => setEdits({}) })}
       >
         <div className="field-row">
           <Field

@@ -9,7 +9,7 @@ interface Props {
 export function RecoveryCodesDialog({ codes, onClose }: Props) {
   const download = () => saveTextFile('jarvis-recovery-codes.txt', `${codes.join('\n')}\n`, 'text/plain')
   return (
-    <TitledDialog title="Save your recovery codes" onClose={onClose}>
+    <TitledDialog title="Save your recovery codes" dismissible={false} onClose={onClose}>
       <div className="stack">
         <p>If you lose your second factor, each code lets you sign in once. They will not be shown again.</p>
         <ul className="mono" aria-label="Recovery codes">

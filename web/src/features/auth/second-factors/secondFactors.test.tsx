@@ -64,6 +64,9 @@ it('sets up an authenticator app and shows the recovery codes', async () => {
   await enter('Six-digit code', '123456')
   await click('Verify code')
   expect(await screen.findByText('AAAA-BBBB-CCCC-DDDD')).toBeTruthy()
+  fireEvent.keyDown(screen.getByRole('dialog'), { key: 'Escape' })
+  expect(screen.getByText('AAAA-BBBB-CCCC-DDDD')).toBeTruthy()
+  expect(screen.queryByRole('button', { name: 'Close dialog' })).toBeNull()
   await click('Done')
   expect(await screen.findByText('10 left')).toBeTruthy()
   expect(requests.filter(({ method }) => method === 'POST').map(({ body }) => body)).toEqual([

@@ -28,7 +28,11 @@ export default function HomeSettings() {
             <>
               <ExposedEntities settings={setup.settings} onChange={reload} />
               <HomeLimitsForm
-                key={JSON.stringify(setup.settings)}
+                key={[
+                  setup.settings.leastTemperature,
+                  setup.settings.mostTemperature,
+                  ...setup.settings.domains,
+                ].join()}
                 settings={setup.settings}
                 unit={setup.unit}
                 onChange={reload}

@@ -29,7 +29,11 @@ export function AddClientDialog({ onAdded, onClose }: Props) {
     setRequirePkce(false)
   }
   return (
-    <TitledDialog title="Add OAuth client" onClose={onClose}>
+    <TitledDialog
+      title="Add OAuth client"
+      dismissible={!addition.isPending && !addition.isSuccess}
+      onClose={onClose}
+    >
       {addition.isSuccess ? (
         <Credentials added={addition.data} onDone={onClose} />
       ) : (
