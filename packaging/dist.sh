@@ -103,8 +103,7 @@ build_deb() {
   mkdir -p "$tree"/{DEBIAN,etc/jarvis,usr/bin,usr/lib,usr/share/man/man1} "$doc"
   cp -r "$program" "$tree/usr/lib/jarvis"
   ln -s ../lib/jarvis/jarvis "$tree/usr/bin/jarvis"
-  install -D -m 644 -t "$tree/usr/lib/systemd/system" "$source"/{jarvis,jarvis-backup,jarvis-watch}.service \
-    "$source/jarvis-backup.timer"
+  install -D -m 644 -t "$tree/usr/lib/systemd/system" "$source"/{jarvis,jarvis-watch}.service
   install -D -m 644 -t "$tree/usr/share/jarvis" "$source/jarvis.json"
   install -D -m 755 "$source/watch-setup.sh" "$tree/usr/sbin/jarvis-watch-setup"
   install -D -m 644 "$source/lintian-overrides" "$tree/usr/share/lintian/overrides/jarvis"

@@ -68,7 +68,6 @@ check_deb() {
   expect "the package installs" install_package
   expect "the service is enabled" test -L "$root/etc/systemd/system/multi-user.target.wants/jarvis.service"
   expect "only the service user can read the data" prints '^jarvis 700$' in_root "$root" stat -c '%U %a' /var/lib/jarvis/data
-  expect "the backup timer is not enabled" test ! -L "$root/etc/systemd/system/timers.target.wants/jarvis-backup.timer"
   start_service
   use_demo
   expect "the server responds on IPv4" api_on 127.0.0.1
@@ -119,13 +118,6 @@ run_example() {
   commands=$(example "$1" "$2" sh) && in_root "$root" env -C /root HOME=/root bash -ec "systemctl() { :; }; $commands"
 }
 
-# Runs the commands of jarvis-backup.service with its variables. The arguments override them.
-run_backup_unit() {
-  local unit="$root/usr/lib/systemd/system/jarvis-backup.service" variables
-  read -ra variables < <(sed -n 's/^Environment=//p' "$unit")
-  as_jarvis "${variables[@]}" "$@" sh -ec "$(sed -En 's/^ExecStart(Pre|Post)?=//p' "$unit")"
-}
-
 # prometheus_returns QUERY
 prometheus_returns() {
   curl --silent --show-error --max-time 10 --noproxy '*' --data-urlencode "query=$1" http://127.0.0.1:9090/api/v1/query |
@@ -151,7 +143,6 @@ check_prometheus_example() {
 }
 
 check_examples() {
-  local backups="$root/var/lib/jarvis/backups"
   # The manual's address for Jarvis. It exists only in this check's network namespace.
   example_address=192.168.1.20
   ip address add "$example_address/32" dev lo
@@ -169,11 +160,6 @@ check_examples() {
   expect "a backup to root's home fails" not as_jarvis jarvis backup /root/backups
   cp "$scratch/output" "$scratch/error"
   expect "the error names the permission" grep -q 'permission denied for user jarvis' "$scratch/error"
-  expect "the timer's service creates a backup" run_backup_unit
-  expect "it records its success" test -e "$root/var/lib/jarvis/backup-succeeded"
-  sleep 1
-  expect "it deletes backups beyond the retention" prints Deleted run_backup_unit BACKUP_KEEP=1
-  expect "it keeps the newest" test "$(find "$backups/daily" -type f | wc -l)" = 1
   stop_service
   expect "the restore example works" prints Restored run_example guide/data.md Restore
 

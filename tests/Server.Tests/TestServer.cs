@@ -81,6 +81,7 @@ internal sealed class TestServer : IAsyncDisposable
             $"--Data:Folder={data ?? folder.File("data")}",
             $"--Web:Root={folder.File("web")}",
             "--Agent:Claude:KeyVariable=", // Never use the developer's own API key.
+            "--Data:KeepDailyBackups=0", // Would copy the databases for each simulated day.
             "--Investigation:Automatic=false", // Adds events and Proxmox calls at unpredictable times.
             // The demo as a newly added cluster with every integration. ShowcaseTests covers what a visitor gets.
             "--Demo:Showcase=false",

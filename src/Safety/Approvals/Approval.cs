@@ -62,7 +62,7 @@ public sealed record Approval
     public string? DecidedBy { get; init; }
     public string? Reason { get; init; }
 
-    /// <summary>Whether the requester took the request back. Its state is then <see cref="ApprovalState.Denied"/>.</summary>
+    /// <summary>Whether the requester or Jarvis withdrew the request. Its state is then <see cref="ApprovalState.Denied"/>.</summary>
     public bool IsWithdrawn { get; init; }
 
     /// <summary>Whether it was a model that withdrew the request, and not its user.</summary>

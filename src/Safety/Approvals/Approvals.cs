@@ -11,6 +11,7 @@ public sealed class Approvals
     public const string WithdrawnReason = "the request was withdrawn";
 
     internal const string ReplacedReason = "the assistant withdrew its request";
+    internal const string LoweredReason = "the user's role or scope was changed";
     private const int MaxListed = 500;
     private readonly KernelContext _context;
     private readonly ApprovalReplanner _replanner;
@@ -253,7 +254,32 @@ public sealed class Approvals
         );
     }
 
-    internal void WithdrawWhere(Func<Approval, bool> predicate, string reason)
+    /// <summary>Closes the open requests and the unused approvals of a user who has lost rights.</summary>
+    /// <param name="user">The name of the account.</param>
+    /// <param name="stopJobs">Whether the user can no longer make any change. Otherwise each step of a job is checked.</param>
+    public void WithdrawForLowered(string user, bool stopJobs)
+    {
+        if (stopJobs)
+        {
+            _context.Store.Write(transaction =>
+                transaction.Jobs.StopWhere(
+                    job => job.Caller.Person == user || job.ApprovedBy == user,
+                    $"{PlainText.Shown(user, 100)} may no longer make changes."
+                )
+            );
+        }
+
+        WithdrawForUser(user, LoweredReason);
+    }
+
+    internal void WithdrawForUser(string user, string reason) =>
+        WithdrawWhere(
+            approval =>
+                approval.Person == user || (approval.State is ApprovalState.Approved && approval.DecidedBy == user),
+            reason
+        );
+
+    private void WithdrawWhere(Func<Approval, bool> predicate, string reason)
     {
         var withdrawn = _context.Store.Write(transaction =>
         {
@@ -263,6 +289,7 @@ public sealed class Approvals
             {
                 var requester = JsonSerializer.Deserialize(approval.Caller, SafetyJson.Default.Caller)!;
                 transaction.Approvals.Decide(approval.Id, ApprovalState.Denied, "Jarvis", reason, _context.Clock.Now);
+                transaction.Approvals.MarkWithdrawn(approval.Id, isReplaced: false);
                 AppendAudit(
                     transaction,
                     _context.AuditEntries.NewId(),

@@ -132,7 +132,7 @@ internal static class AuditActionReader
             HasChangedPlan = (string?)payload?["cause"] == nameof(CauseCode.TargetsChanged),
             IsWithdrawn =
                 result is AuditActionResult.Denied
-                && GetText(row, 11) is Approvals.WithdrawnReason or Approvals.ReplacedReason,
+                && GetText(row, 11) is Approvals.WithdrawnReason or Approvals.ReplacedReason or Approvals.LoweredReason,
             Detail = result switch
             {
                 AuditActionResult.Refused or AuditActionResult.AwaitingApproval => (string?)(

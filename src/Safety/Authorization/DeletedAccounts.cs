@@ -30,11 +30,7 @@ public sealed class DeletedAccounts
             _context.OutputCache.Remove(actor);
         }
 
-        _approvals.WithdrawWhere(
-            approval =>
-                approval.Person == user || (approval.State is ApprovalState.Approved && approval.DecidedBy == user),
-            $"the account {user} was deleted"
-        );
+        _approvals.WithdrawForUser(user, $"the account {user} was deleted");
         _context.Store.Write(transaction =>
         {
             transaction.Jobs.StopWhere(

@@ -1,4 +1,7 @@
 using System.Globalization;
+using Jarvis.Server.Backups.SelfBackups;
+using Jarvis.Server.Cli.Diagnostics;
+using Jarvis.Server.Cli.Restoring;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Inputs;
@@ -29,7 +32,12 @@ internal static class BackupCommands
         try
         {
             var keep = ReadKeepOption(args);
-            var (includedFiles, omittedFiles) = ConfigurationCopies.Find(settings, data);
+            var (includedFiles, omittedFiles) = ConfigurationCopies.Find(
+                configuration,
+                settings.GetLoadedConfiguration(),
+                PasswordFileCheck.GetPath(configuration),
+                data
+            );
             var backup = new DataFolderBackup(data, TimeProvider.System)
             {
                 Passphrase = await ReadNewPassphraseAsync(args, cancellationToken),
@@ -105,10 +113,12 @@ internal static class BackupCommands
         var data = CommandSettings.GetAccessibleDataFolder(configuration);
         try
         {
+            var revocations = new RevocationCarryOver(data, configuration);
             var restore = new DataFolderRestore(data, CommandSettings.GetSchemas(), TimeProvider.System)
             {
                 GetPassphrase = token => ReadRestorePassphraseAsync(args, token),
                 GetRecoveryKey = (backup, token) => ReadRecoveryKeyAsync(args, backup, token),
+                BeforeReplace = revocations.Apply,
             };
             var (manifest, previousDataFolder) = await restore.RunAsync(
                 args.Positionals[0],
@@ -124,6 +134,7 @@ internal static class BackupCommands
                 await args.Console.Output.WriteLineAsync($"Moved the previous data to {previousDataFolder}.");
             }
 
+            await revocations.ReportAsync(args.Console.Output, args.Console.Error);
             if (manifest.RecoveryKeyId is { } missingKeyId)
             {
                 await args.Console.Error.WriteLineAsync(DescribeMissingKey(missingKeyId, manifest, data));

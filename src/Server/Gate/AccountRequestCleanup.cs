@@ -1,16 +1,18 @@
 using Jarvis.Safety;
+using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Auth.Credentials;
-using Jarvis.Server.Platform.Persistence;
-using AccountStore = Jarvis.Server.Auth.Accounts.AccountStore;
+using Role = Jarvis.Server.Auth.Accounts.Role;
 
 namespace Jarvis.Server.Gate;
 
-/// <summary>Withdraws the approval requests of a deleted account or a revoked key, and disowns the account's runs.</summary>
+/// <summary>
+/// Withdraws the approval requests of a deleted or lowered account or a revoked key, and disowns a deleted account's runs.
+/// </summary>
 internal sealed partial class AccountRequestCleanup(
     SafetyKernel kernel,
     AccountStore accounts,
     ILogger<AccountRequestCleanup> log
-) : IAccountData
+) : IDelegatedAccess
 {
     public Task OnDeletedAsync(string userName)
     {
@@ -22,6 +24,23 @@ internal sealed partial class AccountRequestCleanup(
         {
             // The requests cannot run anyway, because the gate compares the account's ID.
             LogNotWithdrawn(userName, e.Message);
+        }
+
+        return Task.CompletedTask;
+    }
+
+    public Task OnAccessChangedAsync(AccessChange change)
+    {
+        try
+        {
+            if (change.IsNarrowing)
+            {
+                kernel.Approvals.WithdrawForLowered(change.User, stopJobs: change.After.Role < Role.Operator);
+            }
+        }
+        catch (StoreUnavailableException e)
+        {
+            LogNotWithdrawn(change.User, e.Message);
         }
 
         return Task.CompletedTask;

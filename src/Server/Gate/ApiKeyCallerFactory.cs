@@ -65,8 +65,10 @@ internal sealed class ApiKeyCallerFactory(ApiKeyService keys, CallerFactory call
     /// <summary>Returns the actor names under which the kernel knows a key.</summary>
     public static IReadOnlyList<string> GetActorNames(ApiKey key) => [$"key:{key.Name}", $"mcp:{key.Name}"];
 
-    public static ApiKeyPermissions GetPermissions(ApiKey key) =>
-        JsonSerializer.Deserialize(key.Rights, GateJson.Default.ApiKeyPermissions)!;
+    public static ApiKeyPermissions GetPermissions(ApiKey key) => Deserialize(key.Rights);
+
+    public static ApiKeyPermissions Deserialize(string rights) =>
+        JsonSerializer.Deserialize(rights, GateJson.Default.ApiKeyPermissions)!;
 
     public static string Serialize(ApiKeyPermissions permissions) =>
         JsonSerializer.Serialize(permissions, GateJson.Default.ApiKeyPermissions);
@@ -77,7 +79,10 @@ internal sealed class ApiKeyCallerFactory(ApiKeyService keys, CallerFactory call
         Guid? AccountId
     )?> GetEffectivePermissionsAsync(ApiKey key, CancellationToken cancellationToken)
     {
-        if (await callers.GetCurrentAccessAsync(key.Owner, cancellationToken) is not { } owner)
+        if (
+            await callers.GetCurrentAccessAsync(key.Owner, cancellationToken)
+            is not { AccountRole: >= Role.Viewer } owner
+        )
         {
             return null;
         }

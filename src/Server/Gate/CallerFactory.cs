@@ -43,7 +43,7 @@ internal sealed class CallerFactory(AccountStore accounts, SessionService sessio
         try
         {
             return await accounts.FindAccountAsync(user, cancellationToken) is { } account
-                ? new(ToSafetyRole(account.Role), account.Scope) { AccountId = account.Id }
+                ? new(account.Role, account.Scope) { AccountId = account.Id }
                 : null;
         }
         catch (DbException)
@@ -51,9 +51,7 @@ internal sealed class CallerFactory(AccountStore accounts, SessionService sessio
             var session = (await sessionService.ListAsync(cancellationToken))
                 .Where(s => s.User == user && !s.IsWall)
                 .MaxBy(s => ToSafetyRole(s.Role));
-            return session is null
-                ? null
-                : new(ToSafetyRole(session.Role), session.Scope) { AccountId = session.AccountId };
+            return session is null ? null : new(session.Role, session.Scope) { AccountId = session.AccountId };
         }
     }
 
@@ -96,8 +94,11 @@ internal sealed class CallerFactory(AccountStore accounts, SessionService sessio
 }
 
 /// <summary>The current role and scope of an account.</summary>
-internal readonly record struct AccountAccess(Jarvis.Safety.Role Role, AccessScope? Scope)
+internal readonly record struct AccountAccess(Jarvis.Server.Auth.Accounts.Role AccountRole, AccessScope? Scope)
 {
+    /// <summary>The role of the account's own requests. A device lends it to no key or app.</summary>
+    public Jarvis.Safety.Role Role => CallerFactory.ToSafetyRole(AccountRole);
+
     /// <summary>Null during an emergency sign-in.</summary>
     public Guid? AccountId { get; init; }
 }

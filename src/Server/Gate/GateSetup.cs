@@ -37,6 +37,7 @@ internal static class GateSetup
             .AddClusterData<ClusterApprovalCleanup>()
             .AddGuestData<GuestGrantCleanup>()
             .AddAccountData<AccountRequestCleanup>()
+            .AddAccountData<KeyRestriction>()
             .AddSingleton<ImpactAnalyzer>()
             .AddSingleton<PlanSurveyor>()
             .AddSingleton<DependentsSurveyor>()

@@ -73,7 +73,7 @@ public sealed class ConcurrentAccountChangeTests
         );
         var store = server.Services.GetRequiredService<AccountStore>();
         Assert.True(await store.RemoveAsync("gone", Cancellation));
-        Assert.True(await store.UpdateAsync("changed", Role.Operator, null, Cancellation));
+        Assert.NotNull(await store.UpdateAsync("changed", Role.Operator, null, null, Cancellation));
 
         await sessionService.EndExpiredAsync(Cancellation);
 

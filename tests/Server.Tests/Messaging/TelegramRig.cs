@@ -111,12 +111,12 @@ internal sealed class TelegramRig(RemediationRig lab, FakeBotApi api) : IAsyncDi
         await LinkAsync("olga", Olga);
     }
 
-    public async Task ChangeOlgaAsync(AccountRole role, AccessScope? scope = null) =>
-        Assert.True(
-            await Server
-                .Services.GetRequiredService<AccountStore>()
-                .UpdateAsync("olga", role, null, new ScopeChange(scope), Cancellation)
-        );
+    public async Task ChangeOlgaAsync(AccountRole role, AccessScope? scope = null)
+    {
+        var accounts = Server.Services.GetRequiredService<AccountStore>();
+        var olga = await accounts.FindAccountAsync("olga", Cancellation);
+        await accounts.SaveAsync(olga! with { Role = role, Scope = scope }, Cancellation);
+    }
 
     /// <summary>Sends a message, and waits for a reply that contains the expected text.</summary>
     public Task<BotMessage> AskAsync(long chat, string text, string expected)

@@ -228,6 +228,7 @@ export class Server {
       ...(account ? { JARVIS_ADMIN_PASSWORD_FILE: join(folder, 'password') } : {}),
       Jarvis__Server__Port: String(port),
       Jarvis__Data__Folder: join(folder, 'data'),
+      Jarvis__Data__KeepDailyBackups: '0',
       Jarvis__Web__Root: join(root, 'web/dist'),
       Jarvis__Memory__ModelFolder: join(root, 'artifacts/models'),
       Jarvis__Demo__SkipScheduledBackups: 'true',

@@ -2,7 +2,7 @@ using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Auth.Accounts;
 
-/// <summary>Runs every <see cref="IAccountData"/> for the name of an account that is deleted or added.</summary>
+/// <summary>Runs every <see cref="IAccountData"/> for the name of an account that is deleted, added or changed.</summary>
 public sealed class AccountDataCleaner(IServiceProvider services)
 {
     // Resolved late, because features that hold such data depend on the accounts.
@@ -13,6 +13,21 @@ public sealed class AccountDataCleaner(IServiceProvider services)
         foreach (var data in AccountData)
         {
             data.DeleteRows(context, userName);
+        }
+    }
+
+    /// <summary>Returns what was restricted or revoked.</summary>
+    internal IReadOnlyList<string> RestrictRows(AppDbContext context, AccessChange change) =>
+        change.IsNarrowing || change.IsWidening
+            ? [.. AccountData.OfType<IDelegatedAccess>().SelectMany(data => data.RestrictRows(context, change))]
+            : [];
+
+    /// <summary>Call it after the transaction of <see cref="RestrictRows"/> is committed.</summary>
+    internal async Task OnAccessChangedAsync(AccessChange change)
+    {
+        foreach (var data in AccountData.OfType<IDelegatedAccess>())
+        {
+            await data.OnAccessChangedAsync(change);
         }
     }
 

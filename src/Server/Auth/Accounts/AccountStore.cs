@@ -108,40 +108,31 @@ public sealed class AccountStore(AppDb db, AccountDataCleaner cleaner)
             cancellationToken
         );
 
-    /// <summary>
-    /// Changes the role, the password or both. Returns false if the account does not exist or no administrator would
-    /// remain.
-    /// </summary>
-    public Task<bool> UpdateAsync(
-        string name,
-        Role? role,
-        (string Hash, DateTimeOffset At)? password,
-        CancellationToken cancellationToken
-    ) => UpdateAsync(name, role, password, scope: null, cancellationToken);
-
-    /// <summary>Like the other overload, and also changes the scope in the same transaction.</summary>
-    public Task<bool> UpdateAsync(
+    /// <summary>Changes the role, the password or the scope, and restricts what the account has created.</summary>
+    /// <returns>What was restricted or revoked. Null if the account does not exist or no administrator would remain.</returns>
+    public Task<IReadOnlyList<string>?> UpdateAsync(
         string name,
         Role? role,
         (string Hash, DateTimeOffset At)? password,
         ScopeChange? scope,
         CancellationToken cancellationToken
     ) =>
-        db.WriteAsync(
+        db.WriteAsync<IReadOnlyList<string>?>(
             context =>
             {
                 var row = context.Find<AccountEntity>(name);
                 if (row is null || (role is not (null or Role.Admin) && IsLastAdmin(context, row)))
                 {
-                    return false;
+                    return null;
                 }
 
+                var before = ToAccount(row);
                 row.Role = role ?? row.Role;
                 row.Scope = scope is null ? row.Scope : scope.Value?.ToJson();
                 row.PasswordHash = password?.Hash ?? row.PasswordHash;
                 row.PasswordChangedAt = password?.At ?? row.PasswordChangedAt;
                 context.Save(row);
-                return true;
+                return cleaner.RestrictRows(context, new(before, ToAccount(row)));
             },
             cancellationToken
         );
@@ -215,7 +206,11 @@ public sealed class AccountStore(AppDb db, AccountDataCleaner cleaner)
         db.WriteAsync(
             context =>
             {
-                if (context.Find<AccountEntity>(account.Name) is null)
+                if (Find(context, account.Name) is { } before)
+                {
+                    cleaner.RestrictRows(context, new(before, account));
+                }
+                else
                 {
                     cleaner.DeleteRows(context, account.Name);
                 }

@@ -3,6 +3,7 @@ using Jarvis.Server.Auth.Credentials;
 using Jarvis.Server.Auth.Sessions;
 using Jarvis.Server.Auth.WallDisplays;
 using Jarvis.Server.Events;
+using Jarvis.Server.Platform.Formatting;
 using Microsoft.AspNetCore.Identity;
 using AccessScope = Jarvis.Safety.AccessScope;
 
@@ -152,40 +153,38 @@ public sealed class UserService(
         (string, DateTimeOffset)? newPassword = password is null
             ? null
             : (hasher.HashPassword(existing, password), time.GetUtcNow());
-        if (!await store.UpdateAsync(name, role, newPassword, scope, cancellationToken))
+        if (await store.UpdateAsync(name, role, newPassword, scope, cancellationToken) is not { } effects)
         {
             return await GetFailureReasonAsync(name, cancellationToken);
         }
 
         if (scope is not null)
         {
-            var description = scope.Value?.ToString() ?? "unrestricted";
-            events.PostUserEvent(
-                "user.changed",
-                Severity.Warning,
-                actor,
-                $"{actor} changed the scope of {name} ({description})"
-            );
-            if (role is null && password is null)
-            {
-                await sessionService.EndAllForUserAsync(name, "the account's scope was changed");
-                return UserChangeResult.Success;
-            }
+            PostChange(actor, $"{actor} changed the scope of {name} ({scope.Value?.ToString() ?? "unrestricted"})");
         }
 
-        events.PostUserEvent(
-            "user.changed",
-            Severity.Warning,
-            actor,
-            (role, newPassword) switch
+        if (role is { } newRole)
+        {
+            var passwordNote = password is null ? "" : " and set the password";
+            PostChange(actor, $"{actor} changed the role of {name} to {Policies.ForRole(newRole)}{passwordNote}");
+        }
+        else if (password is not null)
+        {
+            PostChange(actor, $"{actor} set the password of {name}");
+        }
+
+        var changedPart = role is null && password is null ? "scope" : "role or password";
+        await sessionService.EndAllForUserAsync(name, $"the account's {changedPart} was changed");
+        if (role is not null || scope is not null)
+        {
+            var changed = existing with
             {
-                ({ } newRole, null) => $"{actor} changed the role of {name} to {Policies.ForRole(newRole)}",
-                ({ } newRole, _) =>
-                    $"{actor} changed the role of {name} to {Policies.ForRole(newRole)} and set the password",
-                _ => $"{actor} set the password of {name}",
-            }
-        );
-        await sessionService.EndAllForUserAsync(name, "the account's role or password was changed");
+                Role = role ?? existing.Role,
+                Scope = scope is null ? existing.Scope : scope.Value,
+            };
+            await CompleteAccessChangeAsync(new(existing, changed), effects, actor);
+        }
+
         if (password is not null)
         {
             await credentials.RevokeAsync(name, keepAccess ? CredentialKinds.ChatLink : CredentialKinds.All);
@@ -258,6 +257,24 @@ public sealed class UserService(
         var apps = keepAccess ? CredentialKinds.None : CredentialKinds.ConnectedApps;
         await credentials.RevokeAsync(currentUser.Name, apps | CredentialKinds.ChatLink);
         return UserChangeResult.Success;
+    }
+
+    private void PostChange(string actor, string summary) =>
+        events.PostUserEvent("user.changed", Severity.Warning, actor, summary);
+
+    private async Task CompleteAccessChangeAsync(AccessChange change, IReadOnlyList<string> effects, string actor)
+    {
+        await cleaner.OnAccessChangedAsync(change);
+        if (effects.Count > 0)
+        {
+            events.PostUserEvent(
+                "user.access-revoked",
+                Severity.Warning,
+                actor,
+                $"The new role or scope of {change.User} {DisplayFormat.List(effects)}"
+            );
+            await credentials.CompleteAsync(change.User);
+        }
     }
 
     private async Task<UserChangeResult> GetFailureReasonAsync(string name, CancellationToken cancellationToken) =>

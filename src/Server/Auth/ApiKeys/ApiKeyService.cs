@@ -95,7 +95,13 @@ public sealed class ApiKeyService(ApiKeyStore store, AccountStore accounts, Even
                 return null;
             }
 
-            if (await accounts.IsSignInOverdueAsync(key.Owner, now, cancellationToken))
+            var owner = await accounts.FindAccountAsync(key.Owner, cancellationToken);
+            if (owner is not { Role: >= Role.Viewer })
+            {
+                return null;
+            }
+
+            if (owner.IsSignInOverdue(now))
             {
                 return (key, true);
             }

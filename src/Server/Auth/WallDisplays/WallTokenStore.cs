@@ -8,7 +8,7 @@ namespace Jarvis.Server.Auth.WallDisplays;
 /// <summary>
 /// Stores wall display tokens. Every method throws <see cref="DbException"/> while the database is unavailable.
 /// </summary>
-public sealed class WallTokenStore(AppDb db, TimeProvider time) : IAccountData
+public sealed class WallTokenStore(AppDb db, TimeProvider time) : IDelegatedAccess
 {
     public Task<IReadOnlyList<WallTokenView>> ListWallTokensAsync(CancellationToken cancellationToken) =>
         db.ReadAsync<IReadOnlyList<WallTokenView>>(
@@ -94,6 +94,20 @@ public sealed class WallTokenStore(AppDb db, TimeProvider time) : IAccountData
 
     void IAccountData.DeleteRows(AppDbContext context, string userName) =>
         QueryOwned(context, userName).ExecuteDelete();
+
+    IReadOnlyList<string> IDelegatedAccess.RestrictRows(AppDbContext context, AccessChange change)
+    {
+        if (change.Role >= Role.Viewer && change.Scope is null)
+        {
+            return [];
+        }
+
+        var user = change.User;
+        var owned = context.Set<WallTokenEntity>().Where(e => e.Owner == user);
+        var names = owned.Select(e => e.Name).ToList();
+        owned.ExecuteDelete();
+        return names.ConvertAll(name => $"revoked the wall link {name}");
+    }
 
     private WallTokenView ToView(AppDbContext context, WallTokenEntity row) =>
         new(row.Id, row.Name, row.CreatedAt, row.LastUsedAt, row.ExpiresAt)

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Data.Common;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Automation.Power.Plans;
 using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Platform.Persistence;
@@ -21,7 +22,7 @@ internal sealed record PowerSettings(
 /// Stores and caches the <see cref="PowerSettings"/> of each cluster. A method that needs the database throws
 /// <see cref="DbException"/> while it is unavailable.
 /// </summary>
-internal sealed class PowerSettingsStore(AppDb db) : IClusterData, IAccountData, IGuestData
+internal sealed class PowerSettingsStore(AppDb db) : IClusterData, IDelegatedAccess, IGuestData
 {
     private ConcurrentDictionary<string, PowerSettings>? _cache;
 
@@ -98,19 +99,32 @@ internal sealed class PowerSettingsStore(AppDb db) : IClusterData, IAccountData,
         );
 
     /// <summary>A later account with the same name must not revive the approval.</summary>
-    async Task IAccountData.OnDeletedAsync(string userName)
+    Task IAccountData.OnDeletedAsync(string userName) =>
+        DisablePlansAsync(
+            plan => plan.Owner == userName || plan.Approval.ApprovedBy == userName,
+            $"The account of {userName} was deleted."
+        );
+
+    /// <summary>Neither must a later promotion.</summary>
+    Task IDelegatedAccess.OnAccessChangedAsync(AccessChange change) =>
+        DisablePlansAsync(
+            plan =>
+                (plan.Owner == change.User && change.Role < Role.Admin)
+                || (
+                    plan.Approval.ApprovedBy == change.User && (change.Role < Role.Operator || change.Scope is not null)
+                ),
+            $"The role or scope of {change.User} was changed."
+        );
+
+    private async Task DisablePlansAsync(Func<StoredPowerPlan, bool> isAffected, string reason)
     {
         foreach (var cluster in (await LoadAsync(CancellationToken.None)).Keys)
         {
             await UpdateAsync(cluster, settings =>
-                settings.Plan is { DisabledReason: null } plan
-                && (plan.Owner == userName || plan.Approval.ApprovedBy == userName)
+                settings.Plan is { DisabledReason: null } plan && isAffected(plan)
                     ? settings with
                     {
-                        Plan = plan with
-                        {
-                            DisabledReason = $"The account of {userName} was deleted. Set up the power plan again.",
-                        },
+                        Plan = plan with { DisabledReason = $"{reason} Set up the power plan again." },
                     }
                     : settings
             );

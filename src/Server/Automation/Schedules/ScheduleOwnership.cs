@@ -84,19 +84,22 @@ internal sealed class ScheduleOwnership(ScheduleStore store, AccountStore accoun
         _stopped.TryRemove(userName, out var stopped);
         foreach (var schedule in stopped ?? [])
         {
-            events.TryPost(
-                new()
-                {
-                    Type = "schedule.paused",
-                    Severity = Severity.Warning,
-                    Source = Source.System,
-                    Cluster = schedule.Cluster.Length == 0 ? null : schedule.Cluster,
-                    Summary = $"Paused the schedule {ScheduleService.Describe(schedule)}. {schedule.PausedReason}",
-                    Correlation = schedule.Id,
-                }
-            );
+            ReportPause(schedule, schedule.PausedReason);
         }
 
         return Task.CompletedTask;
     }
+
+    public void ReportPause(ScheduleEntity schedule, string? reason) =>
+        events.TryPost(
+            new()
+            {
+                Type = "schedule.paused",
+                Severity = Severity.Warning,
+                Source = Source.System,
+                Cluster = schedule.Cluster.Length == 0 ? null : schedule.Cluster,
+                Summary = $"Paused the schedule {ScheduleService.Describe(schedule)}. {reason}",
+                Correlation = schedule.Id,
+            }
+        );
 }

@@ -17,6 +17,7 @@ internal static class SchedulesSetup
             .AddSingleton<IGuestScheduleSource, GuestScheduleSource>()
             .AddSingleton<ScheduleService>()
             .AddAccountData<ScheduleOwnership>()
+            .AddAccountData<ScheduleRestriction>()
             .AddGuestData<GuestScheduleCleanup>()
             .AddSingleton<ScheduleAdvisor>()
             .AddSingleton<BackupJobTimetable>()

@@ -36,7 +36,7 @@ internal static class RecoveryKeyApi
 /// <summary>The state of the recovery key.</summary>
 /// <param name="Id">Identifies the key without revealing it. Null until the key is first shown or used.</param>
 /// <param name="Stored">Whether an administrator has confirmed that the key is stored.</param>
-/// <param name="NeedsReminder">Whether the key is not stored although it exists or the daily backup is on.</param>
+/// <param name="NeedsReminder">Whether the key exists but is not stored.</param>
 public sealed record RecoveryKeyStatus(string? Id, bool Stored, bool NeedsReminder);
 
 /// <summary>The recovery key with its ID.</summary>

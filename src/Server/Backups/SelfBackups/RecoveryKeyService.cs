@@ -7,18 +7,13 @@ using Jarvis.Server.Platform.Persistence.Backups;
 namespace Jarvis.Server.Backups.SelfBackups;
 
 /// <summary>Shows the recovery key, and records that an administrator has stored it.</summary>
-internal sealed class RecoveryKeyService(
-    DataFolder folder,
-    BackupTimer timer,
-    PlainBackupWorker plainBackups,
-    EventLog events
-)
+internal sealed class RecoveryKeyService(DataFolder folder, PlainBackupWorker plainBackups, EventLog events)
 {
     public RecoveryKeyStatus GetStatus()
     {
         var key = RecoveryKey.Find(folder);
         var isStored = key?.IsConfirmed(folder) is true;
-        return new(key?.Id, isStored, NeedsReminder: !isStored && (key is not null || timer.EnabledAt is not null));
+        return new(key?.Id, isStored, NeedsReminder: !isStored && key is not null);
     }
 
     /// <summary>Creates the key, so that administrators are reminded of it before the first backup.</summary>

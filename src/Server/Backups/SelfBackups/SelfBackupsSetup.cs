@@ -3,13 +3,13 @@ using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Backups.SelfBackups;
 
-/// <summary>Registers the server's side of <c>jarvis backup</c>.</summary>
+/// <summary>Registers the daily backup of Jarvis and its recovery key.</summary>
 internal static class SelfBackupsSetup
 {
     public static void AddSelfBackups(this IHostApplicationBuilder builder) =>
         builder
-            .Services.AddSingleton(BackupTimer.ForThisProcess())
-            .AddSingleton<RecoveryKeyService>()
-            .AddWorker<BackupTimerMonitor>()
+            .Services.AddSingleton<RecoveryKeyService>()
+            .AddWorker<DailyBackupWorker>()
+            .AddWorker<DailyBackupMonitor>()
             .AddWorker<PlainBackupWorker>();
 }

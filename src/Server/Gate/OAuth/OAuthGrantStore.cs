@@ -73,6 +73,8 @@ internal sealed class OAuthGrantStore(AppDb db, TimeProvider time)
                     return false;
                 }
 
+                // The owner's role can have been lowered since the grant was read.
+                grant.Rights = stored.Rights;
                 context.Save(grant);
                 return true;
             },

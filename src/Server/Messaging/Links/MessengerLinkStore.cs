@@ -7,10 +7,11 @@ using Microsoft.EntityFrameworkCore;
 namespace Jarvis.Server.Messaging.Links;
 
 /// <summary>Stores the links of accounts. Only valid links give access.</summary>
-internal sealed class MessengerLinkStore(AppDb db, EnrollmentRequirement enrollment, TimeProvider time) : IAccountData
+internal sealed class MessengerLinkStore(AppDb db, EnrollmentRequirement enrollment, TimeProvider time)
+    : IDelegatedAccess
 {
     /// <summary>Precedes the chat's ID in the row that a deleted account leaves. No account can have such a name.</summary>
-    private const string DeletedPrefix = "deleted:";
+    public const string DeletedPrefix = "deleted:";
 
     public async Task<IReadOnlyList<LinkedUser>> ListAsync(CancellationToken cancellationToken)
     {
@@ -80,6 +81,12 @@ internal sealed class MessengerLinkStore(AppDb db, EnrollmentRequirement enrollm
             );
         }
     }
+
+    /// <summary>A link follows its account down. For more rights, the user signs in and links the chat again.</summary>
+    IReadOnlyList<string> IDelegatedAccess.RestrictRows(AppDbContext context, AccessChange change) =>
+        (change.IsWidening || change.Role is Role.Device) && End(context, change.User)
+            ? ["ended the Telegram link"]
+            : [];
 
     /// <summary>Returns the time to store for a link that is requested now. The clock may have been set back.</summary>
     public async Task<DateTimeOffset> GetLinkTimeAsync(string userName, CancellationToken cancellationToken)

@@ -32,7 +32,7 @@ internal sealed class ConfigurationLoader(string programFolder, IReadOnlyDiction
     private const string PackageFile = "/etc/jarvis/jarvis.json";
     private const string PackageDataFolder = "/var/lib/jarvis/data";
 
-    public bool IsPackage => $"{programFolder}/".StartsWith(PackageFolder, StringComparison.Ordinal);
+    private bool IsPackage => $"{programFolder}/".StartsWith(PackageFolder, StringComparison.Ordinal);
 
     public static ConfigurationLoader ForThisProcess() =>
         new(

@@ -27,4 +27,11 @@ public sealed class DataOptions
     /// <summary>Number of pre-upgrade backups to keep. Other files in the backup folder are never deleted.</summary>
     [Range(1, 100, ErrorMessage = "Data:KeepUpgradeBackups must be 1 to 100.")]
     public int KeepUpgradeBackups { get; set; } = 3;
+
+    /// <summary>Folder for the daily backups of Jarvis. By default, <c>daily</c> in the folder for pre-upgrade backups.</summary>
+    public string? DailyBackupFolder { get; set; }
+
+    /// <summary>Number of daily backups to keep, or fewer if the disk is short of space. 0 turns the daily backup off.</summary>
+    [Range(0, 1000, ErrorMessage = "Data:KeepDailyBackups must be 0 to 1000.")]
+    public int KeepDailyBackups { get; set; } = 14;
 }

@@ -99,7 +99,7 @@ public static class DatabaseInspector
         }
     }
 
-    private static SqliteConnection Open(string file, SqliteOpenMode mode)
+    internal static SqliteConnection Open(string file, SqliteOpenMode mode)
     {
         // A normal connection would delete the write-ahead log of a truncated file.
         if (mode != SqliteOpenMode.ReadWriteCreate && new FileInfo(file) is { Exists: true, Length: 0 })

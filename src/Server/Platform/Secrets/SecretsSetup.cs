@@ -3,9 +3,9 @@ namespace Jarvis.Server.Platform.Secrets;
 /// <summary>Reads the settings that secret storage needs, for the server and for commands that run without it.</summary>
 internal static class SecretsSetup
 {
-    public static SecretProtector CreateProtector(IConfiguration configuration) =>
+    public static SecretProtector CreateProtector(IConfiguration configuration, string? dataFolder = null) =>
         new(
-            configuration["Data:Folder"] ?? "data",
+            dataFolder ?? configuration["Data:Folder"] ?? "data",
             new()
             {
                 KeyFile = configuration["Secrets:KeyFile"],

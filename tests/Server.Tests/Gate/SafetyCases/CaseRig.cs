@@ -180,12 +180,13 @@ public sealed class CaseRig : IAsyncLifetime
     internal async Task<CallChannel> OpenChannelAsync(string channel, Role role = Role.Operator) =>
         CallChannel.Create(channel, this, await CreateUserAsync(role));
 
-    internal async Task DemoteAsync(CaseUser user) =>
-        Assert.True(
-            await Tools
-                .Cluster.Server.Services.GetRequiredService<Server.Auth.Accounts.AccountStore>()
-                .UpdateAsync(user.Name, Jarvis.Server.Auth.Accounts.Role.Viewer, null, Cancellation)
-        );
+    /// <summary>Changes only the account, so that the gate's own checks must refuse its requests.</summary>
+    internal async Task DemoteAsync(CaseUser user)
+    {
+        var accounts = Tools.Cluster.Server.Services.GetRequiredService<Server.Auth.Accounts.AccountStore>();
+        var account = await accounts.FindAccountAsync(user.Name, Cancellation);
+        await accounts.SaveAsync(account! with { Role = Jarvis.Server.Auth.Accounts.Role.Viewer }, Cancellation);
+    }
 
     internal string CreateMcpToken(CaseUser user)
     {

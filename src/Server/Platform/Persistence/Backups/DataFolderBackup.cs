@@ -1,5 +1,6 @@
 using System.IO.Enumeration;
 using System.Security.Cryptography;
+using System.Text.RegularExpressions;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Secrets;
 using Microsoft.Data.Sqlite;
@@ -7,7 +8,7 @@ using Microsoft.Data.Sqlite;
 namespace Jarvis.Server.Platform.Persistence.Backups;
 
 /// <summary>Backs up the data folder to a single archive. The server may be running.</summary>
-public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
+public sealed partial class DataFolderBackup(DataFolder folder, TimeProvider time)
 {
     private const string StagingPrefix = "backup-staging-";
     private const UnixFileMode OwnerReadWrite = UnixFileMode.UserRead | UnixFileMode.UserWrite;
@@ -65,7 +66,7 @@ public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
             Path.GetRelativePath(folder.Path, target) is var relativePath
             && !relativePath.StartsWith("..", StringComparison.Ordinal)
             && relativePath != target
-            && Path.GetDirectoryName(relativePath) != UpgradeBackup.FallbackFolder
+            && !relativePath.StartsWith($"{UpgradeBackup.FallbackFolder}/", StringComparison.Ordinal)
         )
         {
             throw new BackupException($"{target} is inside the data folder. Specify a file outside it.");
@@ -153,6 +154,39 @@ public sealed class DataFolderBackup(DataFolder folder, TimeProvider time)
             }
         }
     }
+
+    /// <summary>Returns the uncompressed size of the files that a backup copies.</summary>
+    internal long GetDataSize() =>
+        ListEntries(links: false)
+            .Where(path => !IsTransient(path))
+            .Select(path => new FileInfo(folder.File(path)))
+            .Sum(file => file.Exists ? file.Length : 0);
+
+    /// <summary>Deletes the temporary files of killed backups, in the folder of the archives and in the data folder.</summary>
+    internal void DeleteLeftovers(string targetFolder)
+    {
+        // A newer one can belong to a command that is still running.
+        var abandonedBefore = time.GetUtcNow().AddHours(-1).UtcDateTime;
+        var leftovers = new DirectoryInfo(targetFolder)
+            .GetFileSystemInfos()
+            .Where(entry => TemporaryName.IsMatch(entry.Name))
+            .Concat(new DirectoryInfo(folder.Path).GetDirectories($"{StagingPrefix}*"))
+            .Where(entry => entry.LastWriteTimeUtc < abandonedBefore);
+        foreach (var entry in leftovers)
+        {
+            if (entry is DirectoryInfo directory)
+            {
+                directory.Delete(recursive: true);
+            }
+            else
+            {
+                entry.Delete();
+            }
+        }
+    }
+
+    [GeneratedRegex(@"^jarvis-[0-9]{8}-[0-9]{6}\.tar\.gz\.[0-9a-f]{32}(\.d|\.secrets)?\z")]
+    private static partial Regex TemporaryName { get; }
 
     private RecoveryKey LoadRecoveryKey()
     {

@@ -13,6 +13,8 @@ namespace Jarvis.Server.Platform.Persistence.Backups;
 /// <param name="time">Provides the timestamp in the name of the previous folder.</param>
 public sealed class DataFolderRestore(DataFolder folder, IReadOnlyList<Schema> supportedSchemas, TimeProvider time)
 {
+    private const string ReplacedInfix = ".before-";
+
     /// <summary>Provides the passphrase. Called only for an encrypted archive.</summary>
     internal Func<CancellationToken, Task<string>>? GetPassphrase { get; init; }
 
@@ -21,6 +23,17 @@ public sealed class DataFolderRestore(DataFolder folder, IReadOnlyList<Schema> s
     /// does not have that key.
     /// </summary>
     internal Func<BackupManifest, CancellationToken, Task<RecoveryKey?>>? GetRecoveryKey { get; init; }
+
+    /// <summary>Can change the unpacked backup, given its time. Called only if it replaces data, which is still in place.</summary>
+    internal Action<DataFolder, DateTimeOffset>? BeforeReplace { get; init; }
+
+    /// <summary>Lists the folders that restores have moved aside since that time, oldest first.</summary>
+    internal static IEnumerable<DataFolder> ListReplacedSince(DataFolder data, DateTimeOffset since) =>
+        Directory
+            .GetDirectories(Path.GetDirectoryName(data.Path)!, $"{Path.GetFileName(data.Path)}{ReplacedInfix}*")
+            .Where(path => string.CompareOrdinal(path, GetReplacedPath(data, since)) >= 0)
+            .Order(StringComparer.Ordinal)
+            .Select(path => new DataFolder(path));
 
     /// <param name="archive">The backup archive.</param>
     /// <param name="replace">Whether a non-empty folder is moved aside. Otherwise the restore fails.</param>
@@ -61,6 +74,11 @@ public sealed class DataFolderRestore(DataFolder folder, IReadOnlyList<Schema> s
                 (usedKey ?? RecoveryKey.Find(folder))?.Save(restored);
             }
 
+            if (!empty)
+            {
+                BeforeReplace?.Invoke(restored, manifest.CreatedAt);
+            }
+
             if (owner is { User: not 0 })
             {
                 owner.AssignTo(stagingFolder);
@@ -89,6 +107,9 @@ public sealed class DataFolderRestore(DataFolder folder, IReadOnlyList<Schema> s
             }
         }
     }
+
+    private static string GetReplacedPath(DataFolder data, DateTimeOffset replacedAt) =>
+        $"{data.Path}{ReplacedInfix}{Timestamps.FormatForName(replacedAt)}";
 
     private bool IsEmpty() =>
         Directory
@@ -285,7 +306,13 @@ public sealed class DataFolderRestore(DataFolder folder, IReadOnlyList<Schema> s
 
     private string? SwapIn(string stagingFolder, bool empty)
     {
-        var previousFolder = $"{folder.Path}.before-{Timestamps.FormatForName(time.GetUtcNow())}";
+        var replacedAt = time.GetUtcNow();
+        while (Path.Exists(GetReplacedPath(folder, replacedAt)))
+        {
+            replacedAt = replacedAt.AddSeconds(1);
+        }
+
+        var previousFolder = GetReplacedPath(folder, replacedAt);
         Directory.Move(folder.Path, previousFolder);
         try
         {

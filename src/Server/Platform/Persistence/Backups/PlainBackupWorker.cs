@@ -2,7 +2,7 @@ using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Platform.Persistence.Backups;
 
-/// <summary>Once after each start, encrypts the plain archives in the backup folder and in that of the daily timer.</summary>
+/// <summary>Once after each start, encrypts the plain archives in the backup folders.</summary>
 internal sealed partial class PlainBackupWorker(
     DataFolder folder,
     UpgradeBackup upgradeBackup,
@@ -19,8 +19,7 @@ internal sealed partial class PlainBackupWorker(
     protected override async Task TickAsync(CancellationToken cancellationToken)
     {
         var converter = new PlainBackupConverter(folder);
-        var directories = upgradeBackup.ListFolders().SelectMany(path => new[] { path, Path.Combine(path, "daily") });
-        foreach (var directory in directories.Where(Directory.Exists))
+        foreach (var directory in upgradeBackup.ListFolders().Where(Directory.Exists))
         {
             foreach (var (archive, error) in await converter.ConvertAsync(directory, cancellationToken))
             {

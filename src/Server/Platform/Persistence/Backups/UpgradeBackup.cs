@@ -21,6 +21,7 @@ public sealed partial class UpgradeBackup(
     /// <summary>Exists from the backup until the last migration. Lines: archive, versions in it, target versions.</summary>
     internal const string Marker = "upgrade-in-progress";
 
+    private const string DailySubfolder = "daily";
     private const string Prefix = "jarvis-pre-upgrade-";
 
     [Limit("Time between two attempts at the backup before an upgrade")]
@@ -199,14 +200,26 @@ public sealed partial class UpgradeBackup(
         }
     }
 
-    /// <summary>The folders that may hold pre-upgrade backups.</summary>
+    /// <summary>The folders that may hold pre-upgrade or daily backups.</summary>
     internal IEnumerable<string> ListFolders() =>
-        new[] { GetConfiguredFolder(), GetSiblingFolder(), folder.File(FallbackFolder) }.OfType<string>();
+        new[] { GetConfiguredFolder(), GetSiblingFolder(), folder.File(FallbackFolder) }
+            .OfType<string>()
+            .SelectMany(path => new string?[] { path, Path.Combine(path, DailySubfolder) })
+            .Append(ResolvePath(options.Value.DailyBackupFolder))
+            .OfType<string>();
 
-    private string? GetConfiguredFolder() =>
-        string.IsNullOrWhiteSpace(options.Value.BackupFolder)
-            ? null
-            : Path.TrimEndingDirectorySeparator(Path.GetFullPath(options.Value.BackupFolder.Trim()));
+    /// <summary>Returns the folder of the daily backups, and creates it if necessary.</summary>
+    internal string CreateDailyFolder()
+    {
+        var path = ResolvePath(options.Value.DailyBackupFolder) ?? Path.Combine(CreateBackupFolder(), DailySubfolder);
+        DataFolderBackup.CreatePrivateFolder(path);
+        return path;
+    }
+
+    private static string? ResolvePath(string? setting) =>
+        string.IsNullOrWhiteSpace(setting) ? null : Path.TrimEndingDirectorySeparator(Path.GetFullPath(setting.Trim()));
+
+    private string? GetConfiguredFolder() => ResolvePath(options.Value.BackupFolder);
 
     // A folder next to /data would be on a container's temporary root file system.
     private string? GetSiblingFolder() =>
@@ -231,7 +244,10 @@ public sealed partial class UpgradeBackup(
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException && !Path.Exists(sibling))
             {
-                LogUsingFallback(sibling, e.Message);
+                if (!Directory.Exists(folder.File(FallbackFolder)))
+                {
+                    LogUsingFallback(sibling, e.Message);
+                }
             }
         }
 
@@ -250,7 +266,7 @@ public sealed partial class UpgradeBackup(
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Cannot create {Folder}, so the pre-upgrade backup is stored in the data folder: {Reason}"
+        Message = "Cannot create {Folder}, so backups are stored in the data folder: {Reason}"
     )]
     private partial void LogUsingFallback(string folder, string reason);
 

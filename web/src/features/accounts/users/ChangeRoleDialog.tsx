@@ -26,7 +26,10 @@ export function ChangeRoleDialog({ user, onClose, onDone }: Props) {
         onSubmit={() => save.mutate()}
         onCancel={onClose}
       >
-        <p>Changing the role ends all sessions of {user.name} immediately.</p>
+        <p>
+          Changing the role ends all sessions of {user.name}, and lowering it restricts their keys and apps
+          for good.
+        </p>
         <OptionList label="Role" value={role} options={roleOptions} onChange={setRole} />
       </Form>
     </TitledDialog>

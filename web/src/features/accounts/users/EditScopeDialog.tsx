@@ -25,7 +25,10 @@ export function EditScopeDialog({ user, onClose, onDone }: Props) {
         onSubmit={() => save.mutate()}
         onCancel={onClose}
       >
-        <p>Changing the scope ends all sessions of {user.name} immediately.</p>
+        <p>
+          Changing the scope ends all sessions of {user.name}, and narrowing it restricts their keys, apps and
+          schedules for good.
+        </p>
         <ScopeFields value={scope} onChange={setScope} />
       </Form>
     </TitledDialog>

@@ -1,4 +1,3 @@
-using Jarvis.Server.Cli.Diagnostics;
 using Jarvis.Server.Platform.Configuration;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Hosting;
@@ -7,24 +6,28 @@ using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Persistence.Backups;
 using Jarvis.Server.Platform.Secrets;
 
-namespace Jarvis.Server.Cli;
+namespace Jarvis.Server.Backups.SelfBackups;
 
 /// <summary>The files outside the data folder that a new machine needs to start with the same configuration.</summary>
 internal static class ConfigurationCopies
 {
     /// <returns>The files to back up, and descriptions of the configured files that are left out.</returns>
-    public static (List<string> Included, List<string> Omitted) Find(WebApplicationBuilder settings, DataFolder data)
+    public static (List<string> Included, List<string> Omitted) Find(
+        IConfiguration configuration,
+        LoadedConfiguration? loaded,
+        string? passwordFile,
+        DataFolder data
+    )
     {
-        var configuration = settings.Configuration;
         var catalog = new SettingsCatalog(SettingsClass.Discover(ServerAssemblies.All));
-        var settingsFiles = (settings.GetLoadedConfiguration()?.Files ?? [])
+        var settingsFiles = (loaded?.Files ?? [])
             .Where(file => !file.StartsWith(AppContext.BaseDirectory, StringComparison.Ordinal))
             .Select(file => (Key: "configuration file", File: (string?)file));
         var namedFiles = configuration
             .AsEnumerable()
             .Where(setting => catalog.Find(setting.Key) is { } known && NamesFileToCopy(known))
             .Select(setting => (setting.Key, File: setting.Value))
-            .Append((Key: "Auth:AdminPasswordFile", File: PasswordFileCheck.GetPath(configuration)));
+            .Append((Key: "Auth:AdminPasswordFile", File: passwordFile));
         var external = (
             from entry in settingsFiles.Concat(namedFiles).Distinct()
             where !string.IsNullOrEmpty(entry.File)

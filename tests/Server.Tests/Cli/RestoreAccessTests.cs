@@ -1,0 +1,224 @@
+using System.Net;
+using Jarvis.Server.Auth.Accounts;
+using Jarvis.Server.Auth.ApiKeys;
+using Jarvis.Server.Gate;
+using Jarvis.Server.Platform.Persistence;
+using Jarvis.Server.Platform.Persistence.Backups;
+using Jarvis.Server.Tests.Auth;
+using Jarvis.Server.Tests.Compatibility.Data;
+using Microsoft.Extensions.DependencyInjection;
+using AccessScope = Jarvis.Safety.AccessScope;
+
+namespace Jarvis.Server.Tests.Cli;
+
+/// <summary>A restore over a data folder brings back no access that was revoked since the backup.</summary>
+public sealed class RestoreAccessTests : IDisposable
+{
+    private const string NewPassword = "another password";
+    private readonly TestFolder _folder = new();
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    private string Data => _folder.File("data");
+
+    public void Dispose() => _folder.Dispose();
+
+    [Fact]
+    public async Task Revoked_access_stays_revoked_and_all_sessions_end()
+    {
+        await using var server = await StartAsync();
+        var users = server.Services.GetRequiredService<UserService>();
+        var ada = await AdaAccess.CreateAsync(server);
+        await server.AddAccountAsync("vera", Role.Viewer, TestServer.Password);
+        var admin = await server.SignInAsync();
+        var backup = await BackUpAsync(server);
+        var lab = new AccessScope { Pools = ["lab"] };
+        await users.UpdateAsync("ada", Role.Viewer, NewPassword, new(lab), keepAccess: false, "admin", Cancellation);
+        await users.RemoveAsync("vera", "admin", takeWallLinks: false, Cancellation);
+        await server.DisposeAsync();
+
+        var run = await RestoreAsync(backup);
+
+        Assert.Equal("", run.Error);
+        Assert.All(
+            [
+                "Ended all sessions.",
+                "Deleted the account vera.",
+                "Kept the current password of ada.",
+                "Changed the role of ada to viewer.",
+                "Narrowed the scope of ada (pools: lab).",
+                "Revoked the API key ci.",
+                "Revoked the wall link Kitchen.",
+                "Revoked the connected app ",
+            ],
+            (string line) => Assert.Contains(line, run.Output, StringComparison.Ordinal)
+        );
+        await using var restored = await TestServer.StartAsync(data: Data, time: server.Time);
+        HttpResponseMessage[] refused =
+        [
+            await restored.SendAsync(HttpMethod.Get, "/api/tools", ada.Key),
+            await restored.SendAsync(HttpMethod.Get, "/api/tools", admin.Access),
+            await restored.SendAsync(HttpMethod.Post, "/api/auth/refresh", cookie: admin.RefreshCookie),
+            await restored.SendAsync(HttpMethod.Post, "/api/auth/wall", new { token = ada.WallToken }),
+            await restored.LoginAsync("vera"),
+            await restored.LoginAsync("ada"),
+        ];
+        Assert.All(refused, response => Assert.Equal(HttpStatusCode.Unauthorized, response.StatusCode));
+        await restored.SignInAsync("ada", NewPassword);
+        var account = await restored.Services.GetRequiredService<AccountStore>().FindAccountAsync("ada", Cancellation);
+        Assert.Equal((Role.Viewer, lab), (account!.Role, account.Scope));
+    }
+
+    [Fact]
+    public async Task A_key_that_was_not_revoked_works_with_its_current_rights()
+    {
+        await using var server = await StartAsync();
+        var ada = await AdaAccess.CreateAsync(server);
+        var backup = await BackUpAsync(server);
+        await RoleChangeTests.ChangeAsync(server, Role.Viewer);
+        await RoleChangeTests.ChangeAsync(server, Role.Admin);
+        await server.DisposeAsync();
+
+        await RestoreAsync(backup);
+
+        await using var restored = await TestServer.StartAsync(data: Data, time: server.Time);
+        var callers = restored.Services.GetRequiredService<ApiKeyCallerFactory>();
+        Assert.Equal(Jarvis.Safety.Role.Viewer, (await callers.CreateMcpCallerAsync(ada.Key, Cancellation))?.Role);
+    }
+
+    [Fact]
+    public async Task A_newer_backup_after_an_older_one_brings_back_its_accounts_but_no_revoked_key()
+    {
+        await using var server = await StartAsync();
+        var older = await BackUpAsync(server);
+        await AdaAccess.CreateAsync(server);
+        var newer = await BackUpAsync(server);
+        var keys = server.Services.GetRequiredService<ApiKeyService>();
+        await keys.RemoveAsync((await keys.ListAsync(Cancellation))[0].Id, "admin", Cancellation);
+        await server.DisposeAsync();
+
+        await RestoreAsync(older);
+        await (await TestServer.StartAsync(data: Data, time: server.Time)).DisposeAsync();
+        await RestoreAsync(newer);
+
+        Assert.Equal(["ada", "admin"], ReadColumn("accounts", "name"));
+        Assert.Equal(["Kitchen"], ReadColumn("wall_tokens", "name"));
+        Assert.Empty(ReadColumn("api_keys", "name"));
+    }
+
+    [Fact]
+    public async Task The_current_administrator_is_kept_if_those_of_the_backup_were_deleted()
+    {
+        await using var server = await StartAsync();
+        var backup = await BackUpAsync(server);
+        await server.AddAccountAsync("ada", Role.Admin, NewPassword);
+        await server.Services.GetRequiredService<UserService>().RemoveAsync("admin", "ada", false, Cancellation);
+        await server.DisposeAsync();
+
+        await RestoreAsync(backup);
+
+        await using var restored = await TestServer.StartAsync(data: Data, time: server.Time);
+        await restored.SignInAsync("ada", NewPassword);
+        Assert.Equal(["ada"], ReadColumn("accounts", "name"));
+    }
+
+    [Theory]
+    [InlineData("damaged", "cannot read the previous data")]
+    [InlineData("missing", "cannot read the previous data (jarvis.db is missing)")]
+    [InlineData("set up again", "belongs to another installation")]
+    public async Task Without_the_replaced_accounts_the_sessions_end_and_the_command_warns(string state, string warning)
+    {
+        await using var server = await StartAsync();
+        var backup = await BackUpAsync(server);
+        await server.DisposeAsync();
+        Array.ForEach(Directory.GetFiles(Data, $"{AppDb.Name}*"), File.Delete);
+        if (state is "damaged")
+        {
+            await File.WriteAllTextAsync(Path.Combine(Data, AppDb.Name), new string('x', 4096), Cancellation);
+        }
+        else if (state is "set up again")
+        {
+            Assert.Equal(0, (await CliRun.ExecuteAsync("accept-loss", AppDb.Name, "--data", Data)).Code);
+            await using var again = await TestServer.StartAsync(data: Data, time: server.Time);
+            await again.SignInAsync();
+
+            // All test servers copy their tables from one database, with its time of creation.
+            await again
+                .Services.GetRequiredService<AppDb>()
+                .WriteSqlAsync(db => db.Run("UPDATE schema_versions SET at = at + 1"), Cancellation);
+        }
+
+        var run = await RestoreAsync(backup);
+
+        Assert.Contains(warning, run.Error, StringComparison.Ordinal);
+        Assert.Contains("can work again", run.Error, StringComparison.Ordinal);
+        Assert.Equal(["admin"], ReadColumn("accounts", "name"));
+        Assert.Empty(ReadColumn("sessions", "user"));
+    }
+
+    [Theory]
+    [InlineData("bfa64d9")]
+    [InlineData("73268ed3")]
+    [InlineData("1e896eb7")]
+    [InlineData("42d17ce2")]
+    [InlineData("0.4.0")]
+    public async Task The_rollback_of_an_upgrade_keeps_the_old_format_and_the_revocations(string release)
+    {
+        var released = new ReleasedData(release);
+        released.ExtractDataFolder(Data);
+        var file = Path.Combine(Data, AppDb.Name);
+        var versions = DatabaseInspector.ReadVersions(file);
+        var accounts = ReadColumn("accounts", "name");
+        using (var connection = new SqliteFile(file, TimeProvider.System).OpenWriter())
+        {
+            AppDbMigrator.Migrate(connection, AppDbMigrator.Migrations, TimeProvider.System);
+            connection.Run(
+                """
+                DELETE FROM api_keys; DELETE FROM passkeys; DELETE FROM oidc_provider; DELETE FROM messenger_links;
+                DELETE FROM accounts WHERE name = 'olga';
+                """
+            );
+        }
+
+        var run = await RestoreAsync(released.BackupArchive);
+
+        Assert.Equal("", run.Error);
+        Assert.Contains("Deleted the account olga.", run.Output, StringComparison.Ordinal);
+        Assert.Equal(versions, DatabaseInspector.ReadVersions(file));
+        Assert.Equal(accounts.Where(name => name != "olga"), ReadColumn("accounts", "name"));
+        Assert.Empty(ReadColumn("api_keys", "name"));
+        Assert.Empty(ReadColumn("passkeys", "name"));
+        Assert.DoesNotContain(ReadColumn("messenger_links", "chat_name"), name => name != "");
+        Assert.DoesNotContain(ReadColumn("oidc_provider", "settings"), settings =>
+            settings.Contains("\"enabled\":true", StringComparison.Ordinal)
+        );
+    }
+
+    private async Task<TestServer> StartAsync()
+    {
+        var server = await TestServer.StartAsync(data: Data);
+        await server.SignInAsync();
+        return server;
+    }
+
+    private async Task<string> BackUpAsync(TestServer server)
+    {
+        await server.Time.StepAsync(TimeSpan.FromSeconds(5));
+        var backup = await new DataFolderBackup(new(Data), server.Time).CreateAsync(_folder.Path, "1", Cancellation);
+        await server.Time.StepAsync(TimeSpan.FromSeconds(5));
+        return backup.File;
+    }
+
+    private async Task<CliRun> RestoreAsync(string archive)
+    {
+        var run = await CliRun.ExecuteAsync("restore", archive, "--data", Data, "--replace");
+        Assert.True(run.Code == 0, run.Error);
+        return run;
+    }
+
+    private List<string> ReadColumn(string table, string column)
+    {
+        using var database = RawDatabase.OpenReadOnly(Path.Combine(Data, AppDb.Name));
+        return [.. database.ReadTable(table).Select(row => row.GetText(column)).Order(StringComparer.Ordinal)];
+    }
+}
