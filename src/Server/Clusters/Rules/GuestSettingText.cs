@@ -1,4 +1,5 @@
 using System.Collections.Frozen;
+using System.Globalization;
 using System.Text.Json;
 using Jarvis.Proxmox;
 using Jarvis.Server.Platform.Formatting;
@@ -23,6 +24,62 @@ internal static class GuestSettingText
         ["wvista"] = "Windows Vista",
         ["wxp"] = "Windows XP",
     }.ToFrozenDictionary(StringComparer.Ordinal);
+
+    /// <summary>By option, without the number of a device.</summary>
+    private static readonly FrozenDictionary<string, string> Names = new Dictionary<string, string>
+    {
+        ["agent"] = "Guest agent",
+        ["balloon"] = "Minimum memory",
+        ["bios"] = "Firmware",
+        ["boot"] = "Boot order",
+        ["cores"] = "CPU cores",
+        ["cpu"] = "CPU type",
+        ["description"] = "Notes",
+        ["dev"] = "Device",
+        ["efidisk"] = "EFI disk",
+        ["hostname"] = "Name",
+        ["hostpci"] = "PCI device",
+        ["ipconfig"] = "IP configuration",
+        ["machine"] = "Machine type",
+        ["memory"] = "Memory",
+        ["mp"] = "Mount point",
+        ["name"] = "Name",
+        ["net"] = "Network interface",
+        ["onboot"] = "Start at boot",
+        ["ostype"] = "Operating system",
+        ["protection"] = "Protection",
+        ["sockets"] = "CPU sockets",
+        ["startup"] = "Start order",
+        ["swap"] = "Swap space",
+        ["tags"] = "Tags",
+        ["tpmstate"] = "TPM",
+        ["unused"] = "Unused disk",
+        ["usb"] = "USB device",
+    }.ToFrozenDictionary(StringComparer.Ordinal);
+
+    /// <summary>Returns the name of a setting or of its kind of device, or null if it has none. The value tells a CD drive.</summary>
+    public static string? GetName(string key, string? value)
+    {
+        var name = Names.GetValueOrDefault(GuestDevice.GetKind(key));
+        if (!GuestVolume.IsSlot(key))
+        {
+            return name;
+        }
+
+        return ParseVolume(key, value ?? "").IsCdrom ? "CD drive" : name ?? "Disk";
+    }
+
+    /// <summary>Like <see cref="Describe"/>, and also shortens devices and adds units.</summary>
+    public static string Summarize(string key, string value) =>
+        key switch
+        {
+            "memory" or "balloon" or "swap" when int.TryParse(value, CultureInfo.InvariantCulture, out var mib) =>
+                Sizes.FormatMib(mib),
+            "onboot" or "protection" => IsOn(value) ? "yes" : "no",
+            _ when GuestVolume.IsSlot(key) => DescribeVolume(ParseVolume(key, value)),
+            _ when GuestDevice.GetKind(key) is "net" => DescribeNetwork(PropertyString.Parse(value, "model")),
+            _ => Describe(key, value),
+        };
 
     public static string Describe(string key, string value) =>
         key switch
@@ -63,12 +120,12 @@ internal static class GuestSettingText
 
     /// <summary>Returns "scsi0 (32 GiB on tank)" for each data disk.</summary>
     private static IEnumerable<string> DescribeDisks(JsonElement settings) =>
-        GetDisks(settings)
-            .Select(disk =>
-                disk.IsHostPath
-                    ? $"{disk.Slot} ({disk.Source})"
-                    : $"{disk.Slot} ({Sizes.Format(disk.SizeBytes)} on {disk.Storage})"
-            );
+        GetDisks(settings).Select(disk => $"{disk.Slot} ({DescribeVolume(disk)})");
+
+    private static string DescribeVolume(GuestVolume volume) =>
+        volume.IsHostPath || volume.IsCdrom ? volume.Source : $"{Sizes.Format(volume.SizeBytes)} on {volume.Storage}";
+
+    private static GuestVolume ParseVolume(string key, string value) => new(key, PropertyString.Parse(value, "volume"));
 
     /// <summary>Returns "net0 (vmbr0, VLAN 20, DHCP, MAC BC:24:11:03:3B:00)" for each network device.</summary>
     private static IEnumerable<string> DescribeNetworks(JsonElement settings) =>

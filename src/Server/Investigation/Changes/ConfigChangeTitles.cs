@@ -1,4 +1,3 @@
-using System.Collections.Frozen;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Platform.Formatting;
 
@@ -8,38 +7,6 @@ namespace Jarvis.Server.Investigation.Changes;
 internal static class ConfigChangeTitles
 {
     private const int MaxTitles = 4;
-
-    /// <summary>By option, without the number of a device.</summary>
-    private static readonly FrozenDictionary<string, string> Names = new Dictionary<string, string>
-    {
-        ["agent"] = "Guest agent",
-        ["balloon"] = "Minimum memory",
-        ["bios"] = "Firmware",
-        ["boot"] = "Boot order",
-        ["cores"] = "CPU cores",
-        ["cpu"] = "CPU type",
-        ["description"] = "Notes",
-        ["dev"] = "Device",
-        ["efidisk"] = "EFI disk",
-        ["hostname"] = "Name",
-        ["hostpci"] = "PCI device",
-        ["ipconfig"] = "IP configuration",
-        ["machine"] = "Machine type",
-        ["memory"] = "Memory",
-        ["mp"] = "Mount point",
-        ["name"] = "Name",
-        ["net"] = "Network interface",
-        ["onboot"] = "Start at boot",
-        ["ostype"] = "Operating system",
-        ["protection"] = "Protection",
-        ["sockets"] = "CPU sockets",
-        ["startup"] = "Start order",
-        ["swap"] = "Swap space",
-        ["tags"] = "Tags",
-        ["tpmstate"] = "TPM",
-        ["unused"] = "Unused disk",
-        ["usb"] = "USB device",
-    }.ToFrozenDictionary(StringComparer.Ordinal);
 
     public static string Create(IReadOnlyList<ChangedSetting> changes)
     {
@@ -61,12 +28,7 @@ internal static class ConfigChangeTitles
         var before = isVolume ? ParseVolume(change.Key, change.Before) : null;
         var after = isVolume ? ParseVolume(change.Key, change.After) : null;
         var isDrive = (after ?? before)?.IsCdrom is true;
-        var name = (isDrive, isVolume) switch
-        {
-            (true, _) => "CD drive",
-            (_, true) => Names.GetValueOrDefault(option, "Disk"),
-            _ => Names.GetValueOrDefault(option, $"Option {change.Key}"),
-        };
+        var name = GuestSettingText.GetName(change.Key, change.After ?? change.Before) ?? $"Option {change.Key}";
         var isDevice = option != change.Key;
         return (before, after) switch
         {

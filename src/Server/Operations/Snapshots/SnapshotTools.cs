@@ -211,12 +211,15 @@ internal sealed class SnapshotTools(
         var createdAt = snapshot.SnapTime is > 0 and < 253_402_300_800
             ? Timestamps.Format(DateTimeOffset.FromUnixTimeSeconds(snapshot.SnapTime.Value))
             : "an unknown time";
+        var changes = await RollbackChanges.ReadAsync(handle, name.Value, cancellationToken);
         return new()
         {
             Summary = $"Roll back {handle.Guest.DisplayName} to snapshot {name} from {createdAt}.",
+            Changes = changes.Rows,
             WarningDetails =
             [
                 .. OutlineRollback().Warnings,
+                .. changes.Warnings,
                 .. handle.Guest.Status is GuestStatus.Running or GuestStatus.Paused
                     ? (string[])["The guest will be stopped, and started again after the rollback."]
                     : [],

@@ -131,6 +131,25 @@ internal sealed class GuestConfig
 
     public GuestConfig Copy() => new(this);
 
+    /// <summary>Returns the snapshot's settings with the current notes. Volumes that the snapshot lacks become unused.</summary>
+    public GuestConfig RollBackTo(GuestConfig snapshot)
+    {
+        var result = snapshot.Copy();
+        result["description"] = this["description"];
+        foreach (var unused in snapshot.Disks().Where(disk => disk.IsUnused))
+        {
+            result[unused.Slot] = null;
+        }
+
+        var volumes = Disks().Where(disk => !disk.IsCdrom && !disk.IsHostPath).Select(disk => disk.Volume);
+        foreach (var volume in volumes.Except(result.Disks().Select(disk => disk.Volume)).ToList())
+        {
+            result.AddUnused(volume);
+        }
+
+        return result;
+    }
+
     public IEnumerable<GuestDisk> Disks() => values.Select(v => GuestDisk.Parse(v.Key, v.Value)).OfType<GuestDisk>();
 
     public string Render()

@@ -136,7 +136,7 @@ internal sealed class SnapshotService(VirtualCluster cluster)
                         cluster.Power.PowerOff(guest);
                     }
 
-                    guest.ReplaceConfig(snapshot.Config.Copy());
+                    guest.ReplaceConfig(guest.Config.RollBackTo(snapshot.Config));
                     guest.Packages = snapshot.Packages;
                     guest.AppVersions = snapshot.AppVersions;
                     guest.FileChanges = snapshot.FileChanges;

@@ -1,4 +1,5 @@
 using System.Net;
+using Jarvis.Server.Tests.Backups.Deletion;
 
 namespace Jarvis.Server.Tests.Operations.Snapshots;
 
@@ -48,6 +49,43 @@ public sealed class SnapshotToolsTests(SharedServers shared) : IClassFixture<Sha
                 ? onboot.ToString()
                 : "unset"
         );
+    }
+
+    [Fact]
+    public async Task The_plan_of_a_rollback_shows_the_settings_that_it_reverts_and_the_disks_that_it_detaches()
+    {
+        const string Guest = "/nodes/pve3/qemu/104";
+        await using var rig = await ToolRig.StartAsync();
+        var args = new { guest = 104, name = "good" };
+        await rig.RunAsync("create_snapshot", args);
+        Assert.Empty((await rig.PreviewPlanAsync("rollback_snapshot", args)).GetProperty("changes").EnumerateArray());
+        await rig.RunInProxmoxAsync(HttpMethod.Put, $"{Guest}/resize", ("disk", "scsi0"), ("size", "+10G"));
+        await rig.PutToProxmoxAsync(
+            $"{Guest}/config",
+            ("scsi1", "local-lvm:4"),
+            ("memory", "4096"),
+            ("description", "kept")
+        );
+        rig.ConfigureAsRoot(104, ("args", "-object secret,data=hunter2"));
+
+        var plan = await rig.PreviewPlanAsync("rollback_snapshot", args);
+        await rig.RunAsync("rollback_snapshot", args, confirmed: true);
+
+        Assert.Equal(
+            [
+                "Option args: current value, none",
+                "Memory: 4 GiB, 8 GiB",
+                "Disk scsi0: 90 GiB on local-lvm, 80 GiB on local-lvm",
+                "Disk scsi1: 4 GiB on local-lvm, none",
+            ],
+            plan.GetProperty("changes")
+                .EnumerateArray()
+                .Select(row => $"{row.GetProperty("what")}: {row.GetProperty("before")}, {row.GetProperty("after")}")
+        );
+        Assert.Equal("warning", plan.GetSeverity("detaches scsi1"));
+        var config = await rig.GetFromProxmoxAsync($"{Guest}/config");
+        Assert.StartsWith("local-lvm:vm-104-disk-", $"{config.GetProperty("unused0")}", StringComparison.Ordinal);
+        Assert.StartsWith("kept", $"{config.GetProperty("description")}", StringComparison.Ordinal);
     }
 
     [Theory]
