@@ -42,7 +42,15 @@ public enum AppUpdateStatus
 {
     Unknown,
     UpToDate,
+
+    /// <summary>The image's tag has moved, so that a guest update installs a newer image.</summary>
     Available,
+
+    /// <summary>A newer version has another tag, which the user must set.</summary>
+    NewerVersion,
+
+    /// <summary>The image has a fixed version, and it is unknown whether there is a newer one.</summary>
+    Pinned,
 }
 
 /// <summary>An app inside a guest. Its name, title, version, image and project are untrusted text.</summary>
@@ -81,6 +89,9 @@ public sealed record AppItem
     public required string? Url { get; init; }
     public required AppUpdateStatus Update { get; init; }
     public required string? UpdateNote { get; init; }
+
+    /// <summary>The tag of the newest version, if the image has a fixed version that is older.</summary>
+    public string? NewerVersion { get; init; }
     public required DateTimeOffset? CheckedAt { get; init; }
 }
 

@@ -134,6 +134,7 @@ internal sealed class AppReader(
             Url = address?.Url,
             Update = update.Status,
             UpdateNote = update.Note,
+            NewerVersion = update.NewerVersion,
             CheckedAt = record.CheckedAt,
         };
         return new(cluster, guest, app, item, address) { IsSimulated = record.IsSimulated };

@@ -34,6 +34,10 @@ public sealed record AppRow(
 
     /// <summary>The engine's reason why the container could not be started.</summary>
     public string? StartError { get; init; }
+
+    /// <inheritdoc cref="AppItem.NewerVersion"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? NewerVersion { get; init; }
 }
 
 /// <summary>Apps, problems first. <c>AgeSeconds</c> is the age of the oldest state among the apps of running guests.</summary>
@@ -148,10 +152,12 @@ internal sealed class AppTools(
     [ShowTable(
         "items",
         "App: name | vmid | state | Health: {?health!=none,unknown}{health} | version",
-        "Update: {?update=available}available | Notes: detail | startError | Address: url"
+        "Update: {?update=available,pinned}{update} | newerVersion | Notes: detail | startError | Address: url"
     )]
     [ShowText(
-        "[An update is available for {items(update=available)#app}. ][The update status of"
+        "[An update is available for {items(update=available)#app}. ]"
+            + "[A newer version exists for {items(update=newerVersion)#app}. ]"
+            + "[Newer versions are unknown for {items(update=pinned)#pinned app}. ][The update status of"
             + " {items(update=unknown)#app} is unknown. ][{?ageSeconds>119}Last read {ageSeconds} ago.]"
     )]
     public async Task<AppReport> GetAppsAsync(
@@ -182,7 +188,7 @@ internal sealed class AppTools(
             .OrderBy(item =>
                 item.State is not (AppState.Failed or AppState.Restarting) && item.Health is not AppHealth.Unhealthy
             )
-            .ThenBy(item => item.Update is not AppUpdateStatus.Available)
+            .ThenBy(item => item.Update is not (AppUpdateStatus.Available or AppUpdateStatus.NewerVersion))
             .Take(MaxRows)
             .Select(ToRow);
         return new(
@@ -373,5 +379,6 @@ internal sealed class AppTools(
         {
             CheckedAt = item.CheckedAt,
             StartError = item.StartError,
+            NewerVersion = item.NewerVersion,
         };
 }

@@ -199,6 +199,7 @@ public sealed class AppDiscoveryTests
         );
         Assert.Contains(list.Items, app => app is { Name: "sonarr", Update: AppUpdateStatus.Available });
         Assert.Contains(list.Items, app => app is { Name: "radarr", Update: AppUpdateStatus.UpToDate });
+        Assert.Contains(list.Items, app => app is { Name: "runner", Update: AppUpdateStatus.Pinned });
         Assert.Contains(list.Items, app => app is { Name: "pihole", Update: AppUpdateStatus.Unknown });
         Assert.Contains(list.Items, app => app is { Name: "pihole", Kind: AppKind.Script, State: AppState.Running });
     }

@@ -50,18 +50,18 @@ internal sealed class FakeRegistry : IAsyncDisposable
     public static GuestContainer CreateContainer(string image, params string[] repoDigests) =>
         new(AppKind.Docker, "id", "app", image, "image", "running") { RepoDigests = repoDigests };
 
-    /// <summary>The image <c>NAME:1</c> of this registry, as a guest reports it.</summary>
+    /// <summary>The image <c>NAME:latest</c> of this registry, as a guest reports it.</summary>
     public PulledImage Pull(string name, params char[] digests) =>
         PulledImage
             .FromContainer(
-                CreateContainer($"{Web.Host}/{name}:1", [.. digests.Select(d => $"{Web.Host}/{name}@{Digest(d)}")])
+                CreateContainer($"{Web.Host}/{name}:latest", [.. digests.Select(d => $"{Web.Host}/{name}@{Digest(d)}")])
             )
             .Value!;
 
-    /// <summary>Points <c>NAME:1</c> at the digest. Earlier digests stay available.</summary>
+    /// <summary>Points <c>NAME:latest</c> at the digest. Earlier digests stay available.</summary>
     public void Push(string name, char digest)
     {
-        foreach (var reference in (string[])["1", Digest(digest)])
+        foreach (var reference in (string[])["latest", Digest(digest)])
         {
             Handle($"/v2/{name}/manifests/{reference}", http =>
                 Respond(http, 200, "Docker-Content-Digest", Digest(digest))

@@ -8,7 +8,7 @@ namespace Jarvis.Server.Tests.Apps;
 
 public sealed class ImageCheckTests
 {
-    private const string Manifest = "/v2/shop/manifests/1";
+    private const string Manifest = "/v2/shop/manifests/latest";
     private static readonly AppUpdate UpToDate = new(AppUpdateStatus.UpToDate, ImageNotes.UpToDate);
     private static readonly AppUpdate Available = new(AppUpdateStatus.Available, ImageNotes.Available);
 
@@ -66,7 +66,7 @@ public sealed class ImageCheckTests
     public async Task The_digest_of_one_platform_is_not_compared_with_that_of_a_list()
     {
         await using var registry = await StartAsync();
-        Serve("1", 'a', "application/vnd.oci.image.index.v1+json");
+        Serve("latest", 'a', "application/vnd.oci.image.index.v1+json");
         Serve(Digest('b'), 'b', "application/vnd.oci.image.manifest.v1+json");
         Serve(Digest('c'), 'c', "application/vnd.oci.image.index.v1+json");
         var withOldList = registry.Pull("shop", 'b', 'c');

@@ -13,6 +13,9 @@ internal sealed class ImageChecker(RegistryClient client, TimeProvider time)
     private const int MaxOriginsPerCheck = 4;
     private const int MaxDigestsPerOrigin = 3;
 
+    [Limit("Pages of an image's tags that are searched for a newer version")]
+    internal const int MaxTagPages = 20;
+
     [Limit("Time between two checks of an image tag")]
     internal static readonly TimeSpan Interval = TimeSpan.FromHours(6);
 
@@ -32,6 +35,16 @@ internal sealed class ImageChecker(RegistryClient client, TimeProvider time)
     private readonly ConcurrentDictionary<string, Pause> _pauses = new(StringComparer.Ordinal);
     private readonly ConcurrentQueue<DateTimeOffset> _lookups = new();
 
+    /// <summary>Returns the status of an image that its tag still points to.</summary>
+    public static AppUpdate DescribeUnmoved(ImageTag tag, VersionComparison versions) =>
+        versions switch
+        {
+            _ when !ImageVersion.IsFixed(tag.Name) => new(AppUpdateStatus.UpToDate, ImageNotes.UpToDate),
+            { Newer: { } newer } => new(AppUpdateStatus.NewerVersion, ImageNotes.NewerVersion, newer),
+            { IsNewest: true } => new(AppUpdateStatus.UpToDate, ImageNotes.Newest),
+            _ => new(AppUpdateStatus.Pinned, ImageNotes.FixedVersion),
+        };
+
     public AppUpdate GetUpdate(PulledImage image)
     {
         var now = time.GetUtcNow();
@@ -42,12 +55,12 @@ internal sealed class ImageChecker(RegistryClient client, TimeProvider time)
         // A tag that has moved stays moved during an outage.
         if (!isLatest && origin is Origin.Registry)
         {
-            return new(AppUpdateStatus.Available, ImageNotes.Available);
+            return new(AppUpdateStatus.Available, ImageNotes.Available, state!.Versions.Newer);
         }
 
-        if (isLatest && state!.Failure is null)
+        if (isLatest && (state!.Failure is null || state.Versions.Newer is not null))
         {
-            return new(AppUpdateStatus.UpToDate, ImageNotes.UpToDate);
+            return DescribeUnmoved(image.Tag, state.Versions);
         }
 
         if ((state?.Failure ?? FindPause(image.Tag, now)?.Reason) is { } failure)
@@ -152,7 +165,46 @@ internal sealed class ImageChecker(RegistryClient client, TimeProvider time)
             DueAt = now + (failure is { } cause && IsTemporary(cause) ? RetryInterval : Interval),
             Failure = failure,
             Origins = origins,
+            Versions = state.Versions,
         };
+        if (ImageVersion.IsComparable(tag.Name))
+        {
+            var versions = await CompareVersionsAsync(tag, state.Versions, cancellationToken);
+            _tags[tag] = _tags[tag] with { Versions = versions };
+        }
+    }
+
+    /// <summary>A newer version that was found earlier stays known if the tags cannot be read to their end.</summary>
+    private async Task<VersionComparison> CompareVersionsAsync(
+        ImageTag tag,
+        VersionComparison earlier,
+        CancellationToken cancellationToken
+    )
+    {
+        List<string> tags = [];
+        var query = RegistryClient.FirstPage;
+        for (var pages = 0; pages < MaxTagPages; pages++)
+        {
+            var page = await TrySendAsync(tag, () => client.ListTagsAsync(tag.Repository, query, cancellationToken));
+            if (page?.Status is not RegistryStatus.Found)
+            {
+                break;
+            }
+
+            tags.AddRange(page.Tags);
+            if (page.NextPage is null)
+            {
+                return ImageVersion.Compare(tag.Name, tags, isComplete: true);
+            }
+
+            query = page.NextPage;
+        }
+
+        return ImageVersion.Compare(
+            tag.Name,
+            earlier.Newer is null ? tags : [.. tags, earlier.Newer],
+            isComplete: false
+        );
     }
 
     /// <summary>An engine can also report digests for an image that it built. Only the registry knows whether it has them.</summary>
@@ -176,12 +228,14 @@ internal sealed class ImageChecker(RegistryClient client, TimeProvider time)
         return best;
     }
 
-    /// <summary>Returns null without a request if the registry is paused or the hourly limit is reached.</summary>
-    private async Task<RegistryResponse?> TryLookUpAsync(
+    private Task<RegistryResponse?> TryLookUpAsync(
         ImageTag tag,
         string reference,
         CancellationToken cancellationToken
-    )
+    ) => TrySendAsync(tag, () => client.GetDigestAsync(tag.Repository, reference, cancellationToken));
+
+    /// <summary>Returns null without a request if the registry is paused or the hourly limit is reached.</summary>
+    private async Task<RegistryResponse?> TrySendAsync(ImageTag tag, Func<Task<RegistryResponse>> send)
     {
         lock (_lookups)
         {
@@ -193,7 +247,7 @@ internal sealed class ImageChecker(RegistryClient client, TimeProvider time)
             _lookups.Enqueue(time.GetUtcNow());
         }
 
-        var response = await client.GetDigestAsync(tag.Repository, reference, cancellationToken);
+        var response = await send();
         if (IsTemporary(response.Status))
         {
             var usual = response.Status is RegistryStatus.RateLimited ? RateLimitPause : OutagePause;
@@ -256,6 +310,8 @@ internal sealed class ImageChecker(RegistryClient client, TimeProvider time)
         public string? Digest { get; init; }
         public DateTimeOffset CheckedAt { get; init; }
         public DateTimeOffset DueAt { get; init; }
+
+        public VersionComparison Versions { get; init; }
 
         /// <summary>Why the last attempt failed.</summary>
         public RegistryStatus? Failure { get; init; }

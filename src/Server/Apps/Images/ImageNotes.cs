@@ -5,7 +5,12 @@ internal static class ImageNotes
 {
     public const string Available =
         "The image's tag now points to another image. A digest shows only that the tag has moved, not to which version.";
-    public const string UpToDate = "The tag still points to this image. Versions under other tags are not detected.";
+    public const string UpToDate = "The tag still points to this image.";
+    public const string Newest = "The tag still points to this image, and the registry has no newer version.";
+    public const string NewerVersion =
+        "The image has a fixed version. To install the newer one, change the image's tag.";
+    public const string FixedVersion =
+        "The image is pinned to a version, and it is unknown whether a newer one exists.";
     public const string NotContainer = "Updates are detected only for container images.";
     public const string Off = "Image checks are off.";
     public const string Pinned = "The image is pinned to a digest.";

@@ -1,3 +1,4 @@
+using Jarvis.Server.Apps.Discovery;
 using Jarvis.Server.Apps.Storage;
 using Jarvis.Server.Demo;
 using Jarvis.Server.Hosts.Ssh;
@@ -27,13 +28,16 @@ internal sealed class ImageUpdateSource(
         var (image, reason) = PulledImage.FromContainer(container);
         if (image is null)
         {
-            return new(AppUpdateStatus.Unknown, reason);
+            return new(
+                ImageReference.Parse(container.Image).Digest is null ? AppUpdateStatus.Unknown : AppUpdateStatus.Pinned,
+                reason
+            );
         }
 
         if (simulated.IsSimulated(cluster) && demo.GetImageDigest(container.Image) is { } digest)
         {
             return image.Digests.Contains(digest)
-                ? new(AppUpdateStatus.UpToDate, ImageNotes.UpToDate)
+                ? ImageChecker.DescribeUnmoved(image.Tag, default)
                 : new(AppUpdateStatus.Available, ImageNotes.Available);
         }
 

@@ -16,7 +16,7 @@ internal sealed partial record PulledImage(ImageTag Tag, IReadOnlyList<string> D
     public bool HasRegistryDigests => Digests.All(RegistryClient.IsDigest);
 
     [GeneratedRegex(@"\A[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}\z")]
-    private static partial Regex TagPattern { get; }
+    public static partial Regex TagPattern { get; }
 
     /// <summary>Returns the image, or the reason why it cannot be compared with a registry.</summary>
     public static Result<PulledImage, string> FromContainer(GuestContainer container)

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Net;
 using System.Text.Json;
 using System.Text.RegularExpressions;
@@ -25,17 +26,28 @@ internal sealed record RegistryResponse(RegistryStatus Status, string? Digest = 
 {
     /// <summary>Whether the digest is that of a list of images for several platforms. Null if the registry does not say.</summary>
     public bool? IsIndex { get; init; }
+
+    /// <summary>One page of a repository's tags, without those that are not valid.</summary>
+    public IReadOnlyList<string> Tags { get; init; } = [];
+
+    /// <summary>The query of the next page. Null on the last one.</summary>
+    public string? NextPage { get; init; }
 }
 
-/// <summary>Looks up digests anonymously. It never downloads a manifest, which would count as a pull on Docker Hub.</summary>
+/// <summary>Looks up digests and tags anonymously. It never downloads a manifest, which would count as a pull on Docker Hub.</summary>
 internal sealed partial class RegistryClient(PublicWebClient web, TimeProvider time)
 {
+    public const string FirstPage = "n=1000";
+
     private const string OciIndex = "application/vnd.oci.image.index.v1+json";
     private const string DockerIndex = "application/vnd.docker.distribution.manifest.list.v2+json";
     private const string OciManifest = "application/vnd.oci.image.manifest.v1+json";
     private const string DockerManifest = "application/vnd.docker.distribution.manifest.v2+json";
     private const string ManifestTypes = $"{OciIndex}, {DockerIndex}, {OciManifest}, {DockerManifest}";
     private const int MaxTokenResponseBytes = 64 * 1024;
+
+    [Limit("Bytes of one page of an image's tags")]
+    private const int MaxTagPageBytes = 2 * 1024 * 1024;
 
     internal static readonly TimeSpan Timeout = TimeSpan.FromSeconds(25);
 
@@ -48,14 +60,45 @@ internal sealed partial class RegistryClient(PublicWebClient web, TimeProvider t
     [GeneratedRegex("""(?<name>[A-Za-z_]+)=(?:"(?<value>[^"]*)"|(?<value>[^,\s]*))""", RegexOptions.NonBacktracking)]
     private static partial Regex ChallengeParameter { get; }
 
+    /// <summary>Only the query of a link is used, so that a registry cannot lead to another address.</summary>
+    [GeneratedRegex(@"<[^<>?]*\?(?<query>[A-Za-z0-9_.%=&+~-]{1,2000})>", RegexOptions.NonBacktracking)]
+    private static partial Regex NextLink { get; }
+
     public static bool IsDigest(string text) => DigestPattern.IsMatch(text);
 
     /// <param name="repository">The repository.</param>
     /// <param name="reference">A valid tag or digest.</param>
     /// <param name="cancellationToken">Cancels the lookup.</param>
-    public async Task<RegistryResponse> GetDigestAsync(
+    public Task<RegistryResponse> GetDigestAsync(
         ImageRepository repository,
         string reference,
+        CancellationToken cancellationToken
+    ) =>
+        SendAsync(
+            repository,
+            new(HttpMethod.Head, $"manifests/{reference}", ManifestTypes, (response, _) =>
+                Task.FromResult(ReadDigest(response))
+            ),
+            cancellationToken
+        );
+
+    /// <param name="repository">The repository.</param>
+    /// <param name="page"><see cref="FirstPage"/>, or the <see cref="RegistryResponse.NextPage"/> of the previous one.</param>
+    /// <param name="cancellationToken">Cancels the lookup.</param>
+    public Task<RegistryResponse> ListTagsAsync(
+        ImageRepository repository,
+        string page,
+        CancellationToken cancellationToken
+    ) =>
+        SendAsync(
+            repository,
+            new(HttpMethod.Get, $"tags/list?{page}", "application/json", ReadTagsAsync),
+            cancellationToken
+        );
+
+    private async Task<RegistryResponse> SendAsync(
+        ImageRepository repository,
+        Request request,
         CancellationToken cancellationToken
     )
     {
@@ -63,11 +106,11 @@ internal sealed partial class RegistryClient(PublicWebClient web, TimeProvider t
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
         try
         {
-            var address = $"{repository.Registry}/v2/{repository.Path}/manifests/{reference}";
-            using var response = await RequestAnonymouslyAsync(address, linked.Token);
+            var address = $"{repository.Registry}/v2/{repository.Path}/{request.Path}";
+            using var response = await RequestAnonymouslyAsync(request, address, linked.Token);
             return response.StatusCode is HttpStatusCode.Unauthorized
-                ? await RequestWithTokenAsync(response, repository, linked.Token)
-                : ReadDigest(response);
+                ? await RequestWithTokenAsync(request, response, repository, linked.Token)
+                : await request.Read(response, linked.Token);
         }
         catch (UrlRefusedException)
         {
@@ -87,39 +130,45 @@ internal sealed partial class RegistryClient(PublicWebClient web, TimeProvider t
     }
 
     /// <summary>Falls back to HTTP only for a host that an administrator has listed.</summary>
-    private async Task<HttpResponseMessage> RequestAnonymouslyAsync(string address, CancellationToken cancellationToken)
+    private async Task<HttpResponseMessage> RequestAnonymouslyAsync(
+        Request request,
+        string address,
+        CancellationToken cancellationToken
+    )
     {
         var plain = UrlPolicy.Read($"http://{address}");
         try
         {
-            return await RequestManifestAsync(UrlPolicy.Read($"https://{address}"), null, cancellationToken);
+            return await RequestAsync(request, UrlPolicy.Read($"https://{address}"), null, cancellationToken);
         }
         catch (Exception e) when (e is ReadFailedException or UrlRefusedException && web.IsListed(plain))
         {
-            return await RequestManifestAsync(plain, null, cancellationToken);
+            return await RequestAsync(request, plain, null, cancellationToken);
         }
     }
 
-    private Task<HttpResponseMessage> RequestManifestAsync(
+    private Task<HttpResponseMessage> RequestAsync(
+        Request request,
         Uri url,
         string? token,
         CancellationToken cancellationToken
-    ) => web.RequestAsync(HttpMethod.Head, url, ManifestTypes, token, cancellationToken);
+    ) => web.RequestAsync(request.Method, url, request.Accept, token, cancellationToken);
 
     private async Task<RegistryResponse> RequestWithTokenAsync(
+        Request request,
         HttpResponseMessage challenge,
         ImageRepository repository,
         CancellationToken cancellationToken
     )
     {
         // After a redirect, the challenge and the token belong to its target.
-        var manifestUrl = challenge.RequestMessage!.RequestUri!;
+        var url = challenge.RequestMessage!.RequestUri!;
         if (FindTokenUrl(challenge, repository) is not { } tokenUrl)
         {
             return new(RegistryStatus.Private);
         }
 
-        web.ValidateReferral(manifestUrl, tokenUrl);
+        web.ValidateReferral(url, tokenUrl);
         using var grant = await web.RequestAsync(HttpMethod.Get, tokenUrl, "application/json", null, cancellationToken);
         if (grant.StatusCode is not HttpStatusCode.OK)
         {
@@ -131,8 +180,8 @@ internal sealed partial class RegistryClient(PublicWebClient web, TimeProvider t
             return new(RegistryStatus.Invalid);
         }
 
-        using var response = await RequestManifestAsync(manifestUrl, token, cancellationToken);
-        return ReadDigest(response);
+        using var response = await RequestAsync(request, url, token, cancellationToken);
+        return await request.Read(response, cancellationToken);
     }
 
     private static Uri? FindTokenUrl(HttpResponseMessage challenge, ImageRepository repository)
@@ -158,21 +207,77 @@ internal sealed partial class RegistryClient(PublicWebClient web, TimeProvider t
 
     private static async Task<string?> ReadTokenAsync(HttpResponseMessage grant, CancellationToken cancellationToken)
     {
-        var buffer = new byte[MaxTokenResponseBytes + 1];
-        await using var body = await grant.Content.ReadAsStreamAsync(cancellationToken);
-        var length = await body.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false, cancellationToken);
-        if (length > MaxTokenResponseBytes)
+        if (await ReadJsonAsync(grant, MaxTokenResponseBytes, cancellationToken) is not { } json)
         {
             return null;
         }
 
-        var json = JsonElement.Parse(buffer.AsSpan(0, length));
         return GetToken("token") ?? GetToken("access_token");
 
         string? GetToken(string name) =>
             json.TryGetProperty(name, out var value) && value.GetString() is { } token && TokenPattern.IsMatch(token)
                 ? token
                 : null;
+    }
+
+    /// <summary>Returns null if the body is larger than the limit.</summary>
+    private static async Task<JsonElement?> ReadJsonAsync(
+        HttpResponseMessage response,
+        int maxBytes,
+        CancellationToken cancellationToken
+    )
+    {
+        var buffer = ArrayPool<byte>.Shared.Rent(maxBytes);
+        try
+        {
+            await using var body = await response.Content.ReadAsStreamAsync(cancellationToken);
+            var length = await body.ReadAtLeastAsync(
+                buffer.AsMemory(0, maxBytes),
+                maxBytes,
+                throwOnEndOfStream: false,
+                cancellationToken
+            );
+            return length == maxBytes ? null : JsonElement.Parse(buffer.AsSpan(0, length));
+        }
+        finally
+        {
+            ArrayPool<byte>.Shared.Return(buffer);
+        }
+    }
+
+    private async Task<RegistryResponse> ReadTagsAsync(
+        HttpResponseMessage response,
+        CancellationToken cancellationToken
+    )
+    {
+        if (response.StatusCode is not HttpStatusCode.OK)
+        {
+            return ReadFailure(response);
+        }
+
+        var link = response.Headers.TryGetValues("Link", out var links)
+            ? links
+                .SelectMany(text => text.Split(','))
+                .FirstOrDefault(text => text.Contains("next", StringComparison.Ordinal))
+            : null;
+        var next = link is null ? null : NextLink.Match(link);
+        if (
+            next is { Success: false }
+            || await ReadJsonAsync(response, MaxTagPageBytes, cancellationToken) is not { } json
+            || !json.TryGetProperty("tags", out var tags)
+        )
+        {
+            return new(RegistryStatus.Invalid);
+        }
+
+        // The page after a full one can be empty, which some registries write as null.
+        var names =
+            tags.ValueKind is JsonValueKind.Null ? [] : tags.EnumerateArray().Select(tag => tag.GetString() ?? "");
+        return new(RegistryStatus.Found)
+        {
+            Tags = [.. names.Where(name => PulledImage.TagPattern.IsMatch(name))],
+            NextPage = next?.Groups["query"].Value,
+        };
     }
 
     private RegistryResponse ReadDigest(HttpResponseMessage response)
@@ -205,4 +310,12 @@ internal sealed partial class RegistryClient(PublicWebClient web, TimeProvider t
         var retryAfter = response.Headers.RetryAfter;
         return new(status, RetryAfter: retryAfter?.Delta ?? retryAfter?.Date - time.GetUtcNow());
     }
+
+    /// <summary>A request to a path below a repository.</summary>
+    private sealed record Request(
+        HttpMethod Method,
+        string Path,
+        string Accept,
+        Func<HttpResponseMessage, CancellationToken, Task<RegistryResponse>> Read
+    );
 }

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Jarvis.Safety;
 using Jarvis.Server.Platform.Tools;
 
@@ -29,7 +30,12 @@ public sealed record PendingUpdateRow(
     DateTimeOffset? CheckedAt,
     [Unit(UnitKind.GuestId)] int? Vmid,
     string Cluster
-);
+)
+{
+    /// <inheritdoc cref="Apps.AppItem.NewerVersion"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? NewerVersion { get; init; }
+}
 
 /// <summary>The pending updates, security updates first. <c>Unread</c> names the running systems whose updates are unknown.</summary>
 public sealed record PendingUpdateReport(

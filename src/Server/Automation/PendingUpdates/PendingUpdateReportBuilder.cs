@@ -73,7 +73,7 @@ internal sealed class PendingUpdateReportBuilder
         _appsUpToDate += images.Count(app => app.Item.Update is AppUpdateStatus.UpToDate);
         _rows.AddRange(
             from app in images
-            where app.Item.Update is AppUpdateStatus.Available
+            where app.Item.Update is AppUpdateStatus.Available or AppUpdateStatus.NewerVersion
             select new PendingUpdateRow(
                 app.Item.Name,
                 PendingUpdateKind.App,
@@ -83,10 +83,13 @@ internal sealed class PendingUpdateReportBuilder
                 app.Guest.Vmid,
                 view.Key
             )
+            {
+                NewerVersion = app.Item.NewerVersion,
+            }
         );
 
         var subject = $"{view.Key}: app images";
-        var unknown = images.Where(app => app.Item.Update is AppUpdateStatus.Unknown);
+        var unknown = images.Where(app => app.Item.Update is AppUpdateStatus.Unknown or AppUpdateStatus.Pinned);
         foreach (var sameNote in unknown.GroupBy(app => app.Item.UpdateNote ?? "The image has not been checked."))
         {
             AddGap(subject, sameNote.Select(app => app.Guest).DistinctBy(guest => guest.Vmid), sameNote.Key);

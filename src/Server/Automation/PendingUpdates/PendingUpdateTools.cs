@@ -60,7 +60,7 @@ internal sealed class PendingUpdateTools(
     [ShowTable(
         "items",
         "Name: [{?kind=node}{name:node}][{?kind=vm,container}{vmid}][{?kind=app}{name}] | Type: kind | Updates: total",
-        "Security updates: security | checkedAt"
+        "Security updates: security | newerVersion | checkedAt"
     )]
     [ShowWarning("unread", "Not checked: {source:origin}. {reason:sentence}")]
     [ShowText("Not running, so not checked: {notRunning.vmid}.")]

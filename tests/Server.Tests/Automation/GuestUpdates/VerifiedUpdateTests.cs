@@ -264,7 +264,7 @@ public sealed class VerifiedUpdateTests
             GuestUpdateState.Updated,
             "Updated cache in the Compose project shop."
         );
-        AssertResult(await UpdateAsync(rig, app), GuestUpdateState.UpToDate);
+        AssertResult(await UpdateAsync(rig, app), GuestUpdateState.UpToDate, "Pinned to a version");
         rig.AccessGuest(100, guest =>
             Assert.Equal((PackageState.Outdated, "shop-cache"), (guest.Packages, guest.AppVersions.Updated.Single()))
         );

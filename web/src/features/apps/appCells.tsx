@@ -7,7 +7,7 @@ import type { AppItem } from '../../contract/rest.gen.ts'
 import type { QueryParams } from '../../hooks/useQueryParams.ts'
 import { capitalize } from '../../lib/format.ts'
 import { AppIcon } from './AppIcon.tsx'
-import { getAppStatus } from './appDisplay.ts'
+import { formatUpdate, getAppStatus, hasUpdate } from './appDisplay.ts'
 
 interface Props {
   readonly app: AppItem
@@ -52,18 +52,18 @@ export function AppHealth({ app: { health, state, kind } }: Props) {
   )
 }
 
-export function AppUpdate({ app: { update, updateNote } }: Props) {
-  const title = updateNote ?? undefined
-  if (update === 'available') {
+export function AppUpdate({ app }: Props) {
+  const title = app.updateNote ?? undefined
+  if (hasUpdate(app)) {
     return (
       <Badge tone="info" title={title}>
-        Update available
+        {formatUpdate(app)}
       </Badge>
     )
   }
   return (
-    <span className={update === 'unknown' ? 'dim' : undefined} title={title}>
-      {update === 'unknown' ? 'Unknown' : 'Up to date'}
+    <span className={app.update === 'upToDate' ? undefined : 'dim'} title={title}>
+      {formatUpdate(app)}
     </span>
   )
 }

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import type { Column } from '../../components/table/DataTable.tsx'
 import type { AppItem } from '../../contract/rest.gen.ts'
 import { AppHealth, AppName, AppStatus, AppUpdate, OpenAppLink } from './appCells.tsx'
-import { formatAppGuest, getAppStatus, guestAppsPath } from './appDisplay.ts'
+import { formatAppGuest, formatUpdate, getAppStatus, guestAppsPath, hasUpdate } from './appDisplay.ts'
 
 type AppColumn = Column<AppItem>
 
@@ -50,7 +50,7 @@ const phoneStateColumn: AppColumn = {
   cell: (app) => (
     <>
       <AppStatus app={app} />
-      {app.update === 'available' && <small className="app-update-hint">Update available</small>}
+      {hasUpdate(app) && <small className="app-update-hint">{formatUpdate(app)}</small>}
     </>
   ),
   width: 108,

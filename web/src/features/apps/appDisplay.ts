@@ -33,11 +33,23 @@ export const getAppStatus = ({ state, health }: AppItem): string =>
 export const isFailing = (app: AppItem): boolean =>
   ['failed', 'restarting', 'unhealthy'].includes(getAppStatus(app))
 
+export const hasUpdate = ({ update }: AppItem): boolean => update === 'available' || update === 'newerVersion'
+
+const UPDATE_LABELS = {
+  unknown: 'Unknown',
+  upToDate: 'Up to date',
+  available: 'Update available',
+  pinned: 'Pinned',
+}
+
+export const formatUpdate = ({ update, newerVersion }: AppItem): string =>
+  update === 'newerVersion' ? `${newerVersion} available` : UPDATE_LABELS[update]
+
 const FILTERS: Readonly<Record<AppFilter, (app: AppItem) => boolean>> = {
   all: () => true,
   // An empty list must not suggest that unknown apps are healthy.
   problems: (app) => isFailing(app) || app.state === 'unknown',
-  updates: (app) => app.update === 'available',
+  updates: hasUpdate,
 }
 
 export function filterApps(apps: readonly AppItem[], filter: AppFilter, query: string): readonly AppItem[] {

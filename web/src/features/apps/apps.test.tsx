@@ -7,7 +7,7 @@ import type { AppItem } from '../../contract/rest.gen.ts'
 import { useSessionStore } from '../auth/store.ts'
 import { useClusterListStore } from '../clusters/clusterListStore.ts'
 import AppsPage from './AppsPage.tsx'
-import { AppHealth } from './appCells.tsx'
+import { AppHealth, AppUpdate } from './appCells.tsx'
 import { createProjectGrouping, filterApps } from './appDisplay.ts'
 
 const buildApp = (name: string, changes: Partial<AppItem> = {}): AppItem => ({
@@ -40,12 +40,14 @@ it('lists unknown apps among the problems, and only available updates', () => {
   const apps = [
     buildApp('fine', { update: 'upToDate', ports: [8080] }),
     buildApp('sick', { health: 'unhealthy', update: 'available' }),
+    buildApp('old', { update: 'newerVersion', newerVersion: '2.1' }),
+    buildApp('pinned', { update: 'pinned' }),
     buildApp('unread', { state: 'unknown', health: 'unknown' }),
     buildApp('off', { state: 'stopped' }),
   ]
   const names = (found: readonly AppItem[]) => found.map(({ name }) => name)
   expect(names(filterApps(apps, 'problems', ''))).toEqual(['sick', 'unread'])
-  expect(names(filterApps(apps, 'updates', ''))).toEqual(['sick'])
+  expect(names(filterApps(apps, 'updates', ''))).toEqual(['sick', 'old'])
   expect(names(filterApps(apps, 'all', 'WEB 8080'))).toEqual(['fine'])
 })
 
@@ -68,6 +70,14 @@ it.each([
   [{ state: 'unknown', health: 'unknown' }, 'Unknown'],
 ] as const)('shows the health of %o as %s', (changes, text) => {
   expect(render(<AppHealth app={buildApp('shop', changes)} />).container.textContent).toBe(text)
+})
+
+it.each([
+  [{ update: 'upToDate' }, 'Up to date'],
+  [{ update: 'pinned' }, 'Pinned'],
+  [{ update: 'newerVersion', newerVersion: '2027.1.2' }, '2027.1.2 available'],
+] as const)('shows the update status of %o as %s', (changes, text) => {
+  expect(render(<AppUpdate app={buildApp('shop', changes)} />).container.textContent).toBe(text)
 })
 
 it('turns discovery on for this cluster only, and keeps its selection of guests', async () => {

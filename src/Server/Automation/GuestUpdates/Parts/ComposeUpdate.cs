@@ -1,5 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Apps.Discovery;
+using Jarvis.Server.Apps.Images;
 using Jarvis.Server.Automation.GuestUpdates.Planning;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Hosts.Tools;
@@ -76,6 +77,15 @@ internal sealed class ComposeUpdate(
         if (ComposeProject.GetServices(project.Selected.Except(project.Pullable)) is { Length: > 0 } pinned)
         {
             job.Omissions.Add($"Built locally or pinned to a digest, so not pulled: {string.Join(", ", pinned)}.");
+        }
+
+        var versioned = project.Pullable.Where(container =>
+            !_newImages.ContainsKey(container.Image)
+            && ImageVersion.IsFixed(ImageReference.Parse(container.Image).Tag ?? "")
+        );
+        if (ComposeProject.GetServices(versioned) is { Length: > 0 } services)
+        {
+            job.Omissions.Add($"Pinned to a version, so a newer one needs another tag: {string.Join(", ", services)}.");
         }
 
         if (error is not null)
