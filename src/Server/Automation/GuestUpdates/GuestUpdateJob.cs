@@ -14,9 +14,6 @@ internal sealed class GuestUpdateJob
     public required LiveCluster Cluster { get; init; }
     public required GuestUpdateRequest Request { get; init; }
 
-    /// <summary>Distinguishes the approved guest from a later guest with the same VMID.</summary>
-    public required string? Identity { get; init; }
-
     /// <summary>Explains why the approval does not cover a rollback. Null if it does.</summary>
     public required string? NoRollbackReason { get; init; }
 

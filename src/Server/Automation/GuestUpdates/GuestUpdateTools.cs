@@ -43,7 +43,7 @@ internal sealed class GuestUpdateTools(
     ]
     [Description(
         "Updates the packages, Compose services or community script of Linux containers and VMs: snapshot, update, "
-            + "reboot if needed, and a rollback if a service, container or port stops working. Specify guest or selector."
+            + "reboot if needed, and a rollback if it breaks and cannot have accepted writes. Specify guest or selector."
     )]
     [Examples(
         "safely update {guest}",
@@ -120,7 +120,6 @@ internal sealed class GuestUpdateTools(
             LongRun = longRun,
             Cluster = liveCluster,
             Request = request,
-            Identity = target.Identity,
             NoRollbackReason = FindNoRollbackReason(run, target, request),
             // Nobody sees the plan of a scheduled run.
             MayRunScript =

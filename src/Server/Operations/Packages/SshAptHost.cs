@@ -23,18 +23,29 @@ internal sealed class SshAptHost(NodeShellService shellService, NodeShell shell,
 
     public override bool UsesSudo => !IsContainer && !shell.Host.IsRoot;
 
-    public override Task<CommandResult> RunAsync(
+    public override async Task<CommandResult> RunAsync(
         IReadOnlyList<string> command,
         TimeSpan timeout,
         CancellationToken cancellationToken
-    ) => shellService.RunAsync(shell, CreateCommand(command, timeout), cancellationToken);
+    ) =>
+        await shellService.RunAsync(
+            shell,
+            await CreateCommandAsync(command, timeout, cancellationToken),
+            cancellationToken
+        );
 
-    public override Task<CommandResult> RunDetachedAsync(
+    public override async Task<CommandResult> RunDetachedAsync(
         IReadOnlyList<string> command,
         TimeSpan timeout,
         ToolRun run,
         CancellationToken cancellationToken
-    ) => shellService.RunDetachedAsync(shell, run, CreateCommand(command, timeout), cancellationToken);
+    ) =>
+        await shellService.RunDetachedAsync(
+            shell,
+            run,
+            await CreateCommandAsync(command, timeout, cancellationToken),
+            cancellationToken
+        );
 
     /// <summary>A plan has only a few seconds, so the queries run at the same time.</summary>
     public override Task<CommandResult[]> QueryAllAsync(
@@ -42,8 +53,17 @@ internal sealed class SshAptHost(NodeShellService shellService, NodeShell shell,
         CancellationToken cancellationToken
     ) => Task.WhenAll(commands.Select(command => QueryAsync(command, cancellationToken)));
 
-    private RemoteCommand CreateCommand(IReadOnlyList<string> command, TimeSpan timeout)
+    private async Task<RemoteCommand> CreateCommandAsync(
+        IReadOnlyList<string> command,
+        TimeSpan timeout,
+        CancellationToken cancellationToken
+    )
     {
+        if (container is not null)
+        {
+            await container.RequireNotReplacedAsync(cancellationToken);
+        }
+
         string[] prefix = container is null
             ? []
             : ["pct", "exec", container.Vmid.ToString(CultureInfo.InvariantCulture), "--"];
