@@ -191,6 +191,9 @@ public sealed record NoticeRun(RunState State)
 
     public RunResult? Result { get; init; }
 
+    /// <summary>Whether the run has continued after a restart of the server, so that no user may be watching it.</summary>
+    public bool IsContinued { get; init; }
+
     /// <summary>The targets in words, if the run has no audit record that lists them.</summary>
     public string? Targets { get; init; }
 

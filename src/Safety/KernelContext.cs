@@ -42,6 +42,7 @@ internal sealed class KernelContext
         JobSteps = new JobStepRunner(this);
         Executor = new ToolExecutor(this);
         RequestLimit = new RequestLimit(this);
+        Checkpoints = new RunCheckpoints(this);
     }
 
     public ToolCatalogue Catalogue { get; }
@@ -60,6 +61,7 @@ internal sealed class KernelContext
     public JobStepRunner JobSteps { get; }
     public ToolExecutor Executor { get; }
     public RequestLimit RequestLimit { get; }
+    public RunCheckpoints Checkpoints { get; }
     public Action<FaultPoint> InjectFault { get; set; } = static _ => { };
 
     public string? FindSecret(PreparedToolCall call) => SecretArguments.Find(call, Rules.Output);

@@ -15,6 +15,7 @@ namespace Jarvis.Safety;
 [JsonSerializable(typeof(List<TargetRule>))]
 [JsonSerializable(typeof(List<UntrustedSource>))]
 [JsonSerializable(typeof(Policy))]
+[JsonSerializable(typeof(RunCheckpoint))]
 [JsonSerializable(typeof(RunSummary))]
 [JsonSerializable(typeof(StoredJob))]
 [JsonSerializable(typeof(StoredUndo))]

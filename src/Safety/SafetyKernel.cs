@@ -194,6 +194,14 @@ public sealed class SafetyKernel : IDisposable
         return true;
     }
 
+    /// <summary>Continues the jobs of an earlier process, and its runs that expected the restart.</summary>
+    /// <exception cref="StoreUnavailableException">The store cannot be written.</exception>
+    public void Resume()
+    {
+        Jobs.Resume();
+        _context.Checkpoints.Continue();
+    }
+
     /// <summary>
     /// Resumes unfinished jobs, and asks the host for the outcome of runs whose outcome is unknown, without ever retrying
     /// them. Returns the number of runs resolved. Call it at the start and then regularly.
@@ -201,7 +209,7 @@ public sealed class SafetyKernel : IDisposable
     public async Task<int> ReconcileAsync(CancellationToken cancellationToken)
     {
         _context.Executor.RecordPending();
-        Jobs.Resume();
+        Resume();
         MarkInterruptedRuns();
         var resolvedCount = 0;
         foreach (var run in _context.Store.Write(transaction => transaction.Runs.ListByState(RunState.Unknown)))
@@ -264,6 +272,11 @@ public sealed class SafetyKernel : IDisposable
         {
             foreach (var run in _context.Store.Write(transaction => transaction.Runs.ListByState(RunState.Running)))
             {
+                if (_context.Checkpoints.WillContinue(run.AuditId))
+                {
+                    continue;
+                }
+
                 if (Jobs.WillResume(run.AuditId) || _context.Executor.Find(run.AuditId) is not null)
                 {
                     continue;

@@ -23,8 +23,18 @@ internal static class InclusionRules
             .Tool.Parameters.Members.Zip(call.Values)
             .Where(argument => argument.First.Name == Argument)
             .SelectMany(argument => argument.Second as IEnumerable<string> ?? []);
-        return [.. entries.Select(entry => Parse(entry, call.Cluster)).OfType<Target>()];
+        return [.. entries.Select(entry => Parse(entry, call.Cluster)).OfType<Target>(), .. ListOnBattery(call)];
     }
+
+    /// <summary>
+    /// A power plan includes the nodes that it shuts down, and their guests. Protection would only leave them running
+    /// until the battery is empty.
+    /// </summary>
+    private static IEnumerable<Target> ListOnBattery(PreparedToolCall call) =>
+        from touched in call.Targets
+        where (call.Schedule?.Tool ?? call.Tool).PowerPlanOnly && touched.State.Target.Kind is Kind.Node
+        from state in touched.State.Holds.Prepend(touched.State)
+        select state.Target;
 
     /// <summary>Returns what the protection rules still apply to. Nothing that a call removes can be included.</summary>
     public static IEnumerable<Touched> Exclude(Touched touched, IReadOnlyList<Target> included)

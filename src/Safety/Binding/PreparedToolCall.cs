@@ -51,6 +51,9 @@ internal sealed record PreparedToolCall
     /// <summary>The stored undo that this call is, or null.</summary>
     public PreparedUndo? Undo { get; init; }
 
+    /// <summary>Where a run of an earlier process continues. Null for a new call.</summary>
+    public RunCheckpoint? Checkpoint { get; init; }
+
     /// <summary>The call that this call schedules, or null.</summary>
     public PreparedSchedule? Schedule { get; init; }
 

@@ -51,7 +51,7 @@ public class ToolAttribute(Tier tier) : Attribute
     /// <summary>
     /// Whether the tool can interrupt the protected targets that its argument <c>include_protected</c> lists, as
     /// <c>guest/VMID</c> or <c>node/NAME</c>. Only a signed-in administrator, or a power plan that one has set up, can
-    /// list any. The tier must be ORANGE.
+    /// list any. A power plan's shutdown needs no list. The tier must be ORANGE.
     /// </summary>
     public bool CanIncludeProtected { get; set; }
 

@@ -44,6 +44,9 @@ internal sealed class RunVerifier(Tool tool, OutputPolicy output, TimeProvider t
         return sanitized;
     }
 
+    public List<Verification> ListUnverified() =>
+        [.. ListReads().Select(read => read.Result).Where(result => result.State is not VerificationState.Verified)];
+
     public void RemoveVerified()
     {
         lock (_lock)

@@ -59,6 +59,14 @@ internal sealed class TargetRecorder(Tool tool, OutputPolicy output)
         }
     }
 
+    public List<TargetResult> ListRecorded()
+    {
+        lock (_lock)
+        {
+            return [.. _results.Values.OfType<TargetResult>()];
+        }
+    }
+
     public void RecordNothingToDo(string reason) => _nothingToDoReason = reason;
 
     /// <summary>

@@ -185,11 +185,14 @@ internal sealed class ToolExecutor(KernelContext context)
             ApprovedBy = verdict.ApprovedBy,
             Rechecker = new(context, call, caller),
             Recorder = recorder,
+            Checkpoints = context.Checkpoints,
+            IncludedTargets = InclusionRules.Read(call),
             Rules = context.Rules,
             ScheduleApproval = (verdict.Consent is Consent.Own ? call.ApprovedBy(caller.Person!, false) : call)
                 .Schedule
                 ?.Approval,
         };
+        run.Restore(call.Checkpoint);
         run.Job = call.Tool.RunsJob ? new(context, activeRun, run) : null;
         ToolOutcome outcome;
         RunStep? failedStep = null;
@@ -371,7 +374,12 @@ internal sealed class ToolExecutor(KernelContext context)
             payload,
             digest: call.Digest
         );
-        var ending = new NoticeRun(state) { Verification = outcome.Verification, Result = outcome.Result };
+        var ending = new NoticeRun(state)
+        {
+            Verification = outcome.Verification,
+            Result = outcome.Result,
+            IsContinued = call.Checkpoint is not null,
+        };
         var endedAt = context.Time.GetUtcNow();
         var isPending = false;
         TryRecord(outcome.AuditId, () =>

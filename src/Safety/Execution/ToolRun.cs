@@ -67,6 +67,17 @@ public sealed class ToolRun
     /// <summary>The user who approved the call or its job. Null if no user decided on a request.</summary>
     public string? ApprovedBy { get; internal init; }
 
+    /// <summary>The protected targets that the gate lets this run interrupt.</summary>
+    public IReadOnlyList<Target> IncludedTargets { get; internal init; } = [];
+
+    /// <summary>
+    /// The state that was passed to <see cref="SurviveRestartAsync"/>, if the run continues after a restart. Of
+    /// <see cref="Plan"/>, only the binds are left then.
+    /// </summary>
+    public string? Checkpoint { get; private set; }
+
+    internal RunCheckpoints? Checkpoints { private get; init; }
+
     internal RunRechecker? Rechecker { private get; init; }
 
     internal TargetRecorder? Recorder { private get; init; }
@@ -134,6 +145,46 @@ public sealed class ToolRun
         {
             throw new WrongStateException(refusal);
         }
+    }
+
+    /// <summary>
+    /// Runs work that can stop the server, such as the reboot of its node. If it does, the next process calls the tool
+    /// again as the same run, with <see cref="Checkpoint"/> set and the results of its targets restored. The tool must
+    /// then do only what is left. The state must hold no secret. A job has its own rules for a restart.
+    /// </summary>
+    /// <exception cref="StoreUnavailableException">The state could not be stored, so the work has not started.</exception>
+    public Task<T> SurviveRestartAsync<T>(string state, Func<Task<T>> work)
+    {
+        if (Turn.IsJobStep)
+        {
+            return work();
+        }
+
+        var checkpoint = new RunCheckpoint
+        {
+            State = state,
+            Caller = Caller,
+            Conversation = Turn.Conversation,
+            Targets = Targets,
+            Binds = Plan?.Binds ?? [],
+            Results = Recorder!
+                .ListRecorded()
+                .ConvertAll(result => result with { Detail = result.Detail is null ? null : Redact(result.Detail) }),
+            Doubts = _verifier.ListUnverified(),
+        };
+        return Checkpoints!.HoldAsync(AuditId, checkpoint, work);
+    }
+
+    internal void Restore(RunCheckpoint? checkpoint)
+    {
+        if (checkpoint is null)
+        {
+            return;
+        }
+
+        Checkpoint = checkpoint.State;
+        checkpoint.Results.ToList().ForEach(Record);
+        checkpoint.Doubts.ToList().ForEach(Report);
     }
 
     /// <summary>Redacts secrets in text that the tool stores itself. The gate redacts the result and the progress.</summary>

@@ -32,7 +32,9 @@ internal static class JobReservations
             var text = $"{Describe(job, caller)} is still working on {ProtectedTargets.Describe(guest)}.";
             var warning = new PlanWarning($"{text} This action can stop that job.") { Cause = CauseCode.RunInProgress };
             call = call with { Surroundings = [warning, .. call.Surroundings] };
-            if (direct.Contains(guest) && !IsEmergency(call, caller))
+
+            // A battery does not wait.
+            if (direct.Contains(guest) && caller is not Caller.PowerPlan)
             {
                 call = call.Blocked($"{text} Wait for the job to end, or cancel it.", CauseCode.RunInProgress);
             }
@@ -40,10 +42,6 @@ internal static class JobReservations
 
         return call;
     }
-
-    /// <summary>A power plan, and the shutdown of a cluster or node that may even stop protected guests, cannot wait.</summary>
-    private static bool IsEmergency(PreparedToolCall call, Caller caller) =>
-        caller is Caller.PowerPlan || call.Tool.CanIncludeProtected;
 
     /// <summary>The title is only for callers that may see the job, and untrusted text must not reach a model through it.</summary>
     private static string Describe(StoredJob job, Caller caller)

@@ -57,6 +57,9 @@ internal sealed class RunTable(StatementCache sql)
     public void SetUpid(string auditId, string upid) =>
         sql.Execute("UPDATE runs SET upid = $1 WHERE audit = $0", auditId, upid);
 
+    public void SetCheckpoint(string auditId, string? checkpoint) =>
+        sql.Execute("UPDATE runs SET text = $1 WHERE audit = $0", auditId, checkpoint);
+
     public void End(
         string auditId,
         RunState state,

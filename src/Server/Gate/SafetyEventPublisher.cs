@@ -89,6 +89,11 @@ internal sealed partial class SafetyEventPublisher(
             PublishStoppedJob(action);
         }
 
+        if (action is not null && run is { IsContinued: true })
+        {
+            PublishContinuedRun(action, run);
+        }
+
         runTasks.Remove(auditId);
         return action?.EndedAt is not null;
     }
@@ -105,6 +110,31 @@ internal sealed partial class SafetyEventPublisher(
                 Summary = "A job stopped before its end.",
                 Data = StoppedJobDescriber.Describe(actions.Kernel, job).ToData(),
                 Correlation = job.AuditId,
+            }
+        );
+    }
+
+    private void PublishContinuedRun(ActionRecord action, NoticeRun run)
+    {
+        var isVerified = run is { State: RunState.Completed, Verification.State: VerificationState.Verified };
+        var error = actions.Kernel.Invoker.Find(action.AuditId) switch
+        {
+            ToolOutcome.Failed failed => failed.Why,
+            ToolOutcome.Unknown unknown => unknown.Why,
+            _ => null,
+        };
+        events.TryPost(
+            new()
+            {
+                Type = ContinuedRunNotifier.EndedEvent,
+                Severity = isVerified ? Severity.Info : Severity.Warning,
+                Source = Source.System,
+                Actor = action.User,
+                Summary = "Jarvis is running again after the reboot of its node.",
+                Data = new NoticeEventData(
+                    $"{action.Describe(showKeyName: false)}\n{error ?? run.Verification?.Describe()}"
+                ).ToData(),
+                Correlation = action.AuditId,
             }
         );
     }

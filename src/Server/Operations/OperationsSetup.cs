@@ -42,6 +42,7 @@ internal static class OperationsSetup
         builder.Services.AddSingleton<IsoUploader>();
         builder.Services.AddSingleton<NodeWaker>().AddSingleton<MaintenanceRunner>();
         builder.Services.AddSingleton(new AptLimits()).AddSingleton<AptRunner>();
+        builder.Services.AddSingleton<NodeRebootRunner>().AddSingleton<OwnNodeRules>();
         builder.Services.AddSingleton<CephRebootGuard>().AddSingleton<QDeviceRebootGuard>();
         builder.Services.AddSingleton<PackageUpgrader>().AddSingleton<MaintenanceFlagLog>();
         builder.Services.AddSingleton<PendingUpdateCache>().AddSingleton<UpgradeHistory>();

@@ -69,6 +69,7 @@ internal sealed record NodeSpec
     public double RootUsedGib { get; set; } = 14;
     public double ArcGib { get; set; }
     public double UptimeDays { get; set; } = 20;
+    public string? WaitingKernel { get; set; }
     public string? Mac { get; set; }
     public bool WakeOnLan { get; set; } = true;
     public string BootMode { get; set; } = "efi";

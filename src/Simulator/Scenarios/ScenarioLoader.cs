@@ -57,6 +57,7 @@ internal sealed class ScenarioLoader(VirtualCluster cluster, Scenario scenario)
             RootUsed = (long)(spec.RootUsedGib * ByteSizes.GiB),
             ArcTarget = (long)(spec.ArcGib * ByteSizes.GiB),
             Kernel = scenario.Kernel,
+            WaitingKernel = scenario.Version.StartsWith('9') ? spec.WaitingKernel : null,
             PveVersion = scenario.Version,
             RepoId = Noise.Hash(Key("repo")).ToString("x16", CultureInfo.InvariantCulture),
             Mac = spec.Mac ?? CreateMac(spec.Name, "d8:5e:d3"),

@@ -34,7 +34,6 @@ public sealed class PowerPlanPropertyTests
         rig => rig.Kernel.KillSwitch.SetAsync(true, Rig.Otto, Rig.Cancellation),
         rig => Task.FromResult(rig.Cluster.Roles["anna"] = Role.Operator),
         rig => Task.FromResult(rig.Cluster.Roles.TryRemove("anna", out _)),
-        rig => Task.FromResult(rig.Kernel.Own = [new() { Kind = Kind.Guest, Id = "101" }]),
         rig =>
             Task.FromResult(
                 rig.Kernel.Options = rig.Options with { TwoPersons = [new() { Kind = Kind.Guest, Tag = "prod" }] }
@@ -93,6 +92,21 @@ public sealed class PowerPlanPropertyTests
                 },
                 iter: Iterations
             );
+
+    [Fact]
+    public async Task H04_a_power_plan_shuts_down_protected_targets_that_it_does_not_name()
+    {
+        var tools = new PowerPlanTools();
+        using var rig = new Rig(extraTools: [tools]);
+        await rig.SetKeyword();
+        var approval = await rig.RequestApproval("set_power_plan", "{}", Rig.Anna, PowerPlanTools.CreateRestTurn());
+        await rig.Approve(approval, Rig.Anna, Rig.Keyword);
+        rig.Kernel.Own = [new() { Kind = Kind.Guest, Id = "101" }, new() { Kind = Kind.Node, Id = "pve1" }];
+
+        var outcome = await rig.Invoke(Run, """{"step":"shut_down"}""", Assert.Single(tools.Created));
+
+        Assert.IsType<ToolOutcome.Completed>(outcome);
+    }
 
     [Fact]
     public async Task A_refusal_does_not_call_a_power_plan_a_schedule()

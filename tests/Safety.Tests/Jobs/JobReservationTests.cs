@@ -55,15 +55,28 @@ public sealed class JobReservationTests : IDisposable
     }
 
     [Fact]
-    public async Task An_emergency_shutdown_is_not_blocked()
+    public async Task Only_a_power_plan_is_not_blocked()
     {
+        const string Arguments = """{"guest":102}""";
         await _rig.Rig.SetKeyword();
         await HoldBeforeSecondStepAsync();
+        var plan = new Caller.PowerPlan
+        {
+            Id = "lab",
+            Owner = "anna",
+            Role = Role.Admin,
+            Approval = new()
+            {
+                Tool = "run_power_plan",
+                Arguments = Arguments,
+                Tier = Tier.Orange,
+                Guests = [],
+                ApprovedBy = "anna",
+            },
+        };
 
-        var approval = await _rig.Rig.RequestApproval("cut_power", """{"guest":102}""", Rig.Anna);
-
-        Assert.StartsWith(Named, approval.Plan.Warnings[0], StringComparison.Ordinal);
-        Assert.IsType<ToolOutcome.Completed>(await _rig.Rig.Approve(approval, Rig.Anna, Rig.Keyword));
+        await _rig.Rig.AssertRefused("DENY_STATE", "cut_power", Arguments, Rig.Anna);
+        Assert.IsType<ToolOutcome.Completed>(await _rig.Rig.Invoke("run_power_plan", Arguments, plan));
     }
 
     private async Task<ToolOutcome> HoldBeforeSecondStepAsync()

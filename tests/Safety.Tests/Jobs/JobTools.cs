@@ -124,9 +124,12 @@ internal sealed class JobTools
     public string PostNotes([Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest, string text) =>
         Change(guest, $"post {text}");
 
-    [Tool(Tier.Orange, Outside = false, CanIncludeProtected = true), Description("Shuts down in an emergency.")]
+    [Tool(Tier.Orange, Outside = false, CanIncludeProtected = true), Description("Cuts the power of a guest.")]
     public string CutPower([Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest) =>
         Change(guest, $"cut {guest.Id}");
+
+    [Tool(Tier.Orange, Outside = false), Description("Stops a guest in a power cut.")]
+    public string RunPowerPlan([Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest) => CutPower(guest);
 
     private static Plan PlanSetNotes(string text) =>
         new() { Summary = $"Set the notes to {text}", Changes = [new("Notes", null, text)] };

@@ -49,7 +49,7 @@ public sealed class PlanSurroundingsTests
         ("return_guests", """{"node":"pve1","guests":[104]}"""),
         ("revert_pending_changes", """{"guest":104}"""),
         ("rollback_snapshot", """{"guest":103,"name":"kept"}"""),
-        ("rolling_update", """{"nodes":["pve3"]}"""),
+        ("rolling_update", """{"nodes":["pve3"],"upgrade":false}"""),
         ("run_backup_job", """{"job":"backup-3f6c1a70-41d2"}"""),
         ("run_job", """{"title":"Reboot","steps":[{"tool":"restart_vm","args":{"guest":104}}]}"""),
         ("safe_update_guest", """{"guest":104}"""),
@@ -153,7 +153,7 @@ public sealed class PlanSurroundingsTests
     public async Task The_plan_that_resumes_a_rolling_update_names_them_too()
     {
         await using var rig = await GuestUpdateRig.StartAsync();
-        await rig.ApproveAsync("rolling_update", new { nodes = (string[])["pve2", "pve3"] });
+        await rig.ApproveAsync("rolling_update", new { nodes = (string[])["pve2", "pve3"], upgrade = false });
         await rig.RunAsync("pause_rolling_update", new { });
         await GuestUpdateRig.AdvanceUntilAsync(rig, "/api/rolling-updates", list =>
             list.ToString().Contains("\"paused\"", StringComparison.Ordinal)

@@ -13,6 +13,19 @@ internal static class ActionTestSupport
 {
     private const string Keyword = "correct horse";
 
+    public const string NewKernel = "6.17.9-1";
+
+    /// <summary>Installs a kernel that waits for the next boot.</summary>
+    public static void InstallKernel(this ToolRig rig, params IEnumerable<string> nodes)
+    {
+        var cluster = rig.Cluster.Simulators[rig.Simulator].Cluster;
+        using var scope = cluster.Enter();
+        foreach (var node in nodes)
+        {
+            cluster.GetNode(node).WaitingKernel = $"{NewKernel}-pve";
+        }
+    }
+
     /// <summary>Starts the product on a simulator with these options.</summary>
     public static async Task<ToolRig> StartAsync(SimulatorOptions options)
     {

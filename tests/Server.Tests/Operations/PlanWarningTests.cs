@@ -82,6 +82,7 @@ public sealed class PlanWarningTests
     {
         await using var rig = await HostRig.StartAsync();
         string[] nodes = ["pve3"];
+        rig.Tools.InstallKernel(nodes);
 
         var plan = await rig.Tools.PreviewPlanAsync("rolling_update", new { nodes, allow_shutdown = true });
         var (_, refusal) = await rig.Tools.CallAsync("rolling_update", new { nodes, reboot = false });

@@ -323,7 +323,10 @@ public sealed class ShowcaseTests
     public async Task A_rolling_update_runs_without_a_passphrase()
     {
         await using var rig = await StartAsync("three-nodes", []);
-        var call = new SceneCall("", new("rolling_update", """{"nodes":["pve3"],"allow_shutdown":true}""", ""));
+        var call = new SceneCall(
+            "",
+            new("rolling_update", """{"nodes":["pve3"],"upgrade":false,"allow_shutdown":true}""", "")
+        );
         var updates = rig.Services.GetRequiredService<RollingUpdateStore>();
         RollingUpdate? update = null;
 

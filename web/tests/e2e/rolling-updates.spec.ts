@@ -30,6 +30,8 @@ test('starts a rolling update of the selected nodes with the passphrase, and pau
   await expect(shutdownOptions).toHaveCount(0)
   await dialog.getByRole('checkbox', { name: 'Reboot the nodes' }).check()
   await expect(shutdownOptions).toHaveCount(1)
+  await expect(dialog).toContainText('No new kernel is waiting.')
+  await dialog.getByRole('checkbox', { name: 'Update packages' }).uncheck()
   await dialog.getByRole('checkbox', { name: 'node001' }).uncheck()
   await expect(dialog).toContainText(
     'Update 4 nodes of lab, one at a time: node002, node003, node004, node005.',

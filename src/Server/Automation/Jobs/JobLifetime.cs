@@ -2,14 +2,14 @@ using Jarvis.Safety;
 
 namespace Jarvis.Server.Automation.Jobs;
 
-/// <summary>Continues the unfinished jobs once the server has started, and holds them before it stops its services.</summary>
+/// <summary>Continues jobs and rebooting runs once the server has started, and holds them before it stops.</summary>
 internal sealed class JobLifetime(SafetyKernel kernel) : IHostedLifecycleService
 {
     public Task StartedAsync(CancellationToken cancellationToken)
     {
         try
         {
-            kernel.Jobs.Resume();
+            kernel.Resume();
         }
         catch (StoreUnavailableException)
         {

@@ -30,6 +30,10 @@ internal static class PowerApi
             .RequireAuthorization("operator")
             .WithSummary("Returns the shutdown order, its duration, and who wakes the first node.");
         power
+            .MapGet("/protected", ListProtectedAsync)
+            .RequireAuthorization("operator")
+            .WithSummary("Lists the protected nodes and guests that a shutdown or reboot can include.");
+        power
             .MapPut("/order", SaveOrderAsync)
             .RequireAuthorization("admin")
             .WithMetadata(new RequestSizeLimitAttribute(128 * 1024))
@@ -74,6 +78,22 @@ internal static class PowerApi
 
         var (readiness, error) = await power.GetReadinessAsync(match, cancellationToken);
         return readiness is null ? error!.ToProblem() : TypedResults.Ok(readiness);
+    }
+
+    private static async Task<Results<Ok<List<ProtectedResource>>, ProblemHttpResult>> ListProtectedAsync(
+        string? cluster,
+        LiveClusters clusters,
+        ShutdownProtection protection,
+        CancellationToken cancellationToken
+    )
+    {
+        if (ClusterApi.Find(clusters, cluster, out var problem) is not { } match)
+        {
+            return problem!;
+        }
+
+        var nodes = match.Current.View.Nodes.Select(node => node.Name).ToList();
+        return TypedResults.Ok(await protection.ListAsync(match, nodes, cancellationToken));
     }
 
     private static Task<Results<NoContent, ProblemHttpResult>> SaveOrderAsync(

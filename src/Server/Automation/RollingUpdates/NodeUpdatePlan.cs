@@ -1,4 +1,5 @@
 using Jarvis.Safety;
+using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Nodes;
 using Jarvis.Server.Operations.Packages;
 
@@ -12,6 +13,9 @@ internal sealed record NodeUpdatePlan(RollingUpdateNode Node)
     public Drain Drain { get; init; } = new(Node.Name, [], []);
     public IReadOnlyList<PlanWarning> Warnings { get; init; } = [];
 
+    /// <summary>Whether the run skips the node, unless its refreshed package lists have updates.</summary>
+    public bool IsUpToDate { get; init; }
+
     /// <summary>Why this plan skips the node. It is not stored with the update.</summary>
     public CauseCode? SkipCause { get; init; }
 
@@ -20,4 +24,7 @@ internal sealed record NodeUpdatePlan(RollingUpdateNode Node)
         Node
             is { State: RollingUpdateNodeState.Pending }
                 or { State: RollingUpdateNodeState.InProgress, Step: not RollingUpdateStep.Return };
+
+    /// <summary>Returns the guests that need the permission to shut down. Including Jarvis's own guest has given it.</summary>
+    public List<UnmovableGuest> ListBlockingGuests() => [.. Drain.Unmovable.Where(u => !Drain.Own.Contains(u.Guest))];
 }

@@ -1,14 +1,20 @@
 using Jarvis.Server.Hosts.Tools;
+using Jarvis.Server.Operations.Nodes;
 using Jarvis.Server.Operations.Packages;
 
 namespace Jarvis.Server.Automation.RollingUpdates;
 
 /// <summary>The parts of a rolling update that run apt on the current node.</summary>
-internal sealed class RollingUpdatePackageSteps(NodeShellService shellService, PackageUpgrader upgrader, AptRunner apt)
+internal sealed class RollingUpdatePackageSteps(
+    NodeShellService shellService,
+    PackageUpgrader upgrader,
+    AptRunner apt,
+    NodeRebootRunner reboots
+)
 {
     /// <summary>
-    /// Refreshes the package lists and checks the upgrade before any guest moves. Skips a node that has no updates if
-    /// only needed updates were requested.
+    /// Refreshes the package lists and checks the upgrade before any guest moves. Skips a node that has no updates and
+    /// needs no reboot.
     /// </summary>
     public async Task PrepareAsync(RollingUpdateSession session, CancellationToken cancellationToken)
     {
@@ -27,21 +33,31 @@ internal sealed class RollingUpdatePackageSteps(NodeShellService shellService, P
 
         var pending = await upgrader.PrepareAsync(host, choices.GetUpgradeOptions(), session.Run, cancellationToken);
         var isUntouched = node.MigratedGuests.Count == 0 && !node.UpgradeStarted;
-        if (choices.OnlyIfNeeded && isUntouched && pending.Steps.Count == 0)
+        if (!isUntouched || pending.Steps.Count > 0)
         {
-            var reason = choices.SecurityOnly ? "The node has no security updates." : "The node has no updates.";
-            var isIncomplete = pending.RepositoryProblem is not null;
-            PackageUpgrader.ReportIfIncomplete(host, pending, session.Run);
-            await session.SaveAsync(
-                new RollingUpdateNode
-                {
-                    Name = node.Name,
-                    State = RollingUpdateNodeState.Skipped,
-                    Incomplete = isIncomplete,
-                    Notes = isIncomplete ? [.. pending.Remarks] : [reason, .. pending.Remarks],
-                }
-            );
+            return;
         }
+
+        // Nothing is installed, but unlike the API, the node's own status knows of a pinned kernel.
+        var status = await upgrader.InstallAsync(host, pending, session.Run, cancellationToken);
+        var needsReboot = status.NeedsRestart
+            ?? (await reboots.ReadKernelsAsync(session.Cluster, node.Name, cancellationToken))?.NeedsReboot;
+        if (choices.Reboot && needsReboot is true)
+        {
+            await session.SaveAsync(node with { NeedsReboot = true });
+            return;
+        }
+
+        var reason = choices.SecurityOnly ? "The node has no security updates." : "The node has no updates.";
+        await session.SaveAsync(
+            new RollingUpdateNode
+            {
+                Name = node.Name,
+                State = RollingUpdateNodeState.Skipped,
+                Incomplete = status.Incomplete,
+                Notes = status.Incomplete ? [.. pending.Remarks] : [reason, .. pending.Remarks],
+            }
+        );
     }
 
     public async Task UpgradeAsync(RollingUpdateSession session, CancellationToken cancellationToken)

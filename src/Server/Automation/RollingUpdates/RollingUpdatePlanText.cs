@@ -161,7 +161,11 @@ internal static class RollingUpdatePlanText
             0 => "install any new updates, ",
             var count => $"update {Plural.Format(count.Value, "package")}, ",
         };
-        yield return new(name, null, upgrade + reboot);
+        yield return new(
+            name,
+            null,
+            plan.IsUpToDate ? $"skip, or if there are new updates: install them, {reboot}" : upgrade + reboot
+        );
         foreach (var migration in plan.Drain.Migrations)
         {
             yield return MigrationPlanText.ToChange(migration, " during the update");
@@ -179,6 +183,13 @@ internal static class RollingUpdatePlanText
         if (node.State is RollingUpdateNodeState.Skipped)
         {
             yield return PlanWarning.Omission($"{node.Name} will be skipped. {node.Notes[0]}", plan.SkipCause);
+        }
+
+        if (plan.IsUpToDate)
+        {
+            yield return PlanWarning.Note(
+                $"{node.Name} will be skipped, unless the refresh of its package lists finds updates."
+            );
         }
 
         if (node.ManualSteps.Count > 0)

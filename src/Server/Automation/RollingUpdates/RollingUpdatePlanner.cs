@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using Jarvis.Safety;
+using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Gate.Targets;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Nodes;
@@ -14,7 +14,9 @@ namespace Jarvis.Server.Automation.RollingUpdates;
 internal sealed class RollingUpdatePlanner(
     RollingUpdateChecks checks,
     DrainPlanner drains,
-    ProtectionReader protections,
+    ShutdownProtection protection,
+    NodeRebootRunner rebootRunner,
+    RebootTools reboots,
     RollingUpdateReporter reporter,
     ManagedSnapshotService snapshots,
     NodeShellService shellService,
@@ -37,12 +39,17 @@ internal sealed class RollingUpdatePlanner(
     public async Task<Plan> PlanAsync(
         LiveCluster cluster,
         RollingUpdate update,
+        IReadOnlyList<string> included,
         IReadOnlyList<PlanWarning> warnings,
         CancellationToken cancellationToken
     )
     {
         var nodes = update.Nodes.Select(n => new NodeUpdatePlan(GetResumePoint(cluster, n))).ToArray();
-        await ForEachDueAsync(nodes, (i, token) => PlanNodeAsync(cluster, update, nodes[i], token), cancellationToken);
+        await ForEachDueAsync(
+            nodes,
+            (i, token) => PlanNodeAsync(cluster, update, included, nodes[i], token),
+            cancellationToken
+        );
         var policy = SnapshotDeletionPolicy.ForPlan(snapshots);
         await PlanDrainsAsync(cluster, update.Choices, policy, nodes, cancellationToken);
         if (!Array.Exists(nodes, n => n.IsDue || n.Node.State is RollingUpdateNodeState.InProgress))
@@ -68,10 +75,30 @@ internal sealed class RollingUpdatePlanner(
             [.. nodes.Where(n => n.IsDue && update.Choices.Reboot).Select(n => n.Node.Name)],
             cancellationToken
         );
+        List<PlanWarning> ownRestart = [];
+        foreach (var node in nodes.Where(n => n.IsDue && update.Choices.Reboot))
+        {
+            ownRestart.AddRange(
+                await reboots.PlanOwnRestartAsync(
+                    cluster,
+                    node.Node.Name,
+                    [.. node.Drain.Unmovable.Select(u => u.Guest)],
+                    cancellationToken
+                )
+            );
+        }
+
         plan = await qdevice.AddToPlanAsync(
             plan with
             {
-                WarningDetails = [.. warnings, .. returns.Warnings, .. startAtBoot, .. plan.WarningDetails],
+                WarningDetails =
+                [
+                    .. warnings,
+                    .. ownRestart,
+                    .. returns.Warnings,
+                    .. startAtBoot,
+                    .. plan.WarningDetails,
+                ],
             },
             cluster,
             cancellationToken
@@ -117,6 +144,7 @@ internal sealed class RollingUpdatePlanner(
     private async Task<NodeUpdatePlan> PlanNodeAsync(
         LiveCluster cluster,
         RollingUpdate update,
+        IReadOnlyList<string> included,
         NodeUpdatePlan plan,
         CancellationToken cancellationToken
     )
@@ -127,35 +155,18 @@ internal sealed class RollingUpdatePlanner(
             return Skip(plan, "The node is not online.", CauseCode.NodeOffline);
         }
 
-        if (await protections.FindOnNodeAsync(cluster.Key, name, cancellationToken) is { } protection)
+        var excluded = await protection.ListNotIncludedAsync(cluster, [name], included, cancellationToken);
+        if (excluded.Find(target => target.IsRunning) is { } target)
         {
-            return Skip(plan, protection, isOmitted: false);
+            return Skip(plan, $"{target.Reason} An administrator can include it.", isOmitted: false);
         }
 
-        var blocker = update.Choices.Upgrade ? shellService.GetUpgradeBlocker(cluster, name) : null;
-        if (blocker is not null && (update.Choices.OnlyIfNeeded || !update.Choices.Reboot))
+        if (update.Choices.Upgrade)
         {
-            return Skip(plan, blocker.Reason, blocker.Cause);
+            plan = await PlanUpgradeAsync(cluster, update.Choices, plan, cancellationToken);
         }
 
-        if (blocker is not null)
-        {
-            plan = plan with
-            {
-                Warnings =
-                [
-                    PlanWarning.Omission($"Packages will not be upgraded on {name}. {blocker.Reason}", blocker.Cause),
-                ],
-            };
-        }
-        else if (update.Choices.Upgrade)
-        {
-            var host = upgrader.GetHost(shellService.GetShell(cluster, name));
-            var options = update.Choices.GetUpgradeOptions();
-            plan = plan with { Packages = await upgrader.CheckAsync(host, options, cancellationToken) };
-        }
-
-        if (!update.Choices.Reboot)
+        if (!plan.IsDue || !update.Choices.Reboot)
         {
             return plan;
         }
@@ -168,6 +179,53 @@ internal sealed class RollingUpdatePlanner(
                 Warnings = [.. plan.Warnings, .. cephWarnings],
             }
             : plan;
+    }
+
+    /// <summary>A node on which nothing can be installed is drained and rebooted only for a kernel that is waiting.</summary>
+    private async Task<NodeUpdatePlan> PlanUpgradeAsync(
+        LiveCluster cluster,
+        RollingUpdateChoices choices,
+        NodeUpdatePlan plan,
+        CancellationToken cancellationToken
+    )
+    {
+        var name = plan.Node.Name;
+        var kernels = choices.Reboot ? await rebootRunner.ReadKernelsAsync(cluster, name, cancellationToken) : null;
+        var isKernelWaiting = kernels?.NeedsReboot is true;
+        var hasBegun = plan.Node.State is RollingUpdateNodeState.InProgress;
+        if (shellService.GetUpgradeBlocker(cluster, name) is not { } blocker)
+        {
+            var host = upgrader.GetHost(shellService.GetShell(cluster, name));
+            var packages = await upgrader.CheckAsync(host, choices.GetUpgradeOptions(), cancellationToken);
+            return plan with
+            {
+                Packages = packages,
+                IsUpToDate = packages.Steps.Count == 0 && !isKernelWaiting && !hasBegun,
+            };
+        }
+
+        if (!choices.Reboot)
+        {
+            return Skip(plan, blocker.Reason, blocker.Cause);
+        }
+
+        if (!isKernelWaiting && !hasBegun)
+        {
+            var kernel = kernels is null
+                ? "Could not check whether a new kernel is waiting."
+                : "No new kernel is waiting.";
+            // A blocker without a cause is a simulated node, which has no packages to miss.
+            return Skip(plan, $"{blocker.Reason} {kernel}", blocker.Cause, isOmitted: blocker.Cause is not null);
+        }
+
+        return plan with
+        {
+            Node = plan.Node with { NeedsReboot = plan.Node.NeedsReboot || isKernelWaiting },
+            Warnings =
+            [
+                PlanWarning.Omission($"Packages will not be upgraded on {name}. {blocker.Reason}", blocker.Cause),
+            ],
+        };
     }
 
     /// <summary>
@@ -190,13 +248,14 @@ internal sealed class RollingUpdatePlanner(
         await ForEachDueAsync(nodes, PlanDrainAsync, cancellationToken);
         while (
             !choices.AllowShutdown
-            && Array.FindLastIndex(nodes, n => n is { IsDue: true, Drain.Unmovable.Count: > 0 }) is >= 0 and var blocked
+            && Array.FindLastIndex(nodes, n => n.IsDue && n.ListBlockingGuests().Count > 0) is >= 0 and var blocked
         )
         {
+            var guests = nodes[blocked].ListBlockingGuests();
             nodes[blocked] = Skip(
                 nodes[blocked],
-                $"{UnmovableGuest.Describe(nodes[blocked].Drain.Unmovable)} Allow shutdowns to include the node.",
-                nodes[blocked].Drain.Unmovable.Select(u => u.Cause).SelectCause()
+                $"{UnmovableGuest.Describe(guests)} Allow shutdowns to include the node.",
+                guests.Select(u => u.Cause).SelectCause()
             );
             if (Array.FindLastIndex(nodes, blocked, n => n.IsDue) is >= 0 and var previous)
             {

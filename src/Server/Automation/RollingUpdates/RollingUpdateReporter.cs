@@ -59,12 +59,14 @@ internal sealed class RollingUpdateReporter(EventLog events, MaintenanceFlagLog 
             items.Count == 0 ? null : $"{label}: {string.Join(", ", items)}.";
     }
 
-    public void Publish(RollingUpdate update) =>
+    /// <param name="update">The update that has ended.</param>
+    /// <param name="isNotified">Whether the gate notifies of the result, as it does after a restart of Jarvis.</param>
+    public void Publish(RollingUpdate update, bool isNotified = false) =>
         events.TryPost(
             new()
             {
                 Type = $"rolling-update.{update.State.ToString().ToLowerInvariant()}",
-                Severity = NeedsAttention(update) ? Severity.Warning : Severity.Info,
+                Severity = NeedsAttention(update) && !isNotified ? Severity.Warning : Severity.Info,
                 Source = Source.System,
                 Summary = ShortText.Truncate($"Rolling update of {update.Cluster}: {update.Message}", MaxSummaryLength),
                 Cluster = update.Cluster,

@@ -25,7 +25,28 @@ internal sealed class RollingUpdateRunner(
     TimeProvider time
 )
 {
-    public async Task<RollingUpdate> RunAsync(RollingUpdate planned, ToolRun run, CancellationToken cancellationToken)
+    public Task<RollingUpdate> RunAsync(RollingUpdate planned, ToolRun run, CancellationToken cancellationToken) =>
+        RunAsync(planned with { AuditIds = [.. planned.AuditIds, run.AuditId] }, null, run, cancellationToken);
+
+    /// <summary>Continues the same run after a reboot that has stopped Jarvis.</summary>
+    public async Task<RollingUpdate> ContinueAsync(
+        PendingReboot reboot,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var update = await store.FindLatestAsync(reboot.Cluster, cancellationToken);
+        return update is not null && update.AuditIds[^1] == run.AuditId
+            ? await RunAsync(update, reboot, run, cancellationToken)
+            : throw new OutcomeUnknownException("The progress of the rolling update is no longer stored.");
+    }
+
+    private async Task<RollingUpdate> RunAsync(
+        RollingUpdate planned,
+        PendingReboot? reboot,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
     {
         var cluster = clusters.Find(planned.Cluster)
             ?? throw new InvalidOperationException($"There is no cluster {planned.Cluster}.");
@@ -41,7 +62,6 @@ internal sealed class RollingUpdateRunner(
                 State = RollingUpdateState.Running,
                 RequestedBy = run.Caller.Person,
                 RequesterId = run.Caller.AccountId,
-                AuditIds = [.. planned.AuditIds, run.AuditId],
                 Message = null,
             }
         );
@@ -56,14 +76,22 @@ internal sealed class RollingUpdateRunner(
             run.Record(node.ToResult());
         }
 
-        return await RunToEndAsync(session, cancellationToken);
+        return await RunToEndAsync(session, reboot, cancellationToken);
     }
 
-    private async Task<RollingUpdate> RunToEndAsync(RollingUpdateSession session, CancellationToken cancellationToken)
+    private async Task<RollingUpdate> RunToEndAsync(
+        RollingUpdateSession session,
+        PendingReboot? reboot,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
-            await RecoverCephAsync(session, cancellationToken);
+            await (
+                reboot is null
+                    ? RecoverCephAsync(session, cancellationToken)
+                    : steps.FinishRebootAsync(session, reboot, cancellationToken)
+            );
             var isComplete = await UpdateNodesAsync(session, cancellationToken);
             await (
                 isComplete
@@ -189,7 +217,7 @@ internal sealed class RollingUpdateRunner(
             // The event and the run's result still report the outcome, which a storage error must not replace.
         }
 
-        reporter.Publish(session.Update);
+        reporter.Publish(session.Update, isNotified: session.Run.Checkpoint is not null);
     }
 
     private static string DescribeCompletion(RollingUpdate update)

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations;
@@ -17,6 +16,7 @@ internal sealed class RollingUpdateSteps(
     ManagedSnapshotService snapshots,
     RollingUpdatePackageSteps packages,
     RebootTools reboots,
+    NodeRebootRunner rebootRunner,
     TimeProvider time
 )
 {
@@ -44,6 +44,19 @@ internal sealed class RollingUpdateSteps(
                 _ => ReturnGuestsAsync(session, cancellationToken),
             }
         );
+    }
+
+    /// <summary>Completes the reboot that has stopped Jarvis, so that the return of the guests is the next step.</summary>
+    public async Task FinishRebootAsync(
+        RollingUpdateSession session,
+        PendingReboot reboot,
+        CancellationToken cancellationToken
+    )
+    {
+        session.Run.Begin(reboot.Node);
+        var report = await rebootRunner.ContinueAsync(reboot, session.Run, cancellationToken);
+        await session.AddNoteAsync($"Rebooted; {report.Describe()}.");
+        await session.SaveAsync(session.Node with { Step = RollingUpdateStep.Return });
     }
 
     private async Task PrepareAsync(RollingUpdateSession session, CancellationToken cancellationToken)
@@ -122,13 +135,12 @@ internal sealed class RollingUpdateSteps(
             session.Run,
             [.. session.ApprovedNodes.Where(name => name != node.Name)],
             [.. session.ApprovedGuests.Except(node.ShutDownGuests)],
+            new(),
             0,
             ClusterKey.TryParse(session.Cluster.Key, out var key) ? key : null,
             cancellationToken
         );
-        await session.AddNoteAsync(
-            $"Rebooted; back online after {report.Seconds.ToString(CultureInfo.InvariantCulture)} s."
-        );
+        await session.AddNoteAsync($"Rebooted; {report.Describe()}.");
     }
 
     private async Task ReturnGuestsAsync(RollingUpdateSession session, CancellationToken cancellationToken)

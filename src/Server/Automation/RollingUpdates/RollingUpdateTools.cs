@@ -6,6 +6,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Migration;
+using Jarvis.Server.Operations.Nodes;
 using Jarvis.Server.Operations.Packages;
 using Jarvis.Server.Platform.Tools;
 
@@ -18,6 +19,7 @@ internal sealed class RollingUpdateTools(
     RollingUpdateRunner runner,
     LongRunTracker runs,
     RollingUpdateStore store,
+    OwnNodeRules ownNode,
     TimeProvider time
 )
 {
@@ -32,6 +34,7 @@ internal sealed class RollingUpdateTools(
             Tier.Orange,
             Outside = true,
             Scope = ScopeAccess.WholeClusters,
+            CanIncludeProtected = true,
             TimeoutSeconds = Day,
             Plan = nameof(PlanRollingUpdateAsync),
             PlansManyGuests = true
@@ -40,7 +43,7 @@ internal sealed class RollingUpdateTools(
     ]
     [Description(
         "Updates a cluster one node at a time: migrates running guests away, upgrades, reboots and migrates them "
-            + "back. Checks quorum and Ceph, skips protected nodes, and stops at the first failure."
+            + "back. Checks quorum and Ceph, skips protected nodes and those with nothing to do, and stops at the first failure."
     )]
     [Examples(
         "update all nodes one at a time",
@@ -65,22 +68,25 @@ internal sealed class RollingUpdateTools(
     public Task<RollingUpdate> RollingUpdateAsync(
         ToolRun run,
         [Description("in this order; default: all"), Length(1, 50)] IReadOnlyList<NodeName>? nodes = null,
-        [Description("upgrade the packages")] bool upgrade = true,
+        [Description("if off, only reboot each node")] bool upgrade = true,
         [Description("if off, only upgrade: no guest is migrated")] bool reboot = true,
         [Description(UpgradeOptions.SecurityOnlyDescription)] bool securityOnly = false,
         [Description(UpgradeOptions.SkipFailedRepositoriesDescription)] bool skipFailedRepositories = false,
-        [Description("skip nodes without updates, and reboot only if required")] bool onlyIfNeeded = false,
+        [Description("reboot an updated node only if required")] bool onlyIfNeeded = false,
         [Description("shut down guests that cannot migrate, instead of skipping their node")]
             bool allowShutdown = false,
+        [Description(OwnNodeRules.IncludeDescription), Format(ValueFormat.Resource)]
+            IReadOnlyList<string>? includeProtected = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) => runner.RunAsync(planner.GetApproved(run), run, cancellationToken);
+    ) => RunAsync(run, cancellationToken);
 
     [
         Tool(
             Tier.Orange,
             Outside = true,
             Scope = ScopeAccess.WholeClusters,
+            CanIncludeProtected = true,
             TimeoutSeconds = Day,
             Plan = nameof(PlanResumeAsync)
         ),
@@ -105,9 +111,11 @@ internal sealed class RollingUpdateTools(
     )]
     public Task<RollingUpdate> ResumeRollingUpdateAsync(
         ToolRun run,
+        [Description(OwnNodeRules.IncludeDescription), Format(ValueFormat.Resource)]
+            IReadOnlyList<string>? includeProtected = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) => runner.RunAsync(planner.GetApproved(run), run, cancellationToken);
+    ) => RunAsync(run, cancellationToken);
 
     [Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.WholeClusters, Plan = nameof(PlanPause)), ClusterWide]
     [Description("Pauses the cluster's rolling update after its current step.")]
@@ -162,6 +170,11 @@ internal sealed class RollingUpdateTools(
         return new([.. updates.Items.Take(MaxListedUpdates)]);
     }
 
+    private Task<RollingUpdate> RunAsync(ToolRun run, CancellationToken cancellationToken) =>
+        PendingReboot.Find(run) is { } pending
+            ? runner.ContinueAsync(pending, run, cancellationToken)
+            : runner.RunAsync(planner.GetApproved(run), run, cancellationToken);
+
     private async Task<Plan> PlanRollingUpdateAsync(
         IReadOnlyList<NodeName>? nodes,
         bool upgrade,
@@ -170,6 +183,7 @@ internal sealed class RollingUpdateTools(
         bool skipFailedRepositories,
         bool onlyIfNeeded,
         bool allowShutdown,
+        IReadOnlyList<string>? includeProtected,
         ClusterKey? cluster,
         CancellationToken cancellationToken
     )
@@ -199,6 +213,7 @@ internal sealed class RollingUpdateTools(
             Nodes =
             [
                 .. SelectNodes(liveCluster, nodes)
+                    .OrderBy(name => name == ownNode.Find(liveCluster).Node)
                     .Select(name => new RollingUpdateNode { Name = name, State = RollingUpdateNodeState.Pending }),
             ],
         };
@@ -210,10 +225,14 @@ internal sealed class RollingUpdateTools(
             );
         }
 
-        return await planner.PlanAsync(liveCluster, update, warnings, cancellationToken);
+        return await planner.PlanAsync(liveCluster, update, includeProtected ?? [], warnings, cancellationToken);
     }
 
-    private async Task<Plan> PlanResumeAsync(ClusterKey? cluster, CancellationToken cancellationToken)
+    private async Task<Plan> PlanResumeAsync(
+        IReadOnlyList<string>? includeProtected,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
     {
         var liveCluster = GetIdleCluster(cluster);
         if (await store.FindLatestAsync(liveCluster.Key, cancellationToken) is not { } update || !IsUnfinished(update))
@@ -221,7 +240,7 @@ internal sealed class RollingUpdateTools(
             throw new WrongStateException($"{liveCluster.Key} has no unfinished rolling update.");
         }
 
-        return await planner.PlanAsync(liveCluster, update, [], cancellationToken);
+        return await planner.PlanAsync(liveCluster, update, includeProtected ?? [], [], cancellationToken);
     }
 
     private Plan PlanPause(ClusterKey? cluster)

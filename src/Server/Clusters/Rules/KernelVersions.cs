@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
 
 namespace Jarvis.Server.Clusters.Rules;
@@ -15,6 +16,9 @@ internal sealed partial record KernelVersions(Version Running, Version Installed
         var installed = list.Where(package => package.State is "Installed").Max(package => ParseVersion(package.Name));
         return running is null || installed is null ? null : new(running, installed);
     }
+
+    public static string Format(Version kernel) =>
+        string.Create(CultureInfo.InvariantCulture, $"{kernel.ToString(3)}-{kernel.Revision}");
 
     private static Version? ParseVersion(string? text) =>
         Version.TryParse(KernelVersion().Match(text ?? "").Value.Replace('-', '.'), out var version) ? version : null;

@@ -20,13 +20,6 @@ internal sealed class ProtectionReader(Func<SafetyKernel> getKernel, TargetState
     public async Task<string?> FindForNodeAsync(string cluster, string node, CancellationToken cancellationToken) =>
         Describe(await FindNodeAsync(cluster, node, cancellationToken));
 
-    /// <summary>Also considers the guests that run on the node.</summary>
-    public async Task<string?> FindOnNodeAsync(string cluster, string node, CancellationToken cancellationToken)
-    {
-        var state = await FindNodeAsync(cluster, node, cancellationToken);
-        return state?.Holds.Prepend(state).Select(Describe).FirstOrDefault(reason => reason is not null);
-    }
-
     /// <summary>For a storage that the cluster state lacks. A rule can name it as shared, or on any node.</summary>
     public string? FindForStorage(LiveCluster cluster, string name) =>
         cluster

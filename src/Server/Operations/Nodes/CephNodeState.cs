@@ -4,6 +4,9 @@ using Jarvis.Proxmox.Wire;
 
 namespace Jarvis.Server.Operations.Nodes;
 
+/// <summary>The state to which Ceph must return after a node's reboot. <c>SetsNoout</c> is false for a flag that was already set.</summary>
+internal sealed record CephBaseline(IReadOnlyList<int> UpOsds, bool HasMonitor, int DegradedPgs, bool SetsNoout);
+
 /// <summary>Ceph as it concerns the reboot of one node.</summary>
 /// <param name="Status">The status of the whole Ceph cluster.</param>
 /// <param name="UpOsds">IDs of the node's OSDs that are up.</param>
@@ -50,6 +53,8 @@ internal sealed record CephNodeState(CephStatus Status, IReadOnlyList<int> UpOsd
         );
     }
 
+    public CephBaseline ToBaseline() => new(UpOsds, HasMonitor, DegradedPgs, !IsNooutSet && UpOsds.Count > 0);
+
     /// <summary>The daemons that the reboot stops, as Ceph's service type and ID.</summary>
     public IEnumerable<(string Service, string Id)> GetDaemons(string node)
     {
@@ -58,7 +63,7 @@ internal sealed record CephNodeState(CephStatus Status, IReadOnlyList<int> UpOsd
     }
 
     /// <summary>Describes what has not yet returned to the state before the reboot; null once Ceph has recovered.</summary>
-    public string? FindPendingRecovery(CephNodeState before)
+    public string? FindPendingRecovery(CephBaseline before)
     {
         if (before.UpOsds.Except(UpOsds).ToList() is [_, ..] down)
         {

@@ -37,7 +37,7 @@ internal sealed class CephRebootGuard(TargetResolver resolver, MaintenanceFlagLo
         LiveCluster cluster,
         string node,
         ToolRun run,
-        Func<Task<T>> reboot,
+        Func<CephBaseline?, Task<T>> reboot,
         CancellationToken cancellationToken
     )
     {
@@ -51,25 +51,19 @@ internal sealed class CephRebootGuard(TargetResolver resolver, MaintenanceFlagLo
             throw new InvalidOperationException(e.Message, e);
         }
 
-        if (before is null)
-        {
-            return await reboot();
-        }
-
-        if (!_rebooting.TryAdd(cluster.Key, node))
-        {
-            throw new InvalidOperationException($"Cannot reboot {node}: another Ceph node is being rebooted.");
-        }
-
-        try
-        {
-            return await RunWithNooutAsync(cluster, node, before, run, reboot, cancellationToken);
-        }
-        finally
-        {
-            _rebooting.TryRemove(cluster.Key, out _);
-        }
+        var baseline = before?.ToBaseline();
+        return await GuardAsync(cluster, node, baseline, false, run, () => reboot(baseline), cancellationToken);
     }
+
+    /// <summary>Like <see cref="RunAsync"/>, for a run that has set noout before Jarvis restarted.</summary>
+    public Task<T> ContinueAsync<T>(
+        LiveCluster cluster,
+        string node,
+        CephBaseline? before,
+        ToolRun run,
+        Func<Task<T>> waitForReboot,
+        CancellationToken cancellationToken
+    ) => GuardAsync(cluster, node, before, true, run, waitForReboot, cancellationToken);
 
     /// <summary>After a reboot that no run saw to its end, waits until no placement group is degraded.</summary>
     /// <exception cref="TaskFailedException">Ceph did not recover in time.</exception>
@@ -92,7 +86,7 @@ internal sealed class CephRebootGuard(TargetResolver resolver, MaintenanceFlagLo
 
         if (state is not null)
         {
-            var clean = state with { Status = state.Status with { PgMap = null } };
+            var clean = state.ToBaseline() with { DegradedPgs = 0 };
             await WaitForRecoveryAsync(cluster, node, clean, run, cancellationToken);
         }
     }
@@ -109,27 +103,66 @@ internal sealed class CephRebootGuard(TargetResolver resolver, MaintenanceFlagLo
         await flags.CloseAsync(use);
     }
 
+    private async Task<T> GuardAsync<T>(
+        LiveCluster cluster,
+        string node,
+        CephBaseline? before,
+        bool isContinued,
+        ToolRun run,
+        Func<Task<T>> reboot,
+        CancellationToken cancellationToken
+    )
+    {
+        if (before is null)
+        {
+            return await reboot();
+        }
+
+        if (!_rebooting.TryAdd(cluster.Key, node))
+        {
+            throw new InvalidOperationException($"Cannot reboot {node}: another Ceph node is being rebooted.");
+        }
+
+        try
+        {
+            return await RunWithNooutAsync(cluster, node, before, isContinued, run, reboot, cancellationToken);
+        }
+        finally
+        {
+            _rebooting.TryRemove(cluster.Key, out _);
+        }
+    }
+
     private async Task<T> RunWithNooutAsync<T>(
         LiveCluster cluster,
         string node,
-        CephNodeState before,
+        CephBaseline before,
+        bool isContinued,
         ToolRun run,
         Func<Task<T>> reboot,
         CancellationToken cancellationToken
     )
     {
         // A flag that was set before belongs to the administrator who set it.
-        if (before is not { IsNooutSet: false, UpOsds.Count: > 0 })
+        if (!before.SetsNoout)
         {
             return await RebootAndRecoverAsync();
         }
 
         var use = new FlagUse(MaintenanceFlag.Noout, cluster.Key, node, run.AuditId);
-        var mayBeSet = false;
+        var mayBeSet = isContinued;
         T result;
         try
         {
-            await SetNooutAsync();
+            if (isContinued)
+            {
+                flags.Adopt(use);
+            }
+            else
+            {
+                await SetNooutAsync();
+            }
+
             result = await RebootAndRecoverAsync();
         }
         catch (Exception e)
@@ -145,11 +178,23 @@ internal sealed class CephRebootGuard(TargetResolver resolver, MaintenanceFlagLo
             throw;
         }
 
-        return await ReleaseAsync() is { } failure
-            ? throw new TaskFailedException(
+        if (await ReleaseAsync() is { } failure)
+        {
+            throw new TaskFailedException(
                 $"Rebooted {node}, but could not clear Ceph's noout flag ({failure}). {ClearCommand}"
-            )
-            : result;
+            );
+        }
+
+        if (isContinued)
+        {
+            await run.VerifyAsync(async token =>
+                await CephNodeState.ReadAsync(resolver.GetClient(cluster), node, token) is { IsNooutSet: false }
+                    ? Verification.Verified("Ceph's noout flag is cleared")
+                    : Verification.NotConfirmed("Ceph's noout flag may still be set")
+            );
+        }
+
+        return result;
 
         async Task SetNooutAsync()
         {
@@ -189,7 +234,7 @@ internal sealed class CephRebootGuard(TargetResolver resolver, MaintenanceFlagLo
     private async Task WaitForRecoveryAsync(
         LiveCluster cluster,
         string node,
-        CephNodeState before,
+        CephBaseline before,
         ToolRun run,
         CancellationToken cancellationToken
     )
@@ -220,7 +265,7 @@ internal sealed class CephRebootGuard(TargetResolver resolver, MaintenanceFlagLo
     private async Task<string?> FindPendingRecoveryAsync(
         LiveCluster cluster,
         string node,
-        CephNodeState before,
+        CephBaseline before,
         CancellationToken cancellationToken
     )
     {

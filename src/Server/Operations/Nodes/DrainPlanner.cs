@@ -15,6 +15,9 @@ internal sealed record Drain(
 {
     public bool UsesHaMode { get; init; }
 
+    /// <summary>The unmovable guests that stay because Jarvis runs in them, or may.</summary>
+    public IReadOnlyList<GuestView> Own { get; init; } = [];
+
     /// <summary>The warnings about HA. <see cref="MigrationPlanText"/> describes the migrations.</summary>
     public IReadOnlyList<PlanWarning> Warnings { get; init; } = [];
 
@@ -31,9 +34,65 @@ internal sealed record Drain(
 /// The mode is used only if every running HA guest can leave. HA would otherwise move such a guest to a node that
 /// cannot run it, or keep the node from shutting down.
 /// </remarks>
-internal sealed class DrainPlanner(TargetResolver resolver, TargetAssigner assigner, HaMaintenanceMode haMode)
+internal sealed class DrainPlanner(
+    TargetResolver resolver,
+    TargetAssigner assigner,
+    HaMaintenanceMode haMode,
+    OwnNodeRules ownNode
+)
 {
     public async Task<Drain> PlanAsync(string node, AssignmentRequest request, CancellationToken cancellationToken)
+    {
+        List<UnmovableGuest> staying =
+        [
+            .. from guest in request.Guests
+            let reason = ownNode.FindReasonToStay(request.Cluster, guest)
+            where reason is not null
+            select new UnmovableGuest(guest, reason),
+        ];
+        var others = request with { Guests = [.. request.Guests.Except(staying.Select(entry => entry.Guest))] };
+        var drain = await PlanMigrationsAsync(node, others, cancellationToken);
+        return drain with
+        {
+            Unmovable = [.. drain.Unmovable, .. staying],
+            Own = [.. staying.Select(entry => entry.Guest)],
+        };
+    }
+
+    /// <summary>Plans again when the drain starts. It uses the mode only if the approved plan does.</summary>
+    /// <exception cref="WrongStateException">A guest cannot leave the node.</exception>
+    public async Task<Drain> ReplanAsync(
+        string node,
+        AssignmentRequest request,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var drain = await AssignAsync(node, request, cancellationToken);
+        var usesHaMode = run.Plan!.Binds.Contains(Drain.GetBinding(node));
+        if (usesHaMode)
+        {
+            drain = await AddHaMovesAsync(drain, request, cancellationToken) with { UsesHaMode = true };
+        }
+
+        if (drain.Unmovable.Count > 0)
+        {
+            throw new WrongStateException(UnmovableGuest.Describe(drain.Unmovable))
+            {
+                Cause = drain.Unmovable.Select(u => u.Cause).SelectCause(),
+            };
+        }
+
+        return usesHaMode && FindStayingGuest(drain, request.Cluster) is { } obstacle
+            ? throw new WrongStateException($"Cannot put {node} into HA maintenance mode. {obstacle.Text}")
+            : drain;
+    }
+
+    private async Task<Drain> PlanMigrationsAsync(
+        string node,
+        AssignmentRequest request,
+        CancellationToken cancellationToken
+    )
     {
         var cluster = request.Cluster;
         var drain = await AssignAsync(node, request, cancellationToken);
@@ -82,35 +141,6 @@ internal sealed class DrainPlanner(TargetResolver resolver, TargetAssigner assig
         {
             Warnings = [.. balancer.Select(warning => obstacle with { Text = $"{warning.Text} {consequence}" })],
         };
-    }
-
-    /// <summary>Plans again when the drain starts. It uses the mode only if the approved plan does.</summary>
-    /// <exception cref="WrongStateException">A guest cannot leave the node.</exception>
-    public async Task<Drain> ReplanAsync(
-        string node,
-        AssignmentRequest request,
-        ToolRun run,
-        CancellationToken cancellationToken
-    )
-    {
-        var drain = await AssignAsync(node, request, cancellationToken);
-        var usesHaMode = run.Plan!.Binds.Contains(Drain.GetBinding(node));
-        if (usesHaMode)
-        {
-            drain = await AddHaMovesAsync(drain, request, cancellationToken) with { UsesHaMode = true };
-        }
-
-        if (drain.Unmovable.Count > 0)
-        {
-            throw new WrongStateException(UnmovableGuest.Describe(drain.Unmovable))
-            {
-                Cause = drain.Unmovable.Select(u => u.Cause).SelectCause(),
-            };
-        }
-
-        return usesHaMode && FindStayingGuest(drain, request.Cluster) is { } obstacle
-            ? throw new WrongStateException($"Cannot put {node} into HA maintenance mode. {obstacle.Text}")
-            : drain;
     }
 
     private static WarningSeverity GetSeverityOfForeignMode(AssignmentRequest request) =>

@@ -43,6 +43,9 @@ internal sealed class MaintenanceFlagLog(EventLog events)
         await events.AppendAsync(CreateEvent(use.Flag.SetEvent, use, summary), CancellationToken.None);
     }
 
+    /// <summary>Takes over the use of a run that continues after a restart. Call <see cref="EndAsync"/> in any case.</summary>
+    public void Adopt(FlagUse use) => _active[use] = true;
+
     /// <summary>Ends a use. Its record stays open if the flag may still be set.</summary>
     public async Task EndAsync(FlagUse use, bool mayBeSet)
     {

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
@@ -9,14 +8,33 @@ using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Operations.Nodes;
 
-/// <summary>One approved maintenance of a node. <c>Upgrade</c> is null if the packages stay as they are.</summary>
+/// <summary>How far a maintenance has come.</summary>
+internal sealed record MaintenanceProgress
+{
+    public List<MaintenanceStep> Completed { get; init; } = [];
+
+    /// <summary>The VMIDs of the guests that leave the node.</summary>
+    public required IReadOnlyList<int> Migrated { get; init; }
+
+    /// <summary>The VMIDs of the guests that were running on the node when it rebooted.</summary>
+    public List<int> Interrupted { get; init; } = [];
+
+    /// <summary>The kernel that the upgrade has found to boot next, or null.</summary>
+    public string? NextKernel { get; set; }
+}
+
+/// <summary>
+/// One approved maintenance of a node. <c>Upgrade</c> is null if the packages stay as they are. <c>Pending</c> is the
+/// reboot with which it continues after a restart of Jarvis, or null.
+/// </summary>
 internal sealed record Maintenance(
     NodeName Node,
     ClusterKey? Key,
     AssignmentRequest Drain,
     UpgradeOptions? Upgrade,
     bool Restart,
-    ToolRun Run
+    ToolRun Run,
+    PendingReboot? Pending
 )
 {
     public LiveCluster Cluster => Drain.Cluster;
@@ -24,17 +42,20 @@ internal sealed record Maintenance(
     /// <summary>The other nodes that were online at the start.</summary>
     public IReadOnlyList<string> OtherNodes { get; } = RebootTools.GetOtherOnlineNodes(Drain.Cluster, Node);
 
-    /// <summary>The guests that were running on the node when it rebooted.</summary>
-    public List<GuestView> Interrupted { get; } = [];
+    public MaintenanceProgress Progress { get; } =
+        Pending?.Earlier.Maintenance ?? new() { Migrated = [.. Drain.Guests.Select(guest => guest.Vmid)] };
 
-    /// <summary>Returns the current state of those of the guests that are on another node.</summary>
-    public List<GuestView> FindElsewhere(IEnumerable<GuestView> guests) =>
+    /// <summary>Returns the current state of the guests, without those that have taken over a VMID meanwhile.</summary>
+    public List<GuestView> Find(IEnumerable<int> vmids) =>
         [
-            .. guests
-                .Select(guest => Cluster.Current.Guest(guest.Vmid))
+            .. vmids
+                .Where(vmid => Pending is null || !Cluster.Ledger.IsEarlierRecord(vmid, Pending.RequestedAt))
+                .Select(Cluster.Current.Guest)
                 .OfType<GuestView>()
-                .Where(guest => !guest.Missing && guest.Node != Node.Value),
+                .Where(guest => !guest.Missing),
         ];
+
+    public List<GuestView> FindElsewhere(IEnumerable<int> vmids) => Find(vmids).FindAll(g => g.Node != Node.Value);
 }
 
 /// <summary>Runs the steps of a node's maintenance, and stops at the first failure.</summary>
@@ -46,6 +67,7 @@ internal sealed class MaintenanceRunner(
     NodeDrainer drainer,
     HaMaintenanceMode haMode,
     RebootTools reboots,
+    NodeRebootRunner rebootRunner,
     ProxmoxTaskRunner taskRunner
 )
 {
@@ -55,7 +77,7 @@ internal sealed class MaintenanceRunner(
     {
         var (cluster, node, run) = (maintenance.Cluster, maintenance.Node.Value, maintenance.Run);
         var blocker = shellService.GetUpgradeBlocker(cluster, node);
-        if (maintenance.Upgrade is { } options && blocker is null)
+        if (maintenance.Upgrade is { } options && blocker is null && maintenance.Pending is null)
         {
             // A failed refresh or a half-configured package must not leave the node drained.
             await upgrader.PrepareAsync(GetHost(maintenance), options, run, cancellationToken);
@@ -69,8 +91,8 @@ internal sealed class MaintenanceRunner(
             new("Bring guests back", ReturnGuestsAsync),
         ];
         run.Expect("Completed", "step", steps.Where(step => step.RunAsync is not null).Select(step => step.Name));
-        List<MaintenanceStep> completed = [];
-        foreach (var (index, step) in steps.Index())
+        var completed = maintenance.Progress.Completed;
+        foreach (var (index, step) in steps.Index().Skip(completed.Count))
         {
             run.Step = $"{step.Name}, step {index + 1} of {steps.Length}.";
             run.Progress("");
@@ -122,7 +144,7 @@ internal sealed class MaintenanceRunner(
         run.Begin(step.Name);
         var detail = await step.RunAsync(maintenance, cancellationToken);
         run.Record(detail is null ? TargetResult.Excluded(step.Name, NoGuests) : TargetResult.Done(step.Name, detail));
-        return new(step.Name, detail ?? NoGuests);
+        return new(step.Name, run.Redact(detail ?? NoGuests));
     }
 
     private async Task<string?> DrainAsync(Maintenance maintenance, CancellationToken cancellationToken)
@@ -141,34 +163,48 @@ internal sealed class MaintenanceRunner(
             maintenance.Run,
             cancellationToken
         );
+        maintenance.Progress.NextKernel = report.NewestKernel;
         var pendingReboot = !maintenance.Restart && report.NeedsRestart is true ? " A reboot is pending." : "";
         return report.Describe(maintenance.Restart) + pendingReboot;
     }
 
     private async Task<string?> RebootAsync(Maintenance maintenance, CancellationToken cancellationToken)
     {
-        maintenance.Interrupted.AddRange(
-            maintenance.Cluster.Current.View.Guests.Where(g => g.Node == maintenance.Node.Value && g.MayBeRunning())
+        var report = await (
+            maintenance.Pending is { } pending
+                ? rebootRunner.ContinueAsync(pending, maintenance.Run, cancellationToken)
+                : StartRebootAsync(maintenance, cancellationToken)
         );
-        var report = await reboots.CheckAndRebootAsync(
+        return $"The node was {report.Describe()}.";
+    }
+
+    private Task<RebootReport> StartRebootAsync(Maintenance maintenance, CancellationToken cancellationToken)
+    {
+        var progress = maintenance.Progress;
+        progress.Interrupted.AddRange(
+            from guest in maintenance.Cluster.Current.View.Guests
+            where guest.Node == maintenance.Node.Value && guest.MayBeRunning()
+            select guest.Vmid
+        );
+        return reboots.CheckAndRebootAsync(
             maintenance.Node,
             maintenance.Run,
             maintenance.OtherNodes,
-            [.. maintenance.Drain.Guests.Select(guest => guest.Vmid)],
+            progress.Migrated,
+            new(Maintenance: progress),
             0,
             maintenance.Key,
             cancellationToken
         );
-        return $"The node was back online after {report.Seconds.ToString(CultureInfo.InvariantCulture)} s.";
     }
 
     private async Task<string?> ReturnGuestsAsync(Maintenance maintenance, CancellationToken cancellationToken)
     {
         var (cluster, node) = (maintenance.Cluster, maintenance.Node.Value);
-        var away = maintenance.FindElsewhere(maintenance.Drain.Guests);
-        var stopped = maintenance.Interrupted.FindAll(guest =>
-            cluster.Current.Guest(guest.Vmid) is { Status: GuestStatus.Stopped } now && now.Node == node
-        );
+        var away = maintenance.FindElsewhere(maintenance.Progress.Migrated);
+        var stopped = maintenance
+            .Find(maintenance.Progress.Interrupted)
+            .FindAll(guest => guest.Status is GuestStatus.Stopped && guest.Node == node);
         var batch = new MigrationBatch(cluster, node, maintenance.Drain.Policy, maintenance.Run)
         {
             Total = away.Count + stopped.Count,
@@ -187,7 +223,7 @@ internal sealed class MaintenanceRunner(
     /// <summary>Each step has been read back by now, so this states the end instead of the steps.</summary>
     private static Verification VerifyEnd(Maintenance maintenance, bool isUpgraded)
     {
-        var guests = maintenance.Drain.Guests.Concat(maintenance.Interrupted).ToList();
+        var guests = maintenance.Progress.Migrated.Concat(maintenance.Progress.Interrupted).ToList();
         var work = (isUpgraded, maintenance.Restart) switch
         {
             (true, true) => "was updated and rebooted",
@@ -212,7 +248,7 @@ internal sealed class MaintenanceRunner(
     private static string DescribeFailure(Maintenance maintenance, List<MaintenanceStep> completed, string failure)
     {
         var node = maintenance.Node.Value;
-        var away = maintenance.FindElsewhere(maintenance.Drain.Guests);
+        var away = maintenance.FindElsewhere(maintenance.Progress.Migrated);
         string[] sentences =
         [
             failure,

@@ -21,6 +21,7 @@ internal sealed class MaintenanceTools(
     DrainPlanner drains,
     ManagedSnapshotService snapshots,
     RebootTools reboots,
+    NodeRebootRunner rebootRunner,
     MaintenanceRunner runner
 )
 {
@@ -33,6 +34,7 @@ internal sealed class MaintenanceTools(
         Tier.Orange,
         Outside = true,
         Scope = ScopeAccess.WholeClusters,
+        CanIncludeProtected = true,
         TimeoutSeconds = Day,
         Plan = nameof(PlanMaintainNodeAsync)
     )]
@@ -64,16 +66,21 @@ internal sealed class MaintenanceTools(
         [Description(UpgradeOptions.SkipFailedRepositoriesDescription)] bool skipFailedRepositories = false,
         [Description("nodes that host the guests meanwhile; default: any online node"), MaxLength(50)]
             IReadOnlyList<NodeName>? targetNodes = null,
+        [Description(OwnNodeRules.IncludeDescription), Format(ValueFormat.Resource)]
+            IReadOnlyList<string>? includeProtected = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
-        var (liveCluster, _) = resolver.GetNode(node, cluster);
+        var pending = PendingReboot.Find(run);
+        var liveCluster = pending is null ? resolver.GetNode(node, cluster).Cluster : rebootRunner.GetCluster(pending);
         var policy = SnapshotDeletionPolicy.ForRun(snapshots, run);
         var options = new UpgradeOptions(securityOnly, skipFailedRepositories) { Refresh = true };
-        var request = CreateRequest(liveCluster, node, targetNodes, policy).LimitToApproved(run);
+        var request = pending is null
+            ? CreateRequest(liveCluster, node, targetNodes, policy).LimitToApproved(run)
+            : new(liveCluster, [], [], policy);
         var steps = await runner.RunAsync(
-            new(node, cluster, request, upgrade ? options : null, restart, run),
+            new(node, cluster, request, upgrade ? options : null, restart, run, pending),
             cancellationToken
         );
         return new(liveCluster.Key, node.Value, steps);

@@ -1,12 +1,13 @@
 using System.Collections.Concurrent;
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using System.Globalization;
+using System.Text.Json.Serialization;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
@@ -19,7 +20,8 @@ internal sealed class RebootTools(
     ProxmoxTaskRunner taskRunner,
     CephRebootGuard ceph,
     QDeviceRebootGuard qdevice,
-    EventLog events,
+    NodeRebootRunner runner,
+    OwnNodeRules ownNode,
     TimeProvider time
 )
 {
@@ -28,22 +30,11 @@ internal sealed class RebootTools(
     /// <summary>The assumed time from the request until the node's guests run again.</summary>
     internal static readonly TimeSpan TypicalDuration = TimeSpan.FromMinutes(5);
 
-    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan NodeOnlineTimeout = TimeSpan.FromMinutes(30);
-    private static readonly TimeSpan GuestStartTimeout = TimeSpan.FromMinutes(10);
-
-    private enum BootBehavior
-    {
-        StartsAtBoot,
-        HaManaged,
-        StaysOff,
-        Unknown,
-    }
-
     [Tool(
         Tier.Orange,
         Outside = false,
         Scope = ScopeAccess.WholeClusters,
+        CanIncludeProtected = true,
         TimeoutSeconds = TwoHours,
         Plan = nameof(PlanRebootNodeAsync)
     )]
@@ -71,24 +62,27 @@ internal sealed class RebootTools(
         [Target(Kind.Node, Effect = Effect.Interrupts)] NodeName node,
         ToolRun run,
         [Description("seconds"), Range(0, 300)] int delayS = 0,
+        [Description(OwnNodeRules.IncludeDescription), Format(ValueFormat.Resource)]
+            IReadOnlyList<string>? includeProtected = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) =>
-        await CheckAndRebootAsync(
-            node,
-            run,
-            GetOtherOnlineNodes(GetOnlineNode(node, cluster).Cluster, node),
-            [],
-            delayS,
-            cluster,
-            cancellationToken
-        );
+    )
+    {
+        if (PendingReboot.Find(run) is { } pending)
+        {
+            return await runner.ContinueAsync(pending, run, cancellationToken);
+        }
+
+        var otherNodes = GetOtherOnlineNodes(GetOnlineNode(node, cluster).Cluster, node);
+        return await CheckAndRebootAsync(node, run, otherNodes, [], new(), delayS, cluster, cancellationToken);
+    }
 
     /// <summary>Reboots the node if the cluster still matches the approved plan, however old the approval is.</summary>
     /// <param name="node">The node to reboot.</param>
     /// <param name="run">The approved run. The node is one of its targets.</param>
     /// <param name="otherNodes">The other nodes that were online when the run started.</param>
     /// <param name="migratedGuests">The node's guests that should have been migrated away by now.</param>
+    /// <param name="earlier">What the tool finds in <see cref="PendingReboot"/> if Jarvis restarts with the node.</param>
     /// <param name="delayS">The delay before the reboot, in seconds.</param>
     /// <param name="cluster">The node's cluster.</param>
     /// <param name="cancellationToken">Cancels the reboot, or the wait for it once it is requested.</param>
@@ -100,6 +94,7 @@ internal sealed class RebootTools(
         ToolRun run,
         IReadOnlyList<string> otherNodes,
         IReadOnlyList<int> migratedGuests,
+        EarlierWork earlier,
         int delayS,
         ClusterKey? cluster,
         CancellationToken cancellationToken
@@ -108,7 +103,6 @@ internal sealed class RebootTools(
         var (liveCluster, _) = GetOnlineNode(node, cluster);
         var client = resolver.GetClient(liveCluster);
         var runningGuests = await ReadBootBehaviorsAsync(
-            liveCluster,
             client,
             GetRunningGuests(liveCluster, node),
             cancellationToken
@@ -147,75 +141,24 @@ internal sealed class RebootTools(
             );
         }
 
+        try
+        {
+            // "Start at boot" can have changed since the approval.
+            ownNode.PlanReboot(liveCluster, node.Value, runningGuests);
+        }
+        catch (WrongStateException e)
+        {
+            throw new InvalidOperationException(e.Message, e);
+        }
+
         await qdevice.RequireConnectedAsync(liveCluster, node.Value, run, cancellationToken);
-        using var planned = liveCluster.BeginPlannedReboot(node.Value);
-        return await ceph.RunAsync(
-            liveCluster,
-            node.Value,
-            run,
-            () => RebootAsync(liveCluster, client, node, runningGuests, run, cancellationToken),
-            cancellationToken
-        );
+        var guests = runningGuests.Select(g => new RebootedGuest(
+            g.Key.Vmid,
+            g.Key.DisplayName,
+            g.Value is BootBehavior.StartsAtBoot or BootBehavior.HaManaged
+        ));
+        return await runner.RebootAsync(liveCluster, node.Value, [.. guests], earlier, run, cancellationToken);
     }
-
-    private async Task<RebootReport> RebootAsync(
-        LiveCluster liveCluster,
-        ProxmoxClient client,
-        NodeName node,
-        IReadOnlyDictionary<GuestView, BootBehavior> runningGuests,
-        ToolRun run,
-        CancellationToken cancellationToken
-    )
-    {
-        var requestedAt = time.GetUtcNow();
-        try
-        {
-            await client.RebootNodeAsync(node.Value, cancellationToken);
-            RecordRequest(liveCluster, node.Value, run);
-        }
-        catch (ProxmoxException e) when (e.Kind is ProxmoxFailure.OutcomeUnknown)
-        {
-            RecordRequest(liveCluster, node.Value, run);
-            throw new OutcomeUnknownException($"It is unknown whether {node} is rebooting: {e.Message}", e);
-        }
-
-        try
-        {
-            var report = await WaitForNodeAndGuestsAsync(
-                liveCluster,
-                client,
-                node.Value,
-                requestedAt,
-                runningGuests,
-                run,
-                cancellationToken
-            );
-            await qdevice.WaitUntilConnectedAsync(liveCluster, node.Value, run, cancellationToken);
-            return report;
-        }
-        catch (OperationCanceledException) when (run.Cancelled)
-        {
-            throw new OutcomeUnknownException(
-                $"The reboot of {node} was already requested and cannot be cancelled. Jarvis has stopped tracking it."
-            );
-        }
-    }
-
-    private void RecordRequest(LiveCluster liveCluster, string node, ToolRun run) =>
-        events.TryPost(
-            new()
-            {
-                Type = PlannedDowntime.RebootRequestedEvent,
-                Severity = Severity.Info,
-                Source = Source.System,
-                Summary = $"Jarvis requested a reboot of node {node}.",
-                Actor = run.Caller.Person,
-                Cluster = liveCluster.Key,
-                Node = node,
-                Target = ResourceRef.Node(node),
-                Correlation = run.AuditId,
-            }
-        );
 
     /// <summary>Nothing has been sent during the delay, so a cancellation is reported as a definite outcome.</summary>
     private async Task DelayAsync(NodeName node, int seconds, CancellationToken cancellationToken)
@@ -228,77 +171,6 @@ internal sealed class RebootTools(
         {
             throw new InvalidOperationException($"Did not reboot {node}: the reboot was cancelled during the delay.");
         }
-    }
-
-    private async Task<RebootReport> WaitForNodeAndGuestsAsync(
-        LiveCluster liveCluster,
-        ProxmoxClient client,
-        string node,
-        DateTimeOffset requestedAt,
-        IReadOnlyDictionary<GuestView, BootBehavior> runningGuests,
-        ToolRun run,
-        CancellationToken cancellationToken
-    )
-    {
-        run.Progress($"Shutting down the guests on {node}.");
-        var wentDown = false;
-        while (
-            liveCluster.Current.Node(node) is not { Status: NodeStatus.Online, StartedAt: { } started }
-            || started <= requestedAt
-        )
-        {
-            if (!wentDown && liveCluster.Current.Node(node) is not { Status: NodeStatus.Online })
-            {
-                wentDown = true;
-                run.Progress($"{node} is down.");
-            }
-
-            if (time.GetUtcNow() - requestedAt > NodeOnlineTimeout)
-            {
-                throw new OutcomeUnknownException(
-                    wentDown
-                        ? $"{node} went down and is not back online after {Durations.FormatMinutes(NodeOnlineTimeout)}."
-                        : $"{node} has not gone down {Durations.FormatMinutes(NodeOnlineTimeout)} after the reboot was requested."
-                );
-            }
-
-            await Task.Delay(PollInterval, time, cancellationToken);
-        }
-
-        var onlineAt = time.GetUtcNow();
-        run.Progress($"{node} is back online. Waiting for its guests to start.");
-        await taskRunner.RefreshClusterAsync(liveCluster, client);
-        var expected = runningGuests
-            .Where(g => g.Value is BootBehavior.StartsAtBoot or BootBehavior.HaManaged)
-            .Select(g => g.Key.Vmid)
-            .ToHashSet();
-        while (GetGuestsNotRunning().Count > 0 && time.GetUtcNow() - onlineAt <= GuestStartTimeout)
-        {
-            await Task.Delay(PollInterval, time, cancellationToken);
-        }
-
-        var missing = GetGuestsNotRunning();
-        run.Report(
-            missing.Count == 0
-                ? Verification.Verified($"{node} has booted since the request and is online")
-                : Verification.Contradicted($"not running after the reboot of {node}: {string.Join(", ", missing)}")
-        );
-        return missing.Count == 0
-            ? new(
-                node,
-                Math.Round((onlineAt - requestedAt).TotalSeconds),
-                [.. runningGuests.Keys.Where(g => expected.Contains(g.Vmid)).Select(FormatGuest)],
-                [.. runningGuests.Keys.Where(g => !expected.Contains(g.Vmid) && !IsRunning(g.Vmid)).Select(FormatGuest)]
-            )
-            : throw new TaskFailedException(
-                $"Rebooted {node}, but these guests are not running after {Durations.FormatMinutes(GuestStartTimeout)}: "
-                    + $"{string.Join(", ", missing)}."
-            );
-
-        bool IsRunning(int vmid) => liveCluster.Current.Guest(vmid) is { Status: GuestStatus.Running };
-
-        List<string> GetGuestsNotRunning() =>
-            [.. runningGuests.Keys.Where(g => expected.Contains(g.Vmid) && !IsRunning(g.Vmid)).Select(FormatGuest)];
     }
 
     internal async Task<Plan> PlanRebootNodeAsync(
@@ -333,6 +205,20 @@ internal sealed class RebootTools(
         return await qdevice.AddToPlanAsync(plan, liveCluster, cancellationToken);
     }
 
+    /// <summary>Returns only the warnings about Jarvis itself, for a reboot that shuts these guests down.</summary>
+    /// <exception cref="WrongStateException">Jarvis would not come back.</exception>
+    internal async Task<List<PlanWarning>> PlanOwnRestartAsync(
+        LiveCluster liveCluster,
+        string node,
+        List<GuestView> guests,
+        CancellationToken cancellationToken
+    ) =>
+        ownNode.PlanReboot(
+            liveCluster,
+            node,
+            await ReadBootBehaviorsAsync(resolver.GetClient(liveCluster), guests, cancellationToken)
+        );
+
     private async Task<Plan> PlanGuestsAsync(
         LiveCluster liveCluster,
         NodeName node,
@@ -341,16 +227,21 @@ internal sealed class RebootTools(
         CancellationToken cancellationToken
     )
     {
-        var running = await ReadBootBehaviorsAsync(
-            liveCluster,
-            resolver.GetClient(liveCluster),
-            guests,
-            cancellationToken
-        );
+        var running = await ReadBootBehaviorsAsync(resolver.GetClient(liveCluster), guests, cancellationToken);
         var impact =
             running.Count == 0
                 ? "No guests are running on it"
                 : $"{Plural.Format(running.Count, "running guest")} will be shut down first";
+        var warnings = ownNode.PlanReboot(liveCluster, node.Value, running);
+        if (running.Any(g => g.Value is BootBehavior.HaManaged))
+        {
+            warnings.Add(
+                PlanWarning.Note(
+                    "The HA shutdown policy decides where HA guests run during the reboot. By default they wait for the node."
+                )
+            );
+        }
+
         return new()
         {
             Summary = $"Reboot {node}{(delayS > 0 ? $" in {delayS} s" : "")}. {impact}.",
@@ -361,14 +252,7 @@ internal sealed class RebootTools(
                     Vmid = g.Key.Vmid,
                 }),
             ],
-            WarningDetails = running.Any(g => g.Value is BootBehavior.HaManaged)
-                ?
-                [
-                    PlanWarning.Note(
-                        "The HA shutdown policy decides where HA guests run during the reboot. By default they wait for the node."
-                    ),
-                ]
-                : [],
+            WarningDetails = warnings,
             Duration = "a few minutes",
             Undo = UndoTexts.Restart,
         };
@@ -404,7 +288,6 @@ internal sealed class RebootTools(
         [.. liveCluster.Current.View.Guests.Where(g => g.Node == node.Value && g.MayBeRunning()).OrderBy(g => g.Vmid)];
 
     private static async Task<IReadOnlyDictionary<GuestView, BootBehavior>> ReadBootBehaviorsAsync(
-        LiveCluster liveCluster,
         ProxmoxClient client,
         List<GuestView> guests,
         CancellationToken cancellationToken
@@ -458,4 +341,15 @@ public sealed record RebootReport(
     [Unit(UnitKind.Seconds)] double Seconds,
     IReadOnlyList<string> RunAgain,
     IReadOnlyList<string> StayedOff
-);
+)
+{
+    /// <summary>The kernel that the node runs now. It is read only for a node with a protected target.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Kernel { get; init; }
+
+    internal string Describe() =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"back online after {Seconds} s{(Kernel is null ? "" : $" with kernel {Kernel}")}"
+        );
+}

@@ -16,6 +16,7 @@ internal sealed class UpgradeTools(
     NodeShellService shellService,
     PackageUpgrader upgrader,
     AptRunner apt,
+    NodeRebootRunner rebootRunner,
     RebootTools reboots,
     PendingUpdateCache pendingUpdates
 )
@@ -113,6 +114,7 @@ internal sealed class UpgradeTools(
         Tier.Orange,
         Outside = true,
         Scope = ScopeAccess.WholeClusters,
+        CanIncludeProtected = true,
         TimeoutSeconds = ThreeHours,
         Plan = nameof(PlanUpgradeNodeAsync),
         Outline = nameof(OutlineUpgrade)
@@ -142,10 +144,18 @@ internal sealed class UpgradeTools(
         [Description(UpgradeOptions.SecurityOnlyDescription)] bool securityOnly = false,
         [Description(UpgradeOptions.SkipFailedRepositoriesDescription)] bool skipFailedRepositories = false,
         [Description(UpgradeOptions.RefreshDescription)] bool refresh = false,
+        [Description(OwnNodeRules.IncludeDescription), Format(ValueFormat.Resource)]
+            IReadOnlyList<string>? includeProtected = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
+        if (PendingReboot.Find(run) is { Earlier.Upgrade: { } upgraded } pending)
+        {
+            await rebootRunner.ContinueAsync(pending, run, cancellationToken);
+            return upgraded;
+        }
+
         var shell = shellService.GetShell(node, cluster);
         var otherNodes = RebootTools.GetOtherOnlineNodes(shell.Cluster, node);
         var report = await upgrader.RunAsync(
@@ -156,16 +166,29 @@ internal sealed class UpgradeTools(
         );
         if (rebootIfNeeded && report.NeedsRestart is true)
         {
+            report = report with { Kernel = report.NewestKernel, NeedsRestart = false, RestartNotes = [] };
+            var stored = report with
+            {
+                LastWords = run.Redact(report.LastWords),
+                Notes = [.. report.Notes.Select(run.Redact)],
+            };
             try
             {
-                await reboots.CheckAndRebootAsync(node, run, otherNodes, [], 0, cluster, cancellationToken);
+                await reboots.CheckAndRebootAsync(
+                    node,
+                    run,
+                    otherNodes,
+                    [],
+                    new(Upgrade: stored),
+                    0,
+                    cluster,
+                    cancellationToken
+                );
             }
             catch (InvalidOperationException e)
             {
                 throw new TaskFailedException($"Updated the packages on {node}, and it needs a reboot. {e.Message}");
             }
-
-            report = report with { Kernel = report.NewestKernel, NeedsRestart = false, RestartNotes = [] };
         }
 
         return report;

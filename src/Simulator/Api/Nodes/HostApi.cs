@@ -32,8 +32,12 @@ internal static class HostApi
             "Proxmox Virtual Environment Management Tools",
             ("ManagerVersion", $"{node.PveVersion}/{node.RepoId}")
         );
-        var kernelVersion = node.Kernel.Replace("-pve", "", StringComparison.Ordinal);
-        WriteInstalled(json, $"proxmox-kernel-{node.Kernel}-signed", kernelVersion, "Proxmox Kernel Image", null);
+        foreach (var kernel in new[] { node.Kernel, node.WaitingKernel }.OfType<string>())
+        {
+            var kernelVersion = kernel.Replace("-pve", "", StringComparison.Ordinal);
+            WriteInstalled(json, $"proxmox-kernel-{kernel}-signed", kernelVersion, "Proxmox Kernel Image", null);
+        }
+
         WriteInstalled(json, "pve-qemu-kvm", node.QemuVersion, "Full virtualization on x86 hardware", null);
         foreach (var update in node.Updates)
         {

@@ -155,6 +155,8 @@ internal sealed class NodeLifecycleService(VirtualCluster cluster)
             node.BootedAt = cluster.Now;
             node.Maintenance = false;
             node.NextPid = 1400;
+            node.Kernel = node.WaitingKernel ?? node.Kernel;
+            node.WaitingKernel = null;
             cluster.Journal.Write(
                 node,
                 "kernel",

@@ -85,7 +85,10 @@ internal sealed class VirtualNode
     public required long RootSize { get; init; }
     public required long RootUsed { get; init; }
     public required long ArcTarget { get; init; }
-    public required string Kernel { get; init; }
+    public required string Kernel { get; set; }
+
+    /// <summary>A newer kernel that is installed, and runs after the next boot.</summary>
+    public string? WaitingKernel { get; set; }
     public required string PveVersion { get; set; }
 
     /// <summary>The installed version of pve-qemu-kvm.</summary>

@@ -225,37 +225,36 @@ public sealed class PowerPlanTests
         );
     }
 
-    [Fact]
-    [Trait(TestLevel.Name, TestLevel.Full)]
-    public async Task A_guest_that_is_protected_later_keeps_the_nodes_on_while_the_other_guests_stop()
+    [Theory]
+    [InlineData(false, 104)]
+    [InlineData(true, 102)]
+    public async Task A_protected_guest_is_shut_down_last(bool isProtectedFirst, int vmid)
     {
         await using var rig = await PowerRig.StartAsync();
-        await rig.SetUpPlanAsync();
-        SimulatedState.Configure(rig.Simulator, 102, "tags", "jarvis-protected");
+        if (!isProtectedFirst)
+        {
+            await rig.SetUpPlanAsync();
+        }
+
+        SimulatedState.Configure(rig.Simulator, vmid, "tags", "jarvis-protected");
         await rig.AdvanceAsync(TimeSpan.FromSeconds(30));
+        if (isProtectedFirst)
+        {
+            var plan = await rig.Tools.PlanTextAsync("set_power_plan", new { settings = new { ups = rig.UpsKey } });
+            Assert.Matches(@"db \(102\) is protected: .* The power plan shuts it down too, last\.", plan);
+            await rig.SetUpPlanAsync();
+        }
 
-        var overview = await rig.SendAsync(HttpMethod.Get, "/api/power", null, HttpStatusCode.OK);
+        // The plan stops ci (104) early, unless that guest is protected.
+        await rig.CutPowerAsync(charge: 90);
+        await rig.AdvanceAsync(TimeSpan.FromMinutes(2));
+        Assert.True(SimulatedState.IsRunning(rig.Simulator, vmid));
         await rig.CutPowerAsync(charge: 30);
-        await rig.WaitForStateAsync(PowerSequenceState.Paused);
-        await rig.AdvanceAsync(TimeSpan.FromMinutes(1));
+        await rig.WaitForStateAsync(PowerSequenceState.Off);
 
-        Assert.Contains(
-            "db (102)",
-            overview.GetProperty("plan").GetProperty("refusal").GetString(),
-            StringComparison.Ordinal
-        );
-        Assert.EndsWith(
-            "leaves the nodes on.",
-            Assert.Single(await rig.ListEventsAsync("power.refused")),
-            StringComparison.Ordinal
-        );
-        Assert.Equal(
-            ["100", "101", "103", "104"],
-            SimulatedState
-                .List(rig.Simulator, PowerChange.GuestStopped, PowerChange.NodeShutDown)
-                .Order(StringComparer.Ordinal)
-        );
-
+        Assert.Empty(await rig.ListEventsAsync("power.refused"));
+        Assert.True(SimulatedState.IsAllOff(rig.Simulator));
+        Assert.Equal($"{vmid}", SimulatedState.List(rig.Simulator, PowerChange.GuestStopped)[^1]);
         await rig.RestorePowerAsync();
         await rig.AssertAllComesBackAsync();
     }

@@ -47,6 +47,23 @@ public sealed class ShutdownOrderTests
     }
 
     [Fact]
+    public void A_protected_guest_stops_after_the_ordinary_ones_and_before_its_storage()
+    {
+        SequenceGuest[] guests = [.. Guests.Select(guest => guest with { IsProtected = guest.Vmid == 100 })];
+        int[][] saved =
+        [
+            [100],
+            [104],
+            [105],
+            [103],
+            [101, 102],
+        ];
+
+        Assert.Equal("102 | 101 | 100 | 103 | 104 | 105", Format(ShutdownOrder.Assign(guests, StartOrders, null)));
+        Assert.Equal("104 | 103 | 101 102 | 100 | 105", Format(ShutdownOrder.Assign(guests, StartOrders, saved)));
+    }
+
+    [Fact]
     public async Task The_plan_of_a_start_names_the_guests_whose_storage_stays_off()
     {
         await using var rig = await ToolRig.StartAsync();

@@ -14,6 +14,7 @@ namespace Jarvis.Server.Tests.Automation.RollingUpdates;
 /// <summary>
 /// The server on five simulated Ceph nodes. node001 to node005 run the guests 105, 101, 102, 103 and 104. Container
 /// 100 on node001 is stopped and does not start at boot. With SSH, each node has a stub for apt that offers one upgrade.
+/// Without, each has a kernel waiting.
 /// </summary>
 internal sealed class RollingUpdateRig(ToolRig tools, Sshd? host) : IAsyncDisposable
 {
@@ -46,7 +47,10 @@ internal sealed class RollingUpdateRig(ToolRig tools, Sshd? host) : IAsyncDispos
 
     private LongRunTracker Runs => tools.Cluster.Server.Services.GetRequiredService<LongRunTracker>();
 
-    public static async Task<RollingUpdateRig> StartAsync(bool withSsh = false)
+    public static async Task<RollingUpdateRig> StartAsync(
+        bool withSsh = false,
+        IReadOnlyList<string>? withKernel = null
+    )
     {
         var host = withSsh ? await Sshd.StartAsync() : null;
         List<(string Key, string Value)> settings = [("Auth:AccessMinutes", "60"), ("Safety:PlanSeconds", "40")];
@@ -93,6 +97,7 @@ internal sealed class RollingUpdateRig(ToolRig tools, Sshd? host) : IAsyncDispos
 
         var rig = new RollingUpdateRig(new() { Cluster = cluster }, host);
         await rig.Tools.SetKeywordAsync();
+        rig.Tools.InstallKernel(withKernel ?? (withSsh ? [] : NodeNames));
         await rig.Tools.PutToProxmoxAsync("/nodes/node001/lxc/100/config", ("onboot", "0"));
         rig.CephFault = await rig.Tools.FaultAsync("ceph", "cluster");
         var live = rig.Cluster;

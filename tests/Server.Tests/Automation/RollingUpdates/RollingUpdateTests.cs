@@ -32,6 +32,22 @@ public sealed class RollingUpdateTests
     }
 
     [Fact]
+    public async Task A_node_on_which_nothing_can_be_installed_is_rebooted_only_for_a_waiting_kernel()
+    {
+        await using var rig = await RollingUpdateRig.StartAsync(withKernel: ["node002"]);
+
+        // A stored schedule has all arguments, with the defaults of its release.
+        var plan = await rig.Tools.PlanTextAsync("rolling_update", new { upgrade = true, only_if_needed = false });
+        await rig.ApproveAsync(args: new { only_if_needed = true });
+        await rig.WaitForEndAsync();
+
+        Assert.StartsWith("Update 1 node of lab1, one at a time: node002.", plan, StringComparison.Ordinal);
+        Assert.Matches(@"node003 will be skipped\. .* No new kernel is waiting\.", plan);
+        Assert.Equal(["node002"], await rig.GetRebootedNodesAsync());
+        await rig.Tools.AssertRefusedAsync("rolling_update", new { }, "no node to update");
+    }
+
+    [Fact]
     [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task An_update_that_would_lose_quorum_is_refused()
     {
@@ -44,7 +60,7 @@ public sealed class RollingUpdateTests
             }
         );
 
-        await rig.AssertRefusedAsync("rolling_update", new { }, "would lose quorum");
+        await rig.AssertRefusedAsync("rolling_update", new { upgrade = false }, "would lose quorum");
     }
 
     [Fact]
@@ -100,7 +116,12 @@ public sealed class RollingUpdateTests
         Assert.All(lists, list =>
             Assert.Equal("completed", list.GetProperty("items")[0].GetProperty("state").GetString())
         );
-        await rig.ApproveAsync(args: new { only_if_needed = true });
+        Assert.Contains(
+            "node002 will be skipped, unless the refresh",
+            await rig.Tools.PlanTextAsync("rolling_update", new { }),
+            StringComparison.Ordinal
+        );
+        await rig.ApproveAsync();
         Assert.All((await rig.WaitForEndAsync()).Nodes, node =>
             Assert.Equal((RollingUpdateNodeState.Skipped, "The node has no updates."), (node.State, node.Notes[0]))
         );

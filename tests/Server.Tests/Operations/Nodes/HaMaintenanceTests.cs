@@ -307,7 +307,7 @@ public sealed class HaMaintenanceTests
             await rig.PlanTextAsync("maintain_node", new { node = "pve3" }),
             StringComparison.Ordinal
         );
-        var rolling = await rig.PlanTextAsync("rolling_update", new { nodes = new[] { "pve3" } });
+        var rolling = await rig.PlanTextAsync("rolling_update", new { nodes = new[] { "pve3" }, upgrade = false });
         Assert.DoesNotContain("can hang", rolling, StringComparison.Ordinal);
 
         await rig.FaultAsync("pvestatd-stalled", "pve2");
@@ -378,7 +378,7 @@ public sealed class HaMaintenanceTests
         return rig;
     }
 
-    private sealed class SimulatedCommand : IHaManagerCommand
+    internal sealed class SimulatedCommand : IHaManagerCommand
     {
         public SimulatorHost? Simulator { get; set; }
 

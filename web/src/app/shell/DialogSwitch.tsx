@@ -1,5 +1,6 @@
 import { ConfirmationDialog } from '../../features/actions/dialogs/ConfirmationDialog.tsx'
 import { GuestActionDialog } from '../../features/actions/dialogs/GuestActionDialog.tsx'
+import { IncludeProtectedDialog } from '../../features/actions/dialogs/IncludeProtectedDialog.tsx'
 import { NodeActionDialog } from '../../features/actions/dialogs/NodeActionDialog.tsx'
 import { PrivilegesDialog } from '../../features/actions/dialogs/PrivilegesDialog.tsx'
 import { ProvisioningActionDialog } from '../../features/actions/dialogs/ProvisioningActionDialog.tsx'
@@ -29,6 +30,10 @@ export default function DialogSwitch({ dialog }: { readonly dialog: ActionDialog
       return <SshSetupDialog cluster={dialog.cluster} onClose={onClose} />
     case 'privileges':
       return <PrivilegesDialog denials={dialog.denials} onClose={onClose} />
+    case 'includeProtected':
+      return (
+        <IncludeProtectedDialog key={JSON.stringify(dialog)} request={dialog.request} onClose={onClose} />
+      )
     case 'restore':
       return <RestoreBackupDialog key={JSON.stringify(dialog)} dialog={dialog} onClose={onClose} />
     case 'drill':

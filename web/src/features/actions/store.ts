@@ -185,6 +185,7 @@ export type ActionDialogState =
   | ConfirmationState
   | { readonly kind: 'approval'; readonly approval: ApprovalView }
   | { readonly kind: 'privileges'; readonly denials: readonly DeniedAction[] }
+  | { readonly kind: 'includeProtected'; readonly request: ToolRequest }
   | { readonly kind: 'breakGlass' }
   | { readonly kind: 'ssh'; readonly cluster: string | undefined }
 

@@ -4,7 +4,6 @@ import { ActionForm } from '../actions/form/ActionForm.tsx'
 import { type FormValues, useFormModel } from '../actions/form/FormModel.ts'
 import { CheckboxInput, NumberInput, SelectInput } from '../actions/form/inputs.tsx'
 import { formatGuest } from '../actions/resourceActions.ts'
-import { getIncluded, getIncludedValues, ProtectedInputs } from './ProtectedInputs.tsx'
 
 const MAX_MINUTES = 1440
 
@@ -36,7 +35,6 @@ function getInitialValues(plan: PowerPlanView | null): FormValues {
     min_supplies: String(settings?.minSupplies ?? ''),
     ...Object.fromEntries((settings?.otherUpses ?? []).map((key) => [upsField(key), true])),
     ...Object.fromEntries((settings?.earlyGuests ?? []).map((vmid) => [earlyField(vmid), true])),
-    ...getIncludedValues(plan?.includeProtected ?? []),
   }
 }
 
@@ -65,10 +63,13 @@ export function PowerPlanDialog({ cluster, name, plan, upses, readiness, onClose
     start_after_minutes: form.integer('start_after_minutes', 1, 360),
     start_charge_percent: form.integer('start_charge_percent', 0, 100),
   }
+  const protectedEarly = readiness.protected
+    .map(({ id }) => id)
+    .filter((id) => earlyGuests.some((vmid) => id === `guest/${vmid}`))
   const request = {
     title: `${plan ? 'Change' : 'Create'} the power plan of ${name}`,
     tool: 'set_power_plan',
-    args: { settings, include_protected: getIncluded(form, readiness.protected), cluster },
+    args: { settings, include_protected: protectedEarly.length > 0 ? protectedEarly : undefined, cluster },
   }
 
   const options = (
@@ -123,7 +124,6 @@ export function PowerPlanDialog({ cluster, name, plan, upses, readiness, onClose
             <NumberInput name="shutdown_after_minutes" label="On battery (min)" placeholder="Off" />
           </div>
         </fieldset>
-        <ProtectedInputs targets={readiness.protected} />
       </ActionForm>
     </TitledDialog>
   )

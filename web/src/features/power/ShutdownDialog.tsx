@@ -1,9 +1,10 @@
 import { TitledDialog } from '../../components/overlays/TitledDialog.tsx'
 import type { PowerReadiness } from '../../contract/rest.gen.ts'
+import { ProtectedInputs } from '../actions/dialogs/ProtectedInputs.tsx'
+import { getIncluded } from '../actions/dialogs/protectedTargets.ts'
 import { ActionForm } from '../actions/form/ActionForm.tsx'
 import { useFormModel } from '../actions/form/FormModel.ts'
 import { SelectInput } from '../actions/form/inputs.tsx'
-import { getIncluded, ProtectedInputs } from './ProtectedInputs.tsx'
 
 interface Props {
   readonly cluster: string
@@ -15,11 +16,7 @@ interface Props {
 export function ShutdownDialog({ cluster, name, readiness, onClose }: Props) {
   const form = useFormModel({ node: '' })
   const node = form.text('node')
-  const idsOnNode = new Set([
-    `node/${node}`,
-    ...readiness.guests.filter((guest) => guest.node === node).map(({ vmid }) => `guest/${vmid}`),
-  ])
-  const targets = readiness.protected.filter(({ id, isRunning }) => isRunning && (!node || idsOnNode.has(id)))
+  const targets = readiness.protected.filter((target) => target.isRunning && (!node || target.node === node))
   const request = {
     title: `Shut down ${node ?? name}`,
     tool: node ? 'shutdown_node' : 'shutdown_cluster',

@@ -2,6 +2,7 @@ using System.ComponentModel;
 using Jarvis.Safety;
 using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Gate.Targets;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
@@ -13,7 +14,7 @@ namespace Jarvis.Server.Automation.Power.Plans;
 internal sealed class PowerPlanTools(
     ShutdownPlanner planner,
     ShutdownSurveyor surveyor,
-    ShutdownProtection protection,
+    ProtectionReader protection,
     PowerSequenceRunner runner,
     PowerSequenceStore sequences,
     PowerSettingsStore store,
@@ -22,6 +23,9 @@ internal sealed class PowerPlanTools(
     TimeProvider time
 )
 {
+    private const string IncludeDescription =
+        "protected guests among early_guests, as guest/VMID; the shutdown itself includes all protected targets";
+
     [
         Tool(
             Tier.Orange,
@@ -49,8 +53,7 @@ internal sealed class PowerPlanTools(
     public async Task<string> SetPowerPlanAsync(
         PowerPlanSettings settings,
         ToolRun run,
-        [Description(ShutdownPlanner.IncludeDescription), Format(ValueFormat.Resource)]
-            IReadOnlyList<string>? includeProtected = null,
+        [Description(IncludeDescription), Format(ValueFormat.Resource)] IReadOnlyList<string>? includeProtected = null,
         ClusterKey? cluster = null
     )
     {
@@ -118,8 +121,7 @@ internal sealed class PowerPlanTools(
         PowerPlanStep step,
         PowerPlanSettings settings,
         ToolRun run,
-        [Description(ShutdownPlanner.IncludeDescription), Format(ValueFormat.Resource)]
-            IReadOnlyList<string>? includeProtected = null,
+        [Description(IncludeDescription), Format(ValueFormat.Resource)] IReadOnlyList<string>? includeProtected = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
@@ -129,14 +131,7 @@ internal sealed class PowerPlanTools(
         return step switch
         {
             PowerPlanStep.StopEarly => await runner.StopEarlyAsync(liveCluster, outage, run, cancellationToken),
-            PowerPlanStep.ShutDown => await runner.ShutDownAsync(
-                liveCluster,
-                null,
-                includeProtected ?? [],
-                outage,
-                run,
-                cancellationToken
-            ),
+            PowerPlanStep.ShutDown => await runner.ShutDownAsync(liveCluster, null, [], outage, run, cancellationToken),
             _ => await runner.StartAsync(
                 liveCluster,
                 await GetOwnSequenceAsync(liveCluster, cancellationToken),
@@ -175,7 +170,7 @@ internal sealed class PowerPlanTools(
         var (shutdown, survey) = await planner.PlanAsync(liveCluster, null, isOnBattery: true, cancellationToken);
         var early = (settings.EarlyGuests ?? [])
             .Distinct()
-            .Select(vmid => GetEarlyGuest(liveCluster, survey, vmid))
+            .Select(vmid => GetEarlyGuest(liveCluster, survey, vmid, includeProtected))
             .ToList();
         var (expectedSeconds, _) = ShutdownOrder.Estimate(
             survey.Guests,
@@ -190,6 +185,7 @@ internal sealed class PowerPlanTools(
             [
                 new("Mode", null, isArmed ? "stays armed" : "report only, until armed"),
                 .. PowerPlanText.GetChanges(settings, supply, early),
+                new("Protected guests", null, "shut down too, last, also those that are protected later"),
                 .. shutdown.Changes.Select(change => change with { IsDetail = true }),
             ],
             WarningDetails =
@@ -236,11 +232,10 @@ internal sealed class PowerPlanTools(
             };
         }
 
-        // Once the shutdown is due, this step runs only in place of one that a protected target prevents.
-        var outage = (await store.GetAsync(liveCluster.Key, cancellationToken)).Outage;
-        var guests = outage?.ShutdownReason is null
-            ? PowerFactsReader.FindRunningEarlyGuests(liveCluster, settings)
-            : await protection.ListOtherGuestsAsync(liveCluster, includeProtected ?? [], cancellationToken);
+        // A guest that has become protected waits for the shutdown.
+        var guests = PowerFactsReader
+            .FindRunningEarlyGuests(liveCluster, settings)
+            .FindAll(guest => MayStopEarly(liveCluster, guest, includeProtected));
         return new()
         {
             Summary = $"Shut down {Plural.Format(guests.Count, "guest")} to save the battery.",
@@ -280,11 +275,19 @@ internal sealed class PowerPlanTools(
             ? sequence
             : throw new WrongStateException($"The power plan has not shut down {cluster.Entry.Name}.");
 
-    private static string GetEarlyGuest(LiveCluster cluster, ShutdownSurvey survey, int vmid)
+    private bool MayStopEarly(LiveCluster cluster, GuestView guest, IReadOnlyList<string>? included) =>
+        !protection.IsProtected(cluster, guest) || included?.Contains(guest.Ref) is true;
+
+    private string GetEarlyGuest(LiveCluster cluster, ShutdownSurvey survey, int vmid, IReadOnlyList<string>? included)
     {
         if (cluster.Current.Guest(vmid) is not { Missing: false, Template: false } guest)
         {
             throw new WrongStateException($"{cluster.Entry.Name} has no guest {vmid}.", "settings");
+        }
+
+        if (!MayStopEarly(cluster, guest, included))
+        {
+            throw new WrongStateException($"{guest.DisplayName} cannot stop early: it is protected.", "settings");
         }
 
         return survey.Guests.Any(other => other.Vmid == vmid && (other.StopsWithNode || other.ServedStorages.Count > 0))

@@ -17,7 +17,6 @@ internal sealed class PowerPlanWorker(
     PowerPlanInvoker invoker,
     PowerSequenceRunner runner,
     PowerReporter reporter,
-    ShutdownProtection protection,
     IUpsStatusSource upses,
     LiveClusters clusters,
     TimeProvider time,
@@ -29,9 +28,6 @@ internal sealed class PowerPlanWorker(
 
     /// <summary>The run of each cluster's plan, or its last one if that failed.</summary>
     private readonly Dictionary<string, PlanRun> _runs = new(StringComparer.Ordinal);
-
-    /// <summary>The clusters in which the plan has stopped the guests in place of the shutdown that is due.</summary>
-    private readonly HashSet<string> _guestsOnly = new(StringComparer.Ordinal);
 
     protected override bool ActsForUsers => true;
 
@@ -71,11 +67,6 @@ internal sealed class PowerPlanWorker(
         var facts = PowerFactsReader.Read(cluster, sequence, settings, now);
         var outage = PowerPlanPolicy.Update(previous, settings, supply, facts, now);
         await SaveAsync(cluster, outage);
-        if (outage?.ShutdownReason is null)
-        {
-            _guestsOnly.Remove(cluster.Key);
-        }
-
         if (plan.Mode is PowerPlanMode.Armed && PowerPlanPolicy.IsSerious(outage, now))
         {
             // It would migrate guests and upgrade nodes during the shutdown. Its current step needs time to end.
@@ -149,7 +140,6 @@ internal sealed class PowerPlanWorker(
             else
             {
                 _runs[cluster.Key] = run with { FailedAt = now };
-                _guestsOnly.Remove(cluster.Key);
             }
         }
 
@@ -212,46 +202,8 @@ internal sealed class PowerPlanWorker(
         {
             _runs[cluster.Key] = new(auditId, due);
         }
-        else if (due is PowerPlanStep.ShutDown && await TryStopOtherGuestsAsync(cluster, plan, cancellationToken))
-        {
-            refusal +=
-                " Jarvis shuts down the other guests, except those that provide storage, and leaves the nodes on.";
-        }
 
         return ReportRefusal(cluster, due, refusal, outage);
-    }
-
-    /// <summary>A protected target keeps the nodes on, but the other guests need not crash when the battery runs out.</summary>
-    private async Task<bool> TryStopOtherGuestsAsync(
-        LiveCluster cluster,
-        StoredPowerPlan plan,
-        CancellationToken cancellationToken
-    )
-    {
-        if (_guestsOnly.Contains(cluster.Key))
-        {
-            return true;
-        }
-
-        var included = plan.GetArguments().IncludeProtected ?? [];
-        if (
-            TargetResolver.GetReadProblem(cluster) is not null
-            || (await protection.ListOtherGuestsAsync(cluster, included, cancellationToken)).Count == 0
-        )
-        {
-            return false;
-        }
-
-        var (auditId, _) = await invoker.StartAsync(cluster.Key, plan, PowerPlanStep.StopEarly, cancellationToken);
-        if (auditId is null)
-        {
-            return false;
-        }
-
-        // The run is paused and retried like the shutdown that it replaces.
-        _runs[cluster.Key] = new(auditId, PowerPlanStep.ShutDown);
-        _guestsOnly.Add(cluster.Key);
-        return true;
     }
 
     /// <summary>Without an outage, the alert about the unfinished shutdown reports it instead.</summary>

@@ -154,6 +154,9 @@ public sealed record SequenceGuest
     /// <summary>Differs for a later guest with the same VMID.</summary>
     public string? Identity { get; init; }
 
+    /// <summary>Whether the latest survey found the guest protected. It is not stored.</summary>
+    internal bool IsProtected { get; init; }
+
     internal string GetDisplayName() => ResourceRef.FormatGuest(Name, Vmid);
 }
 

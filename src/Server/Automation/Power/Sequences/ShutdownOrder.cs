@@ -41,6 +41,13 @@ internal static class ShutdownOrder
         var savedStages = (saved ?? [])
             .SelectMany((stage, index) => stage.Select(vmid => (Vmid: vmid, Index: index)))
             .ToDictionary(entry => entry.Vmid, entry => entry.Index);
+        var late = guests.Where(guest => guest is { IsProtected: true, StopsWithNode: false }).ToList();
+        var lateStorages = late.SelectMany(guest => guest.Storages).ToHashSet(StringComparer.Ordinal);
+        var lastOrdinary = guests
+            .Where(g => g is { IsProtected: false, StopsWithNode: false, ServesDns: false, ServedStorages.Count: 0 })
+            .Select(GetUsualKey)
+            .DefaultIfEmpty((Group: -1, Position: 0))
+            .Max();
         return
         [
             .. guests
@@ -49,7 +56,20 @@ internal static class ShutdownOrder
                 .SelectMany((stage, index) => stage.OrderBy(g => g.Vmid).Select(g => g with { Stage = index + 1 })),
         ];
 
-        (int Group, int Position) GetSortKey(SequenceGuest guest)
+        // Protected guests stop after all ordinary ones, also in a saved order, and take their storage servers along.
+        ((int, int) After, int Rank, (int, int) Usual) GetSortKey(SequenceGuest guest)
+        {
+            var usual = GetUsualKey(guest);
+            var isLate = late.Contains(guest) || guest.ServedStorages.Any(lateStorages.Contains);
+            if (!isLate || usual.CompareTo(lastOrdinary) > 0)
+            {
+                return (usual, 0, usual);
+            }
+
+            return (lastOrdinary, guest.ServedStorages.Count == 0 ? 1 : 2, usual);
+        }
+
+        (int Group, int Position) GetUsualKey(SequenceGuest guest)
         {
             if (savedStages.TryGetValue(guest.Vmid, out var index))
             {
@@ -84,14 +104,20 @@ internal static class ShutdownOrder
         guests.Where(guest => guest.WasRunning).Max(guest => (int?)guest.Stage) ?? 0;
 
     /// <summary>
-    /// Whether other guests, or Jarvis itself, may need this guest. It keeps "Start at boot", and the message about the
+    /// Whether the guest is protected, or other guests or Jarvis may need it. It keeps "Start at boot", and the message about the
     /// shutdown is sent while it still runs.
     /// </summary>
     public static bool IsEssential(SequenceGuest guest, int lastStage)
     {
         var isInLastStage = guest.Stage > 1 && guest.Stage >= lastStage;
         return guest.WasRunning
-            && (guest.StopsWithNode || guest.ServesDns || guest.ServedStorages.Count > 0 || isInLastStage);
+            && (
+                guest.StopsWithNode
+                || guest.IsProtected
+                || guest.ServesDns
+                || guest.ServedStorages.Count > 0
+                || isInLastStage
+            );
     }
 
     /// <summary>Returns the usual duration, and the duration if every guest has to be forced off.</summary>

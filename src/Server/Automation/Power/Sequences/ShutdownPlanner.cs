@@ -98,6 +98,9 @@ internal sealed class ShutdownPlanner(
 
         var hasHa = HasHaGuests(cluster, nodes);
         var guestCount = Plural.Format(survey.Guests.Count(guest => guest.WasRunning), "running guest");
+        var consent = isOnBattery
+            ? "The power plan shuts it down too, last."
+            : "It is shut down only if an administrator includes it.";
         var plan = new Plan
         {
             Summary = node is null
@@ -109,7 +112,7 @@ internal sealed class ShutdownPlanner(
             [
                 .. (await protection.ListAsync(cluster, nodes, cancellationToken))
                     .Where(target => target.IsRunning)
-                    .Select(target => $"{target.Reason} It is shut down only if an administrator includes it."),
+                    .Select(target => $"{target.Reason} {consent}"),
                 .. DescribeOtherGuests(survey, remaining),
                 .. ShutdownPlanText.GetShutdownWarnings(cluster, survey, node is null),
             ],

@@ -1,16 +1,16 @@
-using Jarvis.Server.Automation.RollingUpdates;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Gate.Targets;
 
 namespace Jarvis.Server.Automation.Power.Sequences;
 
-/// <summary>A protected node or guest that a shutdown affects.</summary>
+/// <summary>A protected node or guest that a shutdown or reboot affects.</summary>
 /// <param name="Id">The entry for <c>include_protected</c>, such as <c>guest/100</c>.</param>
+/// <param name="Node">The node itself, or the guest's node.</param>
 /// <param name="Reason">A sentence that names the target.</param>
 /// <param name="IsRunning">False for a stopped guest, which does not have to be included now.</param>
-public sealed record ProtectedResource(string Id, string Reason, bool IsRunning);
+public sealed record ProtectedResource(string Id, string Node, string Reason, bool IsRunning);
 
-/// <summary>Lists the protected targets of a shutdown. The gate decides whether they may be included.</summary>
+/// <summary>Lists the protected targets on nodes. The gate decides whether they may be included.</summary>
 internal sealed class ShutdownProtection(ProtectionReader protections)
 {
     public async Task<List<ProtectedResource>> ListAsync(
@@ -24,7 +24,7 @@ internal sealed class ShutdownProtection(ProtectionReader protections)
         {
             if (await protections.FindForNodeAsync(cluster.Key, node, cancellationToken) is { } reason)
             {
-                found.Add(new(ResourceRef.Node(node), reason, IsRunning: true));
+                found.Add(new(ResourceRef.Node(node), node, reason, IsRunning: true));
             }
         }
 
@@ -34,7 +34,7 @@ internal sealed class ShutdownProtection(ProtectionReader protections)
         {
             if (protections.FindForGuest(cluster.Key, guest.Vmid) is { } reason)
             {
-                found.Add(new(guest.Ref, reason, guest.MayBeRunning()));
+                found.Add(new(guest.Ref, guest.Node, reason, guest.MayBeRunning()));
             }
         }
 
@@ -47,33 +47,4 @@ internal sealed class ShutdownProtection(ProtectionReader protections)
         IReadOnlyList<string> included,
         CancellationToken cancellationToken
     ) => (await ListAsync(cluster, nodes, cancellationToken)).FindAll(target => !included.Contains(target.Id));
-
-    /// <summary>Returns the running guests that may stop while a protected target keeps the nodes on. Empty if none does.</summary>
-    public async Task<List<GuestView>> ListOtherGuestsAsync(
-        LiveCluster cluster,
-        IReadOnlyList<string> included,
-        CancellationToken cancellationToken
-    )
-    {
-        var nodes = RollingUpdateChecks.GetOnlineNodes(cluster);
-        var blocking = (await ListNotIncludedAsync(cluster, nodes, included, cancellationToken))
-            .Where(target => target.IsRunning)
-            .Select(target => target.Id)
-            .ToList();
-        if (blocking.Count == 0)
-        {
-            return [];
-        }
-
-        return
-        [
-            .. cluster
-                .Current.View.Guests.Where(g =>
-                    g is { Missing: false, Status: GuestStatus.Running or GuestStatus.Paused }
-                )
-                .Where(g =>
-                    nodes.Contains(g.Node) && !blocking.Contains(ResourceRef.Node(g.Node)) && !blocking.Contains(g.Ref)
-                ),
-        ];
-    }
 }

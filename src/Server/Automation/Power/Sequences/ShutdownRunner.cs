@@ -230,7 +230,7 @@ internal sealed class ShutdownRunner(
 
     /// <summary>
     /// A protected guest can start, or a guest can be given protection, after the approval. Returns the stopped
-    /// protected guests that are not included, whose settings must not change either.
+    /// protected guests that are not included, whose settings must not change either. The power plan includes all that run.
     /// </summary>
     private async Task<List<string>> RequireIncludedAsync(
         PowerSession session,
@@ -241,8 +241,8 @@ internal sealed class ShutdownRunner(
     {
         await session.RequireMayContinueAsync(cancellationToken);
         var excluded = await protection.ListNotIncludedAsync(session.Cluster, nodes, included, cancellationToken);
-        return excluded.Find(target => target.IsRunning) is { } running
+        return !session.Sequence.IsAutomatic && excluded.Find(target => target.IsRunning) is { } running
             ? throw new WrongStateException(running.Reason)
-            : excluded.ConvertAll(target => target.Id);
+            : [.. excluded.Where(target => !target.IsRunning).Select(target => target.Id)];
     }
 }

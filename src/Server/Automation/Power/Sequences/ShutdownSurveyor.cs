@@ -1,13 +1,12 @@
-using System.Globalization;
 using System.Runtime.CompilerServices;
 using Jarvis.Proxmox;
-using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Dependencies;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Gate.Targets;
 using Jarvis.Server.Operations.Nodes;
 using Jarvis.Server.Platform.Formatting;
 
@@ -43,7 +42,8 @@ internal sealed class ShutdownSurveyor(
     NodeWaker waker,
     PowerSettingsStore settingsStore,
     SelfLocator locator,
-    Func<SafetyKernel> getKernel
+    OwnNodeRules ownNodeRules,
+    ProtectionReader protection
 )
 {
     /// <summary>The time that a node which shuts down gives a guest without a shutdown timeout.</summary>
@@ -108,16 +108,8 @@ internal sealed class ShutdownSurveyor(
     /// <summary>Returns the node that Jarvis runs on, and its guest if it runs in one. Both are null outside the cluster.</summary>
     public (string? Node, int? Guest) FindJarvis(LiveCluster cluster, ShutdownSettings settings)
     {
-        var detected = getKernel().Own.FirstOrDefault(rule => rule.Cluster == cluster.Key);
-        if (detected is { Kind: Kind.Node })
-        {
-            return (detected.Id, null);
-        }
-
-        var vmid = detected?.Id is { } id ? int.Parse(id, CultureInfo.InvariantCulture) : settings.JarvisGuest;
-        return vmid is { } number && cluster.Current.Guest(number) is { Missing: false } guest
-            ? (guest.Node, vmid)
-            : (null, null);
+        var detected = ownNodeRules.Find(cluster);
+        return detected.Node is null ? OwnNodeRules.FindGuest(cluster, settings.JarvisGuest) : detected;
     }
 
     private static MapRequest CreateRequest(LiveCluster cluster, IReadOnlyList<string> nodes)
@@ -174,7 +166,13 @@ internal sealed class ShutdownSurveyor(
 
             var wasRunning = isRunning.GetValueOrDefault(view.Vmid, !view.WasLastSeenOff());
             var guest = CreateGuest(cluster, view, map, startup, settings, wasRunning);
-            guests.Add(guest with { RunsJarvis = view.Vmid == ownGuest });
+            guests.Add(
+                guest with
+                {
+                    RunsJarvis = view.Vmid == ownGuest,
+                    IsProtected = protection.IsProtected(cluster, view),
+                }
+            );
         }
 
         var ownStorages = guests.Find(guest => guest.RunsJarvis)?.Storages ?? [];

@@ -79,12 +79,13 @@ internal sealed partial class NodeChecks : IAuditCheckSet
             .List(AuditSource.Packages)
             .Select(p => (p["Package"].Text, (string?)p["CurrentState"].Text, (string?)p["RunningKernel"].Text));
         return KernelVersions.Parse(packages) is { NeedsReboot: true } kernels
-            ? [new("running", FormatKernel(kernels.Running)), new("installed", FormatKernel(kernels.Installed))]
+            ?
+            [
+                new("running", KernelVersions.Format(kernels.Running)),
+                new("installed", KernelVersions.Format(kernels.Installed)),
+            ]
             : [];
     }
-
-    private static string FormatKernel(Version kernel) =>
-        string.Create(CultureInfo.InvariantCulture, $"{kernel.ToString(3)}-{kernel.Revision}");
 
     /// <summary>Proxmox lists only these two time services. If neither is installed, the node may use another.</summary>
     private static IEnumerable<Evidence> FindStoppedTimeSync(AuditContext context)

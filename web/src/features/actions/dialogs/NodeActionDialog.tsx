@@ -4,7 +4,9 @@ import { ActionForm } from '../form/ActionForm.tsx'
 import { useFormModel } from '../form/FormModel.ts'
 import { CheckboxInput } from '../form/inputs.tsx'
 import type { NodeDialog } from '../store.ts'
+import { ProtectedInputs } from './ProtectedInputs.tsx'
 import { describeNode, useNodes } from './pickers.tsx'
+import { getIncluded, useProtectedTargets } from './protectedTargets.ts'
 import { UpgradeOptions } from './UpgradeOptions.tsx'
 import { getUpgradeArgs } from './upgradeArgs.ts'
 
@@ -37,6 +39,7 @@ export function NodeActionDialog({ dialog: { kind, cluster, node }, onClose }: P
     cluster,
   }
   const isMaintenance = kind === 'maintenance'
+  const protectedTargets = useProtectedTargets(cluster, isMaintenance ? [node] : [])
   const upgrade = form.flag('upgrade')
   const restart = form.flag('restart')
   if (isMaintenance && !upgrade && !restart) {
@@ -47,7 +50,13 @@ export function NodeActionDialog({ dialog: { kind, cluster, node }, onClose }: P
     ? {
         title: `${label} ${node}`,
         tool: 'maintain_node',
-        args: { ...args, upgrade, restart, ...getUpgradeArgs(form) },
+        args: {
+          ...args,
+          upgrade,
+          restart,
+          ...getUpgradeArgs(form),
+          include_protected: getIncluded(form, protectedTargets),
+        },
       }
     : { title: `Migrate all guests off ${node}`, tool: 'evacuate_node', args }
   return (
@@ -63,6 +72,7 @@ export function NodeActionDialog({ dialog: { kind, cluster, node }, onClose }: P
           <>
             <CheckboxInput name="upgrade" label="Update packages" />
             <CheckboxInput name="restart" label="Reboot" />
+            <ProtectedInputs targets={protectedTargets} />
           </>
         )}
         <fieldset className="action-checkboxes">

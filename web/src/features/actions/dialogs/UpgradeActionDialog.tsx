@@ -3,6 +3,8 @@ import { ActionForm } from '../form/ActionForm.tsx'
 import { useFormModel } from '../form/FormModel.ts'
 import { CheckboxInput } from '../form/inputs.tsx'
 import type { UpgradeDialog } from '../store.ts'
+import { ProtectedInputs } from './ProtectedInputs.tsx'
+import { getIncluded, useProtectedTargets } from './protectedTargets.ts'
 import { UpgradeOptions } from './UpgradeOptions.tsx'
 import { getUpgradeArgs } from './upgradeArgs.ts'
 
@@ -15,7 +17,15 @@ interface Props {
 export function UpgradeActionDialog({ dialog: { cluster, node }, onClose }: Props) {
   const form = useFormModel({})
   const title = `Update ${node}`
-  const args = { node, reboot_if_needed: form.flag('reboot_if_needed'), ...getUpgradeArgs(form), cluster }
+  const reboot = form.flag('reboot_if_needed')
+  const targets = useProtectedTargets(cluster, [node]).filter(({ id }) => reboot || id === `node/${node}`)
+  const args = {
+    node,
+    reboot_if_needed: reboot,
+    ...getUpgradeArgs(form),
+    include_protected: getIncluded(form, targets),
+    cluster,
+  }
   return (
     <TitledDialog title={title} onClose={onClose}>
       <ActionForm
@@ -26,6 +36,7 @@ export function UpgradeActionDialog({ dialog: { cluster, node }, onClose }: Prop
       >
         <UpgradeOptions />
         <CheckboxInput name="reboot_if_needed" label="Reboot if required" />
+        <ProtectedInputs targets={targets} />
       </ActionForm>
     </TitledDialog>
   )

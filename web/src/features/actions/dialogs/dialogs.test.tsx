@@ -12,6 +12,7 @@ import { setCluster } from '../../clusters/store.ts'
 import { ActionButton } from '../buttons/ActionButton.tsx'
 import '../../../app/shell/DialogSwitch.tsx'
 import { type ActionDialog, openActionDialog } from '../dialogStore.ts'
+import { runTool } from '../runs/runTool.ts'
 import { useToolRunStore } from '../store.ts'
 
 // Without the delay, each edit is planned at once. The plan still arrives asynchronously.
@@ -298,6 +299,30 @@ it.each([
     expect(executed()).toMatchObject([{ tool, args, confirmed: false }])
   },
 )
+
+it('lets an administrator include a protected guest in the reboot of its node', async () => {
+  useSessionStore.setState({ role: 'admin' })
+  const reason = 'jarvis (105) is protected: Jarvis runs on it.'
+  const requests = mockFetch({
+    ...routes,
+    'GET /api/power/protected?cluster=lab': ok([
+      { id: 'guest/105', node: 'pve1', reason, isRunning: true },
+      { id: 'guest/106', node: 'pve2', reason: 'db (106) is protected.', isRunning: true },
+    ]),
+    [EXECUTE]: ok({ outcome: 'planned', verdict: 'DENY_PROTECTED', why: 'Refused.' }),
+  })
+  renderWithProviders(<ActionHost />)
+
+  await act(() =>
+    runTool({ title: 'Reboot pve1', tool: 'reboot_node', args: { node: 'pve1', cluster: 'lab' } }),
+  )
+  fireEvent.click(await screen.findByLabelText(reason))
+
+  expect(screen.queryByLabelText('db (106) is protected.')).toBeNull()
+  await waitFor(() =>
+    expect(requests.at(-1)?.body).toMatchObject({ args: { include_protected: ['guest/105'] } }),
+  )
+})
 
 it('disables an action that the token cannot perform, and shows the commands that grant it', async () => {
   const denial = {

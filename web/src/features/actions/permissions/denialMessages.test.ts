@@ -13,7 +13,8 @@ it('refers to the Power page only if a protected target blocks a shutdown', () =
   const denial = { code: 'DENY_PROTECTED', message: 'db (102) is protected.', tool: 'shutdown_node' }
   expect(formatDenial(denial)).toContain('Power page')
   expect(formatDenial({ ...denial, tool: 'shutdown_cluster' })).toContain('Power page')
-  expect(formatDenial({ ...denial, tool: 'reboot_node' })).toContain('Settings → Safety')
+  expect(formatDenial({ ...denial, tool: 'reboot_node' })).toContain("node's page")
+  expect(formatDenial({ ...denial, tool: 'stop_vm' })).toContain('Settings → Safety')
   expect(formatDenial({ ...denial, code: 'DENY_KILL' })).not.toContain('Power page')
   expect(formatDenial({ ...denial, cause: 'sideEffect' })).not.toContain('Power page')
 })

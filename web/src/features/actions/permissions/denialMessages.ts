@@ -21,6 +21,7 @@ const advice: Readonly<Record<string, string>> = {
 }
 
 const SHUTDOWN_TOOLS = new Set(['shutdown_node', 'shutdown_cluster'])
+const REBOOT_TOOLS = new Set(['maintain_node', 'reboot_node', 'upgrade_node'])
 const INCLUSION_ADVICE = 'An administrator can include protected targets in a shutdown on the Power page.'
 
 /** A blocked tool's description says where to perform the action, and the other causes have no next step. */
@@ -47,7 +48,11 @@ export function formatDenial({ code, message, cause, tool = '', commands = [] }:
   if (commands.length > 0 || CAUSES_WITHOUT_ADVICE.has(cause)) {
     return message
   }
-  const canInclude = code === 'DENY_PROTECTED' && cause !== 'sideEffect' && SHUTDOWN_TOOLS.has(tool)
+  const isProtected = code === 'DENY_PROTECTED' && cause !== 'sideEffect'
+  if (isProtected && REBOOT_TOOLS.has(tool)) {
+    return `${message} An administrator can include it on the node's page.`
+  }
+  const canInclude = isProtected && SHUTDOWN_TOOLS.has(tool)
   return [message, canInclude ? INCLUSION_ADVICE : advice[code]].filter(Boolean).join(' ')
 }
 

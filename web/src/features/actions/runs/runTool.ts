@@ -46,6 +46,7 @@ import { withdrawOwnRequest } from './withdrawOwnRequest.tsx'
 
 const MIN_POLL_MS = 250
 const MAX_POLL_MS = 1_000
+const NODE_TOOLS_THAT_INCLUDE = new Set(['maintain_node', 'reboot_node', 'shutdown_node', 'upgrade_node'])
 const neverAborted = new AbortController().signal
 
 type RunStatus = Pick<ToolCallResponse, 'outcome' | 'auditId'> & Partial<ToolCallResponse>
@@ -260,6 +261,12 @@ const withPlanTitle = (request: ToolRequest, { summary }: ShownPlan): ToolReques
     ? { confirmLabel: 'Apply change', ...request, title: summary.replace(/\.$/, '') }
     : request
 
+const canIncludeProtected = ({ tool, args }: ToolRequest, { verdict }: ToolCallResponse) =>
+  verdict === 'DENY_PROTECTED' &&
+  NODE_TOOLS_THAT_INCLUDE.has(tool) &&
+  typeof args.cluster === 'string' &&
+  hasRole(useSessionStore.getState().role, 'admin')
+
 /** Runs a tool, after showing its plan if the gate requires confirmation. The result appears in the task tray. */
 export async function runTool(request: ToolRequest): Promise<void> {
   const epoch = getSessionEpoch()
@@ -280,6 +287,8 @@ export async function runTool(request: ToolRequest): Promise<void> {
     setActionDialog({ kind: 'confirm', request: withPlanTitle(request, planned.plan), ...planned })
   } else if (preview.verdict.startsWith('ALLOW')) {
     await sendAndFollow(request, null)
+  } else if (canIncludeProtected(request, preview)) {
+    setActionDialog({ kind: 'includeProtected', request })
   } else {
     reportRefusedPlan(request, describeRefusedPlan(preview, request.tool), preview.cause)
   }

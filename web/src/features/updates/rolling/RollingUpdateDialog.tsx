@@ -2,7 +2,9 @@ import { Link } from '@tanstack/react-router'
 import { Checkbox } from '../../../components/forms/Checkbox.tsx'
 import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
 import { scopedPath } from '../../../lib/routing/paths.ts'
+import { ProtectedInputs } from '../../actions/dialogs/ProtectedInputs.tsx'
 import { useNodes } from '../../actions/dialogs/pickers.tsx'
+import { getIncluded, useProtectedTargets } from '../../actions/dialogs/protectedTargets.ts'
 import { UpgradeOptions } from '../../actions/dialogs/UpgradeOptions.tsx'
 import { getUpgradeArgs } from '../../actions/dialogs/upgradeArgs.ts'
 import { ActionForm } from '../../actions/form/ActionForm.tsx'
@@ -24,6 +26,7 @@ export function RollingUpdateDialog({ cluster, name, onClose }: Props) {
   if (selected.length === 0) {
     form.prompts.push('Select at least one node.')
   }
+  const targets = useProtectedTargets(cluster, selected)
   const upgrade = form.flag('upgrade')
   const reboot = !upgrade || form.flag('reboot')
   const args = {
@@ -41,19 +44,16 @@ export function RollingUpdateDialog({ cluster, name, onClose }: Props) {
     <TitledDialog title={`Rolling update of ${name}`} onClose={onClose}>
       <ActionForm
         form={form}
-        request={{ title: `Rolling update of ${name}`, tool: 'rolling_update', args }}
+        request={{
+          title: `Rolling update of ${name}`,
+          tool: 'rolling_update',
+          args: { ...args, include_protected: getIncluded(form, targets) },
+        }}
         submitLabel="Start rolling update"
         options={
           <>
             {upgrade && <UpgradeOptions />}
-            {upgrade && (
-              <CheckboxInput
-                name="only_if_needed"
-                label={
-                  reboot ? 'Skip up-to-date nodes, and reboot only if required' : 'Skip up-to-date nodes'
-                }
-              />
-            )}
+            {upgrade && reboot && <CheckboxInput name="only_if_needed" label="Reboot only if required" />}
             {reboot && (
               <CheckboxInput name="allow_shutdown" label="Allow shutdowns of guests that cannot migrate" />
             )}
@@ -82,6 +82,7 @@ export function RollingUpdateDialog({ cluster, name, onClose }: Props) {
             />
           ))}
         </fieldset>
+        <ProtectedInputs targets={targets} />
       </ActionForm>
     </TitledDialog>
   )
