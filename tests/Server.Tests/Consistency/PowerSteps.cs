@@ -95,6 +95,8 @@ internal static class PowerSteps
         var settings = new { ups = ups["ups/".Length..], start_after_minutes = 1 };
         Assert.True(await TryRunAsync(world, "set_power_plan", new { settings }));
         await world.SendAsync(HttpMethod.Patch, "/api/power/plan", new { mode = "armed" });
+        // A guest that is protected after the approval must not keep the nodes on.
+        SimulatedState.Configure(rig.Simulator, 103, "tags", "jarvis-protected");
         var running = rig.RunningGuests(rig.Lab);
         await rig.Tools.PostToProxmoxAsync("/nodes/pve2/vzdump", ("vmid", "102"), ("storage", "nfs"));
 
