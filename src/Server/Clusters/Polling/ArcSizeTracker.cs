@@ -1,4 +1,5 @@
 using Jarvis.Proxmox.Wire;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Clusters.Polling;
@@ -47,8 +48,14 @@ internal sealed class ArcSizeTracker(TimeProvider clock)
 
     public ClusterView ApplyTo(ClusterView view)
     {
-        var nodes = view.Nodes.Select(ApplyTo).ToList();
+        var nodes = view.Nodes.Select(ApplyTo).Select(node => WithEstimate(view, node)).ToList();
         return nodes.SequenceEqual(view.Nodes) ? view : view with { Nodes = nodes };
+    }
+
+    private static NodeView WithEstimate(ClusterView view, NodeView node)
+    {
+        var isNeeded = !node.IsArcPending && node.Memory >= node.MaxMemory * MinMemoryShare;
+        return node with { EstimatedArcSize = isNeeded ? MemoryHeadroom.EstimateArc(view, node) : null };
     }
 
     private NodeView ApplyTo(NodeView node)

@@ -50,6 +50,7 @@ internal sealed partial class ClusterPoller(
     private readonly Dictionary<string, Jarvis.Proxmox.Wire.NodeStatus> _newDetails = new(StringComparer.Ordinal);
     private readonly ArcSizeTracker _arcSizes = new(clock);
     private readonly StorageReserveTracker _reserves = new(clock);
+    private readonly RemovedStorageFinder _removedStorages = new(clock);
     private readonly Dictionary<string, Freshness> _detailAges = new(StringComparer.Ordinal);
     private readonly NodeDetailScheduler _detailScheduler = new(clock);
     private readonly Freshness _pollAge = new(clock);
@@ -273,6 +274,7 @@ internal sealed partial class ClusterPoller(
             {
                 RequestedAt = requestedAt,
                 StoredNames = await ReadStoredNamesAsync(rows, cancellationToken),
+                RemovedStorages = await FindRemovedStoragesAsync(rows, cancellationToken),
             },
             error
         );
@@ -295,6 +297,7 @@ internal sealed partial class ClusterPoller(
             {
                 RequestedAt = requestedAt,
                 StoredNames = await ReadStoredNamesAsync(rows, cancellationToken),
+                RemovedStorages = await FindRemovedStoragesAsync(rows, cancellationToken),
             },
             error
         );
@@ -311,6 +314,14 @@ internal sealed partial class ClusterPoller(
             ? await recorder.GetGuestNamesAsync(cluster, cancellationToken)
             : null;
     }
+
+    private Task<IReadOnlyList<string>> FindRemovedStoragesAsync(
+        IReadOnlyList<ClusterResource>? rows,
+        CancellationToken cancellationToken
+    ) =>
+        _removedStorages.FindAsync(cluster.Current.View.Storages, rows, async () =>
+            (await TryReadAsync("storages", _client.GetStorageConfigNowAsync, cancellationToken)).Value
+        );
 
     private async Task<PollerMessage> ReadTasksAsync(CancellationToken cancellationToken)
     {
@@ -450,7 +461,7 @@ internal sealed partial class ClusterPoller(
             }
         );
         _newDetails.Clear();
-        next = _reserves.ApplyTo(cluster.ConfirmedStates.ForgetRemovedStorages(next, clock.GetUtcNow()));
+        next = _reserves.ApplyTo(next);
         next = cluster.Temperatures.ApplyTo(WithoutStaleDetails(next), clock.GetUtcNow());
         if (connection.Options.NodeDetails)
         {

@@ -14,6 +14,9 @@ internal sealed record ClusterReading(
     /// <summary>When the resource list was requested. <see cref="At"/> is when it arrived.</summary>
     public DateTimeOffset? RequestedAt { get; init; }
 
+    /// <summary>The IDs of the known storages that <see cref="Resources"/> lacks on purpose.</summary>
+    public IReadOnlyList<string> RemovedStorages { get; init; } = [];
+
     /// <summary>The recorded names by VMID, for guests that are first seen without one.</summary>
     public IReadOnlyDictionary<int, string>? StoredNames { get; init; }
 }

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Clusters.Polling;
 
@@ -11,7 +10,6 @@ namespace Jarvis.Server.Clusters.Polling;
 internal sealed class ConfirmedStates
 {
     private static readonly TimeSpan MaxListLag = TimeSpan.FromSeconds(12);
-    private static readonly TimeSpan MaxEditDuration = TimeSpan.FromMinutes(1);
 
     private readonly ConcurrentDictionary<int, (Jarvis.Proxmox.Wire.GuestStatus Value, DateTimeOffset At)> _guests =
         new();
@@ -20,26 +18,6 @@ internal sealed class ConfirmedStates
         (Jarvis.Proxmox.Wire.StorageStatus Value, DateTimeOffset At)
     > _storages = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, Jarvis.Proxmox.Wire.NodeStatus> _nodes = new(StringComparer.Ordinal);
-    private readonly ConcurrentDictionary<string, DateTimeOffset> _editedStorages = new(StringComparer.Ordinal);
-
-    /// <summary>Call it before Jarvis changes a storage's definition, which can take its rows off the list on purpose.</summary>
-    public void AddEditedStorage(string name, DateTimeOffset at) => _editedStorages[name] = at;
-
-    /// <summary>Drops the rows that such a change has removed, so that they do not count as missing.</summary>
-    public ClusterView ForgetRemovedStorages(ClusterView view, DateTimeOffset now)
-    {
-        foreach (var expired in _editedStorages.Where(edit => now - edit.Value > MaxEditDuration))
-        {
-            _editedStorages.TryRemove(expired);
-        }
-
-        return _editedStorages.IsEmpty
-            ? view
-            : view with
-            {
-                Storages = [.. view.Storages.Where(row => !row.Missing || !_editedStorages.ContainsKey(row.Name))],
-            };
-    }
 
     /// <summary>A null field, such as the status, leaves the list's value unchanged.</summary>
     public void AddGuest(Jarvis.Proxmox.Wire.GuestStatus guest, DateTimeOffset at) => _guests[guest.VmId] = (guest, at);

@@ -49,7 +49,11 @@ internal sealed class SnapshotBuilder
         if (reading.Resources is { } rows)
         {
             guests = BuildGuests(before.Guests, rows, nodes, tasks, reading);
-            storages = BuildStorages(before.Storages, rows, nodes);
+            storages =
+            [
+                .. BuildStorages(before.Storages, rows, nodes)
+                    .Where(s => !s.Missing || !reading.RemovedStorages.Contains(s.Id)),
+            ];
         }
         else if (!ReferenceEquals(nodes, before.Nodes))
         {

@@ -16,6 +16,13 @@ internal sealed record MemoryHeadroom(long? Bytes, bool IsEstimate)
     [Limit("Memory that a new or migrated guest must leave free on its node, or a sixteenth if that is less")]
     private const long MaxReserve = 1L << 30;
 
+    /// <summary>ZFS shrinks its cache to keep about a thirty-second of the memory free.</summary>
+    [Limit("Memory usage of a node from which a ZFS cache of unknown size counts as used")]
+    private const double ExhaustedShare = 0.97;
+
+    [Limit("Swap usage of a node from which a ZFS cache of unknown size counts as used")]
+    private const double SwappingShare = 0.5;
+
     /// <summary>The part of <see cref="Bytes"/> that the node should keep for itself: 1 GiB, or a sixteenth of a small node.</summary>
     public long Reserve { get; init; } = MaxReserve;
 
@@ -38,6 +45,20 @@ internal sealed record MemoryHeadroom(long? Bytes, bool IsEstimate)
             view.Storages.Any(s => s is { Missing: false, Type: "zfspool" } && s.Node == node.Name),
             view.Guests.Where(g => g.Node == node.Name && g.MayBeRunning()).Sum(g => GetUsage(g) ?? 0)
         );
+
+    /// <summary>
+    /// Returns the part of the used memory that is probably ARC, for a ZFS node that does not report it. The node's own
+    /// reserve is not. Null if the node shows that no cache is giving way: its memory is exhausted, or it swaps heavily.
+    /// </summary>
+    public static long? EstimateArc(ClusterView view, NodeView node)
+    {
+        var headroom = FromState(view, node);
+        var isUnderPressure =
+            node.Memory >= node.MaxMemory * ExhaustedShare || node.Swap > node.MaxSwap * SwappingShare;
+        return headroom is { IsEstimate: true, Bytes: { } available } && !isUnderPressure
+            ? Math.Max(0, available - headroom.Free - headroom.Reserve)
+            : null;
+    }
 
     /// <summary>Reads the ARC size if the poller does not have it and <paramref name="needed"/> does not fit without it.</summary>
     public static async Task<MemoryHeadroom> GetAsync(

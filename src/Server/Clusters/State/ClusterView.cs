@@ -102,6 +102,9 @@ public sealed record NodeView
     [Unit(UnitKind.Bytes)]
     public long? ArcSize { get; init; }
 
+    /// <summary>Stands in for an unknown <see cref="ArcSize"/> of a node that uses ZFS.</summary>
+    internal long? EstimatedArcSize { get; init; }
+
     /// <summary>The size of the ZFS cache is about to be read for the first time.</summary>
     internal bool IsArcPending { get; init; }
 
@@ -147,10 +150,11 @@ public sealed record NodeView
     public required DateTimeOffset ObservedAt { get; init; }
 
     /// <summary>Used memory less the ZFS cache, which shrinks when guests need the memory.</summary>
-    internal long? MemoryWithoutArc() => Memory is { } used ? Math.Max(0, used - (ArcSize ?? 0)) : null;
+    internal long? MemoryWithoutArc() =>
+        Memory is { } used ? Math.Max(0, used - (ArcSize ?? EstimatedArcSize ?? 0)) : null;
 
     /// <summary>Free memory plus the ZFS cache, as far as its size is known.</summary>
-    internal long? AvailableMemory() => MaxMemory - MemoryWithoutArc();
+    internal long? AvailableMemory() => MaxMemory - (this with { EstimatedArcSize = null }).MemoryWithoutArc();
 
     internal ResourceRef Ref => ResourceRef.Node(Name);
 }

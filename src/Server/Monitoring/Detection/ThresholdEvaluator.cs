@@ -149,7 +149,7 @@ internal sealed class ThresholdEvaluator(
             Measure.NodeMemory,
             target,
             memory,
-            node.ArcSize > 0 ? "memory used, without the ZFS cache" : "memory used",
+            (node.ArcSize ?? node.EstimatedArcSize) > 0 ? "memory used, without the ZFS cache" : "memory used",
             v => $"Memory usage on {node.Name} is {v}.",
             settings,
             context,
@@ -169,7 +169,9 @@ internal sealed class ThresholdEvaluator(
                     .. conditions[^1].Evidence,
                     new(
                         "ZFS cache (ARC)",
-                        "counted as used; its size is unknown (Proxmox VE reports it from version 9 on)"
+                        node.EstimatedArcSize > 0
+                            ? "estimated as the memory that guests do not use (Proxmox VE reports it from version 9 on)"
+                            : "counted as used; its size is unknown, and the node has little memory to spare"
                     ),
                 ],
             };
@@ -358,14 +360,6 @@ internal sealed class ThresholdEvaluator(
         var unavailableCount = _unavailableCounts[storage.Id] = _unavailableCounts.GetValueOrDefault(storage.Id) + 1;
         if (context.IsInMaintenance(resource.Id, storage.Node))
         {
-            // A removed storage with a window of its own raises no alert, even after the window, until it is listed again.
-            if (!storage.Missing || !context.HasOwnWindow(resource.Id))
-            {
-                return;
-            }
-
-            _unavailableCounts[storage.Id] = int.MinValue;
-            _restoredSeverities.Remove((AlertKinds.StorageOffline, resource.Id));
             return;
         }
 
@@ -422,8 +416,7 @@ internal sealed class ThresholdEvaluator(
     )
     {
         // A node that has just booted needs a moment to mount the storage.
-        var unavailableCount = _unavailableCounts[storage.Id] =
-            Math.Max(0, _unavailableCounts.GetValueOrDefault(storage.Id)) + 1;
+        var unavailableCount = _unavailableCounts[storage.Id] = _unavailableCounts.GetValueOrDefault(storage.Id) + 1;
         if (unavailableCount < 4 && !_restoredSeverities.ContainsKey((AlertKinds.StorageOffline, target.Id)))
         {
             return;

@@ -112,6 +112,11 @@ public sealed class ResourceCheckTests
                 {
                     Mem = 29L << 30,
                 },
+                Readings.Guest(100) with
+                {
+                    Mem = 27L << 30,
+                    MaxMem = 28L << 30,
+                },
                 Readings.Storage("tank", "pve1") with
                 {
                     PluginType = "zfspool",
@@ -131,6 +136,54 @@ public sealed class ResourceCheckTests
                 new(),
                 new EvaluationContext(TimeSpan.Zero, clock.GetUtcNow())
             )!;
+    }
+
+    [Theory]
+    [InlineData(88, 40, 0, "zfspool", null)]
+    [InlineData(94, 45, 10, "zfspool", null)]
+    [InlineData(92, 84, 0, "zfspool", "87%")]
+    [InlineData(98, 40, 0, "zfspool", "98%")]
+    [InlineData(88, 40, 80, "zfspool", "88%")]
+    [InlineData(88, 40, 0, "lvmthin", "88%")]
+    public void The_ZFS_cache_of_Proxmox_VE_8_is_estimated_unless_the_node_is_short_of_memory(
+        int usedPercent,
+        int guestPercent,
+        int swapPercent,
+        string storageType,
+        string? expected
+    )
+    {
+        const long Percent = (32L << 30) / 100;
+        var polled = Readings.Build(
+            Readings.Reading(
+                0,
+                Readings.Node("pve1") with
+                {
+                    Mem = usedPercent * Percent,
+                },
+                Readings.Guest(100) with
+                {
+                    Mem = guestPercent * Percent,
+                    MaxMem = 32L << 30,
+                },
+                Readings.Storage("tank", "pve1") with
+                {
+                    PluginType = storageType,
+                }
+            )
+        );
+        var node = polled.Nodes[0] with { Version = "8.4.1", Swap = swapPercent, MaxSwap = 100 };
+        var view = new ArcSizeTracker(TimeProvider.System).ApplyTo(polled with { Nodes = [node] });
+        var evaluator = new ThresholdEvaluator("lab", []);
+        EvaluationContext context = new(TimeSpan.Zero, Readings.Start);
+
+        evaluator.Evaluate(view, new(), context);
+        var conditions = evaluator.Evaluate(view, new(), context)!;
+
+        Assert.Equal(
+            expected is null ? [] : [$"Memory usage on pve1 is {expected}."],
+            conditions.Select(c => c.Summary)
+        );
     }
 
     [Fact]

@@ -363,18 +363,15 @@ public sealed class ThresholdEvaluatorTests
     }
 
     [Fact]
-    public void An_unlisted_storage_is_a_warning_until_a_maintenance_window_covers_it()
+    public void An_unlisted_storage_that_is_still_configured_is_a_warning_outside_a_maintenance_window()
     {
         UpdateStorage(s => s with { Missing = true, Status = StorageStatus.Unknown, Used = null, Total = null });
         Assert.Empty(Evaluate());
         Assert.Equal(["storage-offline storage/pve1/local Warning"], Evaluate());
-        _window = "removed";
+        _window = "repair";
         Assert.Empty(Evaluate());
         _window = null;
-        for (var i = 0; i < 10; i++)
-        {
-            Assert.Empty(Evaluate());
-        }
+        Assert.Equal(["storage-offline storage/pve1/local Warning"], Evaluate());
 
         UpdateStorage(s => s with { Missing = false, Status = StorageStatus.Available });
         Assert.Empty(Evaluate());
@@ -512,11 +509,7 @@ public sealed class ThresholdEvaluatorTests
         return _evaluator.Evaluate(
             _harness.View,
             _settings,
-            new(_at, Readings.Start + _at)
-            {
-                IsInWindow = (_, _) => _window is not null,
-                HasOwnWindow = _ => _window is not null,
-            }
+            new(_at, Readings.Start + _at) { IsInWindow = (_, _) => _window is not null }
         )!;
     }
 

@@ -53,7 +53,6 @@ internal sealed class StorageEditor(TargetRefresher refresher, TimeProvider time
         CancellationToken cancellationToken
     )
     {
-        edit.Cluster.ConfirmedStates.AddEditedStorage(edit.Call.Id!, time.GetUtcNow());
         await base.SendAsync(edit, request, run, cancellationToken);
 
         // The next step of a job, such as a backup job, needs the storage's state.

@@ -1,0 +1,52 @@
+using Jarvis.Proxmox.Wire;
+using Jarvis.Server.Clusters.Polling;
+using Jarvis.Server.Tests.Monitoring;
+using Microsoft.Extensions.Time.Testing;
+
+namespace Jarvis.Server.Tests.Clusters.Polling;
+
+public sealed class RemovedStorageTests
+{
+    [Fact]
+    public async Task A_storage_that_is_removed_disabled_or_taken_off_a_node_in_Proxmox_is_forgotten()
+    {
+        await using var lab = await CheckHarness.StartAsync();
+
+        await lab.Tools.SendToProxmoxAsync(HttpMethod.Delete, "/storage/tank");
+        await lab.Tools.PutToProxmoxAsync("/storage/nfs", ("disable", "1"));
+        await lab.Tools.PutToProxmoxAsync("/storage/local", ("nodes", "pve1,pve2"));
+        var view = await lab.AdvanceAsync(CheckHarness.ListCycle);
+
+        Assert.Equal(
+            ["pve1/local", "pve1/local-lvm", "pve2/local", "pve2/local-lvm", "pve3/local-lvm"],
+            view.Storages.Select(storage => storage.Id)
+        );
+        Assert.Empty(lab.EvaluateThresholds());
+
+        await lab.Tools.PutToProxmoxAsync("/storage/nfs", ("disable", "0"));
+        Assert.Contains((await lab.AdvanceAsync(CheckHarness.ListCycle)).Storages, storage => storage.Id == "nfs");
+    }
+
+    [Fact]
+    public async Task A_storage_that_is_still_configured_or_whose_configuration_is_unknown_stays_missing()
+    {
+        var clock = new FakeTimeProvider();
+        var finder = new RemovedStorageFinder(clock);
+        var listed = Readings.Reading(0, Readings.Node("pve1"), Readings.Storage("tank", "pve1"));
+        var unlisted = Readings.Reading(10, Readings.Node("pve1"));
+        var known = Readings.Build(listed, unlisted).Storages;
+        StorageConfig[] withoutTank = [new() { Storage = "local" }];
+
+        Assert.Empty(await FindAfterAsync(60, [new() { Storage = "tank", Nodes = "pve1" }]));
+        Assert.Empty(await FindAfterAsync(61, null));
+        Assert.Empty(await FindAfterAsync(61, []));
+        Assert.Empty(await FindAfterAsync(10, withoutTank));
+        Assert.Equal(["pve1/tank"], await FindAfterAsync(61, withoutTank));
+
+        Task<IReadOnlyList<string>> FindAfterAsync(int seconds, IReadOnlyList<StorageConfig>? configs)
+        {
+            clock.Advance(TimeSpan.FromSeconds(seconds));
+            return finder.FindAsync(known, unlisted.Resources, () => Task.FromResult(configs));
+        }
+    }
+}
