@@ -53,6 +53,15 @@ public sealed record BackupJob
     [JsonPropertyName("prune-backups")]
     public JsonElement? PruneBackups { get; init; }
 
+    /// <summary>The same as <c>keep-last</c>, with 0 for all. Removed in Proxmox VE 9.</summary>
+    public int? MaxFiles { get; init; }
+
+    /// <summary>False if the job does not prune.</summary>
+    public bool? Remove { get; init; }
+
+    /// <summary>Whether the job protects its backups.</summary>
+    public bool? Protected { get; init; }
+
     [JsonPropertyName("next-run")]
     public long? NextRun { get; init; }
 

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Actions;
+using Jarvis.Server.Backups.Pruning;
 using Jarvis.Server.Clusters.Queries.Hardware;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;

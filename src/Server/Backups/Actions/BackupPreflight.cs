@@ -1,9 +1,9 @@
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
+using Jarvis.Server.Backups.Pruning;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
-using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Snapshots;
 using GuestType = Jarvis.Proxmox.GuestType;
 
@@ -12,9 +12,6 @@ namespace Jarvis.Server.Backups.Actions;
 /// <summary>A storage's retention and the unprotected backups of one guest that count against it.</summary>
 internal sealed record RetentionUsage(string Storage, BackupRetention Retention, IReadOnlyList<StorageVolume> Backups)
 {
-    /// <summary>The last backups of earlier guests with this ID, which are protected before pruning.</summary>
-    public IReadOnlyList<StorageVolume> AtRisk { get; init; } = [];
-
     public bool IsFull => Retention.Limit > 0 && Backups.Count >= Retention.Limit;
 
     public string Describe() =>
@@ -47,11 +44,7 @@ internal static class BackupPreflight
             handle.Vmid,
             cancellationToken
         );
-        var ofType = backups.Where(b => (b.SubType ?? type) == type).ToList();
-        return new(storage, retention, [.. ofType.Where(b => b.Protected is not true)])
-        {
-            AtRisk = BackupOwner.ListAtRisk(ofType, handle.Cluster.Ledger),
-        };
+        return new(storage, retention, [.. backups.Where(b => (b.SubType ?? type) == type && b.Protected is not true)]);
     }
 
     /// <summary>Explains why vzdump would switch a running container from snapshot to suspend mode; null if it would not.</summary>

@@ -1,4 +1,5 @@
 using Jarvis.Safety;
+using Jarvis.Server.Backups.Pruning;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
@@ -8,8 +9,6 @@ namespace Jarvis.Server.Backups.Actions;
 /// <summary>Plans what a storage's retention does after one more backup of a guest.</summary>
 internal static class BackupPruning
 {
-    private const string Protected = "protected";
-
     /// <summary>Refuses a backup that would exceed the retention limit, or adds the backups that pruning deletes to the plan.</summary>
     public static async Task<Plan> AddToPlanAsync(
         Plan plan,
@@ -19,18 +18,17 @@ internal static class BackupPruning
         CancellationToken cancellationToken
     )
     {
-        Task<RetentionUsage> ReadAsync(CancellationToken token) =>
-            BackupPreflight.ReadRetentionAsync(handle, storage.Name, token);
+        if (prune)
+        {
+            return await AddDeletionsAsync(plan, handle, storage, cancellationToken);
+        }
 
-        // Pruning has to name what it deletes, so there the listing is required.
-        var (usage, error) = prune
-            ? new(value: await ReadAsync(cancellationToken))
-            : await OptionalPlanRead.TryAsync(
-                ReadAsync,
-                OptionalPlanRead.Timeout,
-                handle.Client.TimeoutClock,
-                cancellationToken
-            );
+        var (usage, error) = await OptionalPlanRead.TryAsync(
+            token => BackupPreflight.ReadRetentionAsync(handle, storage.Name, token),
+            OptionalPlanRead.Timeout,
+            handle.Client.TimeoutClock,
+            cancellationToken
+        );
         if (usage is null)
         {
             return plan with
@@ -39,17 +37,33 @@ internal static class BackupPruning
             };
         }
 
-        if (!prune)
+        BackupPreflight.RequireRoomInRetention(handle, usage);
+        return plan;
+    }
+
+    private static async Task<Plan> AddDeletionsAsync(
+        Plan plan,
+        GuestHandle handle,
+        StorageView storage,
+        CancellationToken cancellationToken
+    )
+    {
+        Pruner pruner = new("pruning", storage.Name, null, [handle.Guest]) { RunsNow = true };
+        var forecast = await new PruningPredictor(handle.Cluster, handle.Client).PredictAsync(
+            pruner,
+            cancellationToken
+        );
+        if (forecast is not { Error: null, Guests: [var guest] })
         {
-            BackupPreflight.RequireRoomInRetention(handle, usage);
-            return plan;
+            throw new WrongStateException(
+                $"Cannot check which backups of {handle.DisplayName} pruning deletes: {forecast.Error}"
+            )
+            {
+                Cause = CauseCode.StorageUnavailable,
+            };
         }
 
-        var pruned = usage.Retention.SelectPruned(
-            usage.Backups.Except(usage.AtRisk),
-            await handle.Client.GetNodeTimeAsync(handle.Guest.Node, cancellationToken)
-        );
-        if (pruned.Concat(usage.AtRisk).Any(backup => !BackupOwner.IsVisible(backup, handle.Cluster)))
+        if (guest.Pruned.Concat(guest.AtRisk).Any(backup => !BackupOwner.IsVisible(backup, handle.Cluster)))
         {
             throw new WrongStateException(
                 $"Cannot prune the backups of {handle.DisplayName}: {storage.Name} also has backups of an earlier guest "
@@ -61,46 +75,43 @@ internal static class BackupPruning
         return plan with
         {
             Summary =
-                $"{plan.Summary} The storage keeps {usage.Retention}, so pruning will then delete "
-                + $"{Plural.Format(pruned.Count, "old backup")}."
-                + (usage.AtRisk.Count == 0 ? "" : " First protect the last backup of the earlier guest with this ID."),
+                $"{plan.Summary} The storage keeps {guest.Retention}, so pruning will then delete "
+                + $"{Plural.Format(guest.Pruned.Count, "old backup")}."
+                + (guest.AtRisk.Count == 0 ? "" : " First protect the last backup of the earlier guest with this ID."),
             Changes =
             [
-                .. usage.AtRisk.Select(b => new Change(b.VolId, "not protected", Protected)),
-                .. pruned.Select(b => new Change(b.VolId, Sizes.FormatGib(b.Size), null)),
+                .. guest.AtRisk.Select(LastBackups.DescribeProtection),
+                .. guest.Pruned.Select(PruningText.DescribeDeletion),
             ],
             Touches =
             [
                 .. plan.Touches,
-                .. pruned.Select(b => new PlannedTarget(
+                .. guest.Pruned.Select(b => new PlannedTarget(
                     new(Kind.Volume, b.VolId, handle.Cluster.Key, storage.Node),
                     Effect.Removes
                 )),
             ],
-            WarningDetails =
-                pruned.Count == 0
-                    ? plan.WarningDetails
-                    : [.. plan.WarningDetails, PlanWarning.DataLoss("Pruned backups cannot be recovered.")],
+            WarningDetails = [.. plan.WarningDetails, .. ListWarnings(forecast, handle.Cluster)],
         };
     }
 
-    /// <summary>Protects the backups of earlier guests that the plan lists. A failure stops the backup.</summary>
-    public static async Task ProtectAsync(
-        Plan? plan,
-        GuestHandle handle,
-        string storage,
-        CancellationToken cancellationToken
-    )
+    private static IEnumerable<PlanWarning> ListWarnings(PruningForecast forecast, LiveCluster cluster)
     {
-        foreach (var change in plan?.Changes.Where(change => change.After is Protected) ?? [])
-        {
-            await handle.Client.SetBackupProtectionAsync(
-                handle.Guest.Node,
-                storage,
-                change.What,
-                true,
-                cancellationToken
-            );
-        }
+        // A user with a scope may not list the jobs.
+        var shown = cluster.CanSeeAll()
+            ? forecast.Conflicts
+            : [.. forecast.Conflicts.Select(c => c with { Other = c.Other with { Name = "a backup job" } })];
+        // Without a loss now, the conflict matters once the backup is repeated, as by a schedule.
+        var severity = shown.Any(c => c.DeletedCount > 0) ? WarningSeverity.DataLoss : WarningSeverity.Warning;
+        return
+        [
+            .. PruningText
+                .DescribeConflicts(forecast with { Conflicts = shown })
+                .Select(t => new PlanWarning(t, severity)),
+            .. forecast.Pruned.Any()
+                ? [PlanWarning.DataLoss("Pruned backups cannot be recovered.")]
+                : (PlanWarning[])[],
+            .. PruningText.DescribeUnreadJobs(forecast),
+        ];
     }
 }

@@ -3,6 +3,7 @@ using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Backups.Inventory;
+using Jarvis.Server.Backups.Pruning;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
@@ -91,7 +92,7 @@ internal sealed class BackupTools(
             Compress = compress is BackupCompression.None ? "0" : compress.ToString().ToLowerInvariant(),
             Prune = prune,
         };
-        await BackupPruning.ProtectAsync(run.Plan, handle, request.Storage, cancellationToken);
+        await LastBackups.ProtectAsync(run.Plan, handle.Cluster, handle.Client, cancellationToken);
         return await creator.CreateAsync(handle, request, run, cancellationToken);
     }
 

@@ -207,7 +207,7 @@ internal sealed partial class RetryFailedBackup : Runbook
                 continue;
             }
 
-            var pruned = prune ? preview.Plan?.Changes.Count ?? 0 : 0;
+            var pruned = prune ? preview.Plan?.Changes.Count(row => row.After is null) ?? 0 : 0;
             if (pruned > MaxPruned)
             {
                 return new RemediationPlan.Blocked(

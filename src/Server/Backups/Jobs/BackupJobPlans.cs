@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using Jarvis.Safety;
-using Jarvis.Server.Backups.Actions;
+using Jarvis.Server.Backups.Pruning;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.Settings;
 using Jarvis.Server.Clusters.State;
@@ -22,13 +22,6 @@ internal static class BackupJobPlans
         PlanWarning.Note("If the backup job's mode is stop or suspend, each backup interrupts the guest.") with
         {
             Key = "mode",
-        };
-
-    /// <summary>The warning about a job's retention, for a step whose backup job cannot be read yet.</summary>
-    public static PlanWarning Prunes { get; } =
-        PlanWarning.DataLoss("The backup job deletes older backups as its retention specifies.") with
-        {
-            Key = "retention",
         };
 
     /// <summary>Returns <paramref name="after"/> if an API token may save it.</summary>
@@ -72,7 +65,7 @@ internal static class BackupJobPlans
             .ExceptBy(covered.Select(guest => guest.Vmid), guest => guest.Vmid)
             .ToList();
         List<PlanWarning> warnings = after.Enabled
-            ? [.. DescribeEffects(after)]
+            ? [.. DescribeMode(after)]
             : ["The job is disabled and will not run."];
         if (after.Enabled && covered.Count == 0)
         {
@@ -119,7 +112,7 @@ internal static class BackupJobPlans
             Touches = GetTargets(job, guests, view),
             WarningDetails =
             [
-                .. DescribeEffects(job),
+                .. DescribeMode(job),
                 .. from storage in view.Storages
                 let written = guests
                     .Where(guest => storage.Name == job["storage"] && storage.StatusOn(guest.Node) is not null)
@@ -136,34 +129,12 @@ internal static class BackupJobPlans
         };
     }
 
-    /// <summary>For guests without earlier backups, the retention loses no data.</summary>
-    public static Plan WithRetentionAsNote(Plan plan) =>
-        plan with
-        {
-            WarningDetails =
-            [
-                .. plan.WarningDetails.Select(warning =>
-                    warning.Key == Prunes.Key ? PlanWarning.Note(warning.Text) : warning
-                ),
-            ],
-        };
-
     /// <summary>This row is not passed to a model, so it can quote the job's comment.</summary>
     private static Change[] NameJob(BackupJobSettings job) =>
         job.HasComment ? [new("Backup job", null, job.Name) { IsUntrusted = true, NamesSubject = true }] : [];
 
-    private static IEnumerable<PlanWarning> DescribeEffects(BackupJobSettings job)
+    private static IEnumerable<PlanWarning> DescribeMode(BackupJobSettings job)
     {
-        if (job["prune-backups"] != KeepAll)
-        {
-            yield return Prunes with
-            {
-                Text = job["prune-backups"] is { } retention
-                    ? $"Keeps {new BackupRetention(retention)} of each guest, and deletes older ones."
-                    : "Deletes older backups as the storage's retention specifies.",
-            };
-        }
-
         if (job.Mode != "snapshot")
         {
             yield return new($"Mode {job.Mode} interrupts each running guest for its backup.") { Key = Interrupts.Key };

@@ -1,5 +1,6 @@
 using Jarvis.Proxmox;
 using Jarvis.Safety;
+using Jarvis.Server.Backups.Pruning;
 using Jarvis.Server.Clusters.ProxmoxApi;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Settings;
@@ -17,6 +18,12 @@ internal sealed class BackupJobRules(BackupJobService service) : ISettingRules
             var job = restored.Keys.Aggregate(BackupJobSettings.Empty, (all, key) => all.With(key, restored.Find(key)));
             var guests = job.Enabled && job.Mode != "snapshot" ? job.SelectGuests(edit.Cluster.Unfiltered.View) : [];
             edit.TouchGuests(guests.Select(guest => guest.Vmid), Effect.Interrupts);
+            await BackupJobPruning.AddToSettingAsync(
+                edit,
+                new Dictionary<string, BackupJobSettings> { [edit.Call.Id!] = job },
+                edit.Cluster.Unfiltered.View,
+                cancellationToken
+            );
         }
 
         if (edit.Before is null || edit.Call.Kind is not ("backup-job" or "storage" or "pool"))
@@ -51,7 +58,15 @@ internal sealed class BackupJobRules(BackupJobService service) : ISettingRules
             var text = $"No job will back up {edit.NameGuests(lost)} anymore.";
             edit.Warnings.Add(edit is { After: null, IsUndo: false } ? PlanWarning.DataLoss(text) : text);
         }
+
+        if (edit is { After: not null, Call.Kind: not "backup-job" })
+        {
+            await BackupJobPruning.AddToSettingAsync(edit, jobs, after, cancellationToken);
+        }
     }
+
+    public Task BeforeWriteAsync(SettingEdit edit, ToolRun run, CancellationToken cancellationToken) =>
+        LastBackups.ProtectAsync(run.Plan, edit.Cluster, edit.Client, cancellationToken);
 
     public void Invalidate(SettingEdit edit) => service.Invalidate(edit.Cluster);
 

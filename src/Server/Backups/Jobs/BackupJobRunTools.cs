@@ -4,6 +4,7 @@ using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Backups.Actions;
 using Jarvis.Server.Backups.Inventory;
+using Jarvis.Server.Backups.Pruning;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Rules;
@@ -30,6 +31,7 @@ internal sealed class BackupJobRunTools(
             Outside = true,
             Scope = ScopeAccess.WholeClusters,
             TimeoutSeconds = TwelveHours,
+            PlansManyGuests = true,
             Plan = nameof(PlanRunBackupJobAsync)
         ),
         ClusterWide
@@ -58,6 +60,7 @@ internal sealed class BackupJobRunTools(
         var settings = await BackupJobTools.ReadJobAsync(client, job, cancellationToken);
         var options = await client.GetBackupJobOptionsAsync(job, cancellationToken);
         var guests = settings.SelectGuests(liveCluster.Current.View);
+        await LastBackups.ProtectAsync(run.Plan, liveCluster, client, cancellationToken);
         run.Expect("Backed up", "guest", guests.Select(guest => guest.DisplayName));
 
         // As in a scheduled run, all nodes start together, and a failure on one does not stop the others.
@@ -182,8 +185,22 @@ internal sealed class BackupJobRunTools(
         }
 
         var view = liveCluster.Current.View;
-        return settings.SelectGuests(view).Count == 0
-            ? throw new WrongStateException($"Cannot run {settings.Description}: it selects no existing guest.")
-            : BackupJobPlans.ForRun(settings, options, view);
+        var pruner = settings.ToPruner(job, view);
+        if (pruner.Guests.Count == 0)
+        {
+            throw new WrongStateException($"Cannot run {settings.Description}: it selects no existing guest.");
+        }
+
+        var reachable = pruner.Guests.Where(guest => liveCluster.Current.Node(guest.Node)?.Status is NodeStatus.Online);
+        var forecast = await new PruningPredictor(liveCluster, client).PredictAsync(
+            pruner with
+            {
+                Name = BackupJobPruning.ThisJob,
+                Guests = [.. reachable],
+                RunsNow = true,
+            },
+            cancellationToken
+        );
+        return PruningText.AddTo(BackupJobPlans.ForRun(settings, options, view), forecast);
     }
 }

@@ -3,8 +3,10 @@ using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Backups.Inventory;
+using Jarvis.Server.Backups.Pruning;
 using Jarvis.Server.Clusters.ProxmoxApi;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Platform.Scheduling;
 
 namespace Jarvis.Server.Backups.Jobs;
 
@@ -57,6 +59,9 @@ internal sealed class BackupJobSettings
             .With("mode", job.Mode)
             .With("node", job.Node)
             .With("comment", job.Comment)
+            .With("maxfiles", job.MaxFiles?.ToString(CultureInfo.InvariantCulture))
+            .With("remove", job.Remove is false ? "0" : null)
+            .With("protected", job.Protected is true ? "1" : null)
             .With(
                 "prune-backups",
                 job.PruneBackups is { } prune ? JobParameter.GetValues(prune).FirstOrDefault() : null
@@ -92,6 +97,22 @@ internal sealed class BackupJobSettings
         var node = this["node"];
         return [.. view.Guests.Where(g => !g.Missing && (node is null || g.Node == node) && selection.Includes(g))];
     }
+
+    /// <param name="id">Null for a job that does not exist yet.</param>
+    /// <param name="view">The cluster whose guests the job selects.</param>
+    public Pruner ToPruner(string? id, ClusterView view) =>
+        new(
+            Pruner.NameJob(this["comment"], this["schedule"], this["storage"]),
+            this["storage"],
+            this["prune-backups"] ?? (this["maxfiles"] is { } count ? $"keep-last={count}" : null),
+            SelectGuests(view)
+        )
+        {
+            JobId = id,
+            Schedule = CalendarEvent.Parse(this["schedule"]),
+            Prunes = this["remove"] != "0",
+            Protects = this["protected"] == "1",
+        };
 
     public IReadOnlyList<string> GetChangedKeys(BackupJobSettings before) =>
         [.. Values.Keys.Union(before.Values.Keys).Where(key => this[key] != before[key])];

@@ -103,6 +103,7 @@ internal sealed class BackupJobTools(
             Tier.Red,
             Outside = false,
             Scope = ScopeAccess.WholeClusters,
+            PlansManyGuests = true,
             Plan = nameof(PlanCreateBackupJobAsync),
             Outline = nameof(OutlineNewGuests)
         ),
@@ -165,7 +166,13 @@ internal sealed class BackupJobTools(
     }
 
     [
-        Tool(Tier.Red, Outside = false, Scope = ScopeAccess.WholeClusters, Plan = nameof(PlanUpdateBackupJobAsync)),
+        Tool(
+            Tier.Red,
+            Outside = false,
+            Scope = ScopeAccess.WholeClusters,
+            PlansManyGuests = true,
+            Plan = nameof(PlanUpdateBackupJobAsync)
+        ),
         ClusterWide
     ]
     [Description(
@@ -221,6 +228,7 @@ internal sealed class BackupJobTools(
         Tier.Red,
         Outside = false,
         Scope = ScopeAccess.WholeClusters,
+        PlansManyGuests = true,
         Plan = nameof(PlanAddToBackupJobAsync),
         Outline = nameof(OutlineAddedGuests)
     )]
@@ -298,8 +306,7 @@ internal sealed class BackupJobTools(
         );
         return PlanChangeAsync(
             $"Create a backup job on {view.Key} that writes to {storage}.",
-            BackupJobSettings.Empty,
-            edit.ApplyTo(BackupJobSettings.Empty, view),
+            new(null, BackupJobSettings.Empty, edit.ApplyTo(BackupJobSettings.Empty, view)),
             liveCluster,
             cancellationToken
         );
@@ -318,6 +325,7 @@ internal sealed class BackupJobTools(
         string? comment,
         bool? enabled,
         ClusterKey? cluster,
+        CallOrigin origin,
         CancellationToken cancellationToken
     )
     {
@@ -338,8 +346,10 @@ internal sealed class BackupJobTools(
         );
         return await PlanChangeAsync(
             $"Change {before.Description} on {view.Key}.",
-            before,
-            BackupJobPlans.RequireEditable(job, before, edit.ApplyTo(before, view)),
+            new(job, before, BackupJobPlans.RequireEditable(job, before, edit.ApplyTo(before, view)))
+            {
+                IsUndo = origin is CallOrigin.Undo,
+            },
             liveCluster,
             cancellationToken
         );
@@ -349,7 +359,7 @@ internal sealed class BackupJobTools(
         new()
         {
             Effect = mode is BackupMode.Snapshot ? Effect.Changes : Effect.Interrupts,
-            Warnings = retention is BackupJobPlans.KeepAll ? [] : [BackupJobPlans.Prunes],
+            Warnings = retention is BackupJobPlans.KeepAll ? [] : [SettingPlanText.Prunes],
         };
 
     private static StepOutline OutlineAddedGuests() =>
@@ -369,31 +379,30 @@ internal sealed class BackupJobTools(
             : $"{guests.Count} guests";
         var plan = await PlanChangeAsync(
             $"Add {subject} to {before.Description}.",
-            before,
-            BackupJobPlans.RequireEditable(job, before, AddGuests(before, guests, cluster)),
+            new(job, before, BackupJobPlans.RequireEditable(job, before, AddGuests(before, guests, cluster)))
+            {
+                OnlyAddsGuests = true,
+            },
             liveCluster,
             cancellationToken
         );
         var added = guests.Select(guest => resolver.GetGuest(guest, cluster).Guest).ToList();
         // Nothing changes for the job's other guests.
-        plan = plan with
+        return plan with
         {
             Touches = [.. plan.Touches.Where(target => added.Exists(guest => $"{guest.Vmid}" == target.Query.Text))],
         };
-        return await BackupHistory.MayExistAsync(client, before["storage"], added, time.GetUtcNow(), cancellationToken)
-            ? plan
-            : BackupJobPlans.WithRetentionAsNote(plan);
     }
 
     /// <summary>Proxmox checks the job's old storage as well as its new one.</summary>
     private async Task<Plan> PlanChangeAsync(
         string summary,
-        BackupJobSettings before,
-        BackupJobSettings after,
+        BackupJobChange change,
         LiveCluster cluster,
         CancellationToken cancellationToken
     )
     {
+        var (_, before, after) = change;
         await references.RequirePoolAsync(
             cluster,
             after["pool"] == before["pool"] ? null : after["pool"],
@@ -411,7 +420,7 @@ internal sealed class BackupJobTools(
         ];
         await privileges.RequireAsync(cluster, new("update_backup_job", requirements), cancellationToken);
         var client = resolver.GetClient(cluster);
-        await SharedRetentionCheck.RequireNoLossAsync(before, after, cluster.Current.View, client, cancellationToken);
+        plan = await BackupJobPruning.AddToChangeAsync(plan, change, cluster, client, cancellationToken);
         var loops = await WarnOfOwnStorageAsync(before, after, cluster, cancellationToken);
         plan = plan with { WarningDetails = [.. plan.WarningDetails, .. loops] };
         var hasNewRuns = after["schedule"] != before["schedule"] || (after.Enabled && !before.Enabled);

@@ -51,7 +51,7 @@ internal static class NodeSchedule
         return TimeZones.Find(clock?.TimeZone);
     }
 
-    private static DateTimeOffset? FindFirstRun(CalendarEvent calendarEvent, TimeZoneInfo zone, DateTimeOffset now)
+    public static DateTimeOffset? FindFirstRun(CalendarEvent calendarEvent, TimeZoneInfo zone, DateTimeOffset now)
     {
         try
         {

@@ -87,7 +87,7 @@ internal sealed class SettingChanger(
         return new()
         {
             Summary = $"{DisplayFormat.Capitalize(edit.Phrase)}.",
-            Changes = SettingPlanText.ListChanges(edit),
+            Changes = [.. SettingPlanText.ListChanges(edit), .. edit.Changes],
             Touches =
             [
                 .. ListTargets(call, cluster.Key).SelectMany(target => ExpandStorage(target, cluster)),

@@ -39,6 +39,9 @@ internal sealed class SettingEdit(SettingCall call, LiveCluster cluster, Proxmox
 
     public List<PlanWarning> Warnings { get; } = [];
 
+    /// <summary>Rows for what follows from the change, in addition to those of its settings.</summary>
+    public List<Change> Changes { get; } = [];
+
     public List<PlannedTarget> Touches { get; } = [];
 
     public string Name => SettingTitle.Name(call, NameGuest);

@@ -8,6 +8,22 @@ namespace Jarvis.Server.Operations.Settings;
 /// <summary>Shows settings with the labels of Proxmox's dialogs.</summary>
 internal static class SettingPlanText
 {
+    /// <summary>The warning of a step whose pruning cannot be predicted yet. The predicted ones have its key.</summary>
+    public static PlanWarning Prunes { get; } =
+        PlanWarning.DataLoss("The backup job deletes older backups as its retention specifies.") with
+        {
+            Key = "retention",
+        };
+
+    /// <summary>Whether the call restores a backup job, or sets a retention that backup jobs can inherit.</summary>
+    public static bool MayPrune(SettingCall call) =>
+        (call.Method, call.Kind) switch
+        {
+            (SettingObject.Post, "backup-job") => true,
+            (SettingObject.Put, "storage") => call.Values.Find("prune-backups") is not (null or "" or "keep-all=1"),
+            _ => false,
+        };
+
     /// <summary>Returns a row for each changed setting that the table lists, in the table's order.</summary>
     public static List<Change> ListChanges(SettingEdit edit)
     {

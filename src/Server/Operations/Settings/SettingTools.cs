@@ -113,7 +113,11 @@ internal sealed class SettingTools(TargetResolver resolver, SettingChanger chang
                 Targets = [.. SettingChanger.ListTargets(call, cluster?.Value)],
                 Effect = Effect.Changes,
                 Changes = SettingPlanText.ListValues(call),
-                Warnings = [.. SettingPlanText.ListWarnings(call)],
+                Warnings =
+                [
+                    .. SettingPlanText.ListWarnings(call),
+                    .. SettingPlanText.MayPrune(call) ? [SettingPlanText.Prunes] : (PlanWarning[])[],
+                ],
                 // An earlier step can shift the positions, so the approver must see the rule itself.
                 NeedsPlan = origin is not CallOrigin.Undo && call.Path["pos"] is not null,
                 // The password of a removed storage is lost.

@@ -60,6 +60,11 @@ internal sealed class SettingWriter(
         var changes = SettingPlanText.ListChanges(edit);
         var summary = $"{DisplayFormat.Capitalize(ActionPhrases.ToPast(edit.Phrase))}.";
         var storage = call.Kind is "storage" ? call.Id : null;
+        foreach (var rules in Rules)
+        {
+            await rules.BeforeWriteAsync(edit, run, cancellationToken);
+        }
+
         await using var tracking = storage is null
             ? null
             : await changeLog.BeginAsync(cluster, null, run.Caller, cancellationToken);

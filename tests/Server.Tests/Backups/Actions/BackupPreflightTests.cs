@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Net;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Backups.Actions;
+using Jarvis.Server.Backups.Pruning;
 using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Backups.Actions;

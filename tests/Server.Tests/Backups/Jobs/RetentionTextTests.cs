@@ -1,4 +1,4 @@
-using Jarvis.Server.Backups.Actions;
+using Jarvis.Server.Backups.Pruning;
 
 namespace Jarvis.Server.Tests.Backups.Jobs;
 
