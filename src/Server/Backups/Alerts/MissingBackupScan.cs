@@ -1,5 +1,6 @@
 using System.Globalization;
 using Jarvis.Server.Backups.Coverage;
+using Jarvis.Server.Backups.Drills;
 using Jarvis.Server.Backups.Evaluation;
 using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Monitoring.HealthChecks;
@@ -10,7 +11,8 @@ namespace Jarvis.Server.Backups.Alerts;
 internal sealed class MissingBackupScan(
     BackupStatusReader statusReader,
     CoverageSourceReader sourceReader,
-    BackupEvaluatorFactory evaluators
+    BackupEvaluatorFactory evaluators,
+    StrayBackupRecommendation strayBackups
 ) : IHealthScanStep
 {
     private const string Kind = BackupEvaluator.MissingRecommendationKind;
@@ -25,6 +27,7 @@ internal sealed class MissingBackupScan(
         }
 
         EarlierGuestBackupRecommendation.AddTo(scan, sources.Status.Inventory);
+        await strayBackups.AddToAsync(scan, sources.Status, cancellationToken);
         var evaluator = await evaluators.CreateAsync(cluster, sources, cancellationToken);
         var verdicts = evaluator.EvaluateAll(cluster.Current.View).ToList();
         // Without any job or any backup, one entry covers all guests.

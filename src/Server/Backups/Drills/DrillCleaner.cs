@@ -179,7 +179,8 @@ internal sealed class DrillCleaner(
     {
         drill.Cleanup = RestoreDrillCleanup.Skipped;
         drill.CleanupMessage =
-            $"Guest {drill.TemporaryVmid} was not deleted, because {reason}. Check it in Proxmox and delete it if it is not needed.";
+            $"Guest {drill.TemporaryVmid} was not deleted, because {reason}. Check it in Proxmox and delete it if it is not needed. "
+            + "If you keep it, turn on Backup for its disks.";
         cluster.TemporaryGuests.Release(drill.TemporaryVmid, DateTimeOffset.MinValue);
         recorder.Post(
             drill,

@@ -91,6 +91,26 @@ internal static class DrillIsolation
         return changes;
     }
 
+    /// <summary>
+    /// Returns the changes that keep the guest's data out of a backup job for all guests. A container's root disk, an EFI
+    /// disk and a TPM state have no such option.
+    /// </summary>
+    public static Dictionary<string, string> GetBackupExclusions(GuestConfig config) =>
+        GetBackedUpVolumes(config)
+            .Where(volume => volume.IsDataDisk && volume.Slot is not "rootfs")
+            .ToDictionary(
+                volume => volume.Slot,
+                volume =>
+                    string.Join(
+                        ',',
+                        config[volume.Slot]!
+                            .Split(',')
+                            .Where(part => !part.StartsWith("backup=", StringComparison.Ordinal))
+                            .Append("backup=0")
+                    ),
+                StringComparer.Ordinal
+            );
+
     /// <summary>Returns the setting that makes it unsafe to start the guest, or null.</summary>
     public static string? FindLeak(GuestConfig config, int vmid)
     {

@@ -6,10 +6,13 @@ namespace Jarvis.Server.Backups.Drills;
 /// <summary>Decides whether a guest is the one that a drill created. A matching VMID alone proves nothing.</summary>
 internal static class DrillOwnership
 {
-    public static string GetName(RestoreDrillEntity drill) => $"jarvis-drill-{drill.Id}";
+    public const string NamePrefix = "jarvis-drill-";
+
+    public static string GetName(RestoreDrillEntity drill) => NamePrefix + drill.Id;
 
     public static string GetNotes(RestoreDrillEntity drill) =>
-        $"Temporary guest of Jarvis restore drill {drill.Id}. It will be deleted unless you rename it.";
+        $"Temporary guest of Jarvis restore drill {drill.Id}. It will be deleted unless you rename it. "
+        + "If you keep it, turn on Backup for its disks.";
 
     /// <summary>Returns the guest's disks. ISO images and empty drives are not included.</summary>
     public static IEnumerable<string> GetDisks(GuestConfig config) =>

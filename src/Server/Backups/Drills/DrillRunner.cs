@@ -214,6 +214,11 @@ internal sealed class DrillRunner(
         var config = await ReadOwnConfigAsync(drill, guest, cancellationToken);
         drill.Disks = string.Join('\n', DrillOwnership.GetDisks(config));
         await recorder.SaveAsync(drill);
+        if (await ExcludeFromBackupsAsync(guest, config, cancellationToken))
+        {
+            config = await ReadOwnConfigAsync(drill, guest, cancellationToken);
+        }
+
         var changes = DrillIsolation.GetChanges(config);
         if (changes.Count > 0)
         {
@@ -239,6 +244,45 @@ internal sealed class DrillRunner(
         return DrillIsolation.FindLeak(config, guest.Vmid) is { } setting
             ? throw NotStarted($"its setting {setting} reaches outside the guest.")
             : config;
+    }
+
+    /// <summary>Returns whether the configuration may have changed.</summary>
+    private static async Task<bool> ExcludeFromBackupsAsync(
+        GuestHandle guest,
+        GuestConfig config,
+        CancellationToken cancellationToken
+    )
+    {
+        var changes = DrillIsolation.GetBackupExclusions(config);
+        if (changes.Count == 0)
+        {
+            return false;
+        }
+
+        try
+        {
+            changes["digest"] = config.Digest ?? "";
+            var client = guest.Client;
+            if (
+                await client.ConfigureGuestAsync(
+                    guest.Guest.Node,
+                    guest.Type,
+                    guest.Vmid,
+                    changes,
+                    cancellationToken
+                ) is
+                { } upid
+            )
+            {
+                await client.WaitAsync(upid, null, cancellationToken);
+            }
+        }
+        catch (ProxmoxException)
+        {
+            // The test does not depend on it, and the health check reports a backup that a job takes.
+        }
+
+        return true;
     }
 
     private static async Task<GuestConfig> ReadOwnConfigAsync(

@@ -23,6 +23,7 @@ internal static class RestoreDrillsSetup
             .AddSingleton<DrillBootChecker>()
             .AddSingleton<DrillCleaner>()
             .AddSingleton<DrillRunner>()
+            .AddSingleton<StrayBackupRecommendation>()
             .AddSingleton<IRunReconciler, DrillReconciler>()
             // Lazy, because the kernel is built from the tools, which use the cleaner.
             .AddSingleton(services => new Lazy<KillSwitch>(() =>

@@ -95,6 +95,15 @@ public sealed class DrillRulesTests
     }
 
     [Theory]
+    [InlineData(
+        "scsi0: a:vm-9-disk-0,backup=1,size=4G\nscsi1: a:vm-9-disk-1,backup=0\nefidisk0: a:vm-9-disk-2\nide2: a:vm-9-cloudinit,media=cdrom",
+        "scsi0 a:vm-9-disk-0,size=4G,backup=0"
+    )]
+    [InlineData("rootfs: a:vm-9-disk-0\nmp0: a:vm-9-disk-1,mp=/data,backup=1", "mp0 a:vm-9-disk-1,mp=/data,backup=0")]
+    public void Only_disks_that_have_the_option_are_excluded_from_backups(string config, string expected) =>
+        Assert.Equal([expected], DrillIsolation.GetBackupExclusions(Parse(config)).Select(c => $"{c.Key} {c.Value}"));
+
+    [Theory]
     [InlineData("net0: virtio=AA,link_down=1\nserial0: socket\nide2: local:iso/a.iso,media=cdrom", null)]
     [InlineData("net0: virtio=AA", "net0")]
     [InlineData("usb0: host=1-2", "usb0")]

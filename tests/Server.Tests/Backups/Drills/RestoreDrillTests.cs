@@ -2,8 +2,10 @@ using System.Net;
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Automation.Schedules;
+using Jarvis.Server.Backups.Alerts;
 using Jarvis.Server.Backups.Coverage;
 using Jarvis.Server.Backups.Drills;
+using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Tests.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
@@ -35,11 +37,42 @@ public sealed class RestoreDrillTests
 
         Assert.Contains("link_down=1", config.GetProperty("net0").GetString(), StringComparison.Ordinal);
         Assert.Equal("0", config.GetProperty("onboot").ToString());
+        Assert.Equal(type is "qemu", $"{config}".Contains("backup=0", StringComparison.Ordinal));
         Assert.Equal(("passed", "removed"), GetOutcome(result));
         Assert.True(result.GetProperty("restoreSeconds").GetDouble() > 0);
         Assert.False(wasPublished);
         Assert.Equal(before, await rig.GetGuestStatesAsync());
         Assert.Null(Assert.Single(await GetHistoryAsync(rig), r => r.Vmid == vmid).Error);
+    }
+
+    [Fact]
+    public async Task A_backup_of_the_temporary_guest_is_reported_until_it_is_deleted()
+    {
+        await using var rig = await StartAsync();
+        var run = await BeginAsync(rig, 101);
+        var path = (await WaitForBootAsync(rig, "lxc")).Split('/');
+        await rig.RunInProxmoxAsync($"/nodes/{path[2]}/vzdump", ("vmid", path[4]), ("storage", "nfs"));
+        await rig.WaitForRunAsync(run, Step);
+        await WaitForCleanupAsync(rig);
+
+        var fix = Assert.Single(Assert.Single(await ScanAsync()).Proposals);
+        Assert.Contains($"vzdump-lxc-{path[4]}-", fix.Arguments, StringComparison.Ordinal);
+        await rig.RunAsync(fix.Tool, JsonElement.Parse(fix.Arguments), confirmed: true);
+
+        Assert.Empty(await ScanAsync());
+
+        async Task<List<Recommendation>> ScanAsync()
+        {
+            await rig.AdvanceOneMinuteAsync();
+            var services = rig.Cluster.Server.Services;
+            var scan = ActivatorUtilities.CreateInstance<HealthScan>(services, rig.Cluster.Clusters.Only!);
+            var step = services.GetServices<IHealthScanStep>().OfType<MissingBackupScan>().Single();
+            await rig.Cluster.Server.Time.RunUntilAsync(step.RunAsync(scan, ToolRig.Cancellation), Step);
+            Assert.Contains((StrayBackupRecommendation.Kind, "cluster"), scan.Checked);
+            return scan.Recommendations.FindAll(recommendation =>
+                recommendation.Kind is StrayBackupRecommendation.Kind
+            );
+        }
     }
 
     [Fact]

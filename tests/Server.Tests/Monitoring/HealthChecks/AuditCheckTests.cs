@@ -12,6 +12,7 @@ public sealed class AuditCheckTests
         "no-backup",
         "backup-job-no-copy",
         "backup-earlier-guest",
+        "backup-of-restore-test",
         "crashes",
         "updates",
         "clock",
