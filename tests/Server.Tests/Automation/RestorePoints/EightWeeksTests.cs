@@ -29,6 +29,19 @@ public sealed class EightWeeksTests
     public async Task Nothing_is_refused_because_of_restore_points_and_their_number_does_not_grow()
     {
         await using var rig = await StartAsync();
+        try
+        {
+            await LiveAsync(rig);
+        }
+        finally
+        {
+            // The server owns the simulator.
+            rig.Cluster.Simulators.Clear();
+        }
+    }
+
+    private static async Task LiveAsync(ToolRig rig)
+    {
         rig.ConfigureAsRoot(101, ("mp0", "/tank/zones,mp=/zones"));
         await rig.SetKeywordAsync();
         var updates = new { selector = new { names = Guests } };
