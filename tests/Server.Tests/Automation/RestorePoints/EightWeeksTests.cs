@@ -53,6 +53,7 @@ public sealed class EightWeeksTests
 
         for (var week = 1; week <= 8; week++)
         {
+            TestContext.Current.TestOutputHelper!.WriteLine($"Week {week}");
             await UpdateOnScheduleAsync(rig, week);
             Assert.Equal(["101 backup", "102 jarvis-update", "104 jarvis-update"], ListLeftovers(rig));
 
@@ -152,7 +153,12 @@ public sealed class EightWeeksTests
     private static async Task FinishAsync(ToolRig rig, JsonElement run)
     {
         Assert.True(run.TryGetProperty("outcome", out _), $"{run}");
-        var result = await rig.WaitForRunAsync(run, Step);
+        var deadline = rig.GetNow().AddMinutes(55);
+        var result = await rig.WaitForRunAsync(run, Step, beforeStep: () =>
+        {
+            Assert.True(rig.GetNow() < deadline, $"The run did not end: {run}");
+            return Task.CompletedTask;
+        });
         Assert.True($"{result.GetProperty("outcome")}" is "completed", $"{result}");
         rig.Cluster.Signed = await rig.Cluster.Server.SignInDirectlyAsync();
     }
