@@ -1,5 +1,6 @@
 using Jarvis.Server.Clusters.ProxmoxApi;
 using Jarvis.Server.Clusters.Settings;
+using Jarvis.Server.Operations.Addresses;
 using Jarvis.Server.Operations.ContainerAccess;
 using Jarvis.Server.Operations.Hardware;
 using Jarvis.Server.Operations.Migration;
@@ -23,7 +24,7 @@ internal static class OperationsSetup
 {
     public static IHostApplicationBuilder AddOperations(this IHostApplicationBuilder builder)
     {
-        builder.Services.AddSingleton<DeviceChangeRunner>();
+        builder.Services.AddSingleton<DeviceChangeRunner>().AddSingleton<AddressOwnerFinder>();
         builder.Services.AddSingleton<ContainerAccessProgram>().AddSingleton<ContainerAccessPlanner>();
         builder.Services.AddSingleton<NewContainerAccessChecker>();
         builder.Services.AddSingleton<GuestMigrator>().AddSingleton<HaMoveWatcher>();

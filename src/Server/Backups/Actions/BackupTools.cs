@@ -8,6 +8,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations;
+using Jarvis.Server.Operations.Addresses;
 using Jarvis.Server.Operations.Provisioning;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
@@ -36,7 +37,8 @@ internal sealed class BackupTools(
     BackupVolumeReader backups,
     BackupCreator creator,
     ProxmoxTaskRunner taskRunner,
-    NewGuestFinisher finisher
+    NewGuestFinisher finisher,
+    AddressOwnerFinder owners
 )
 {
     private const int TwelveHours = 43_200;
@@ -104,7 +106,8 @@ internal sealed class BackupTools(
         Plan = nameof(PlanRestoreBackupAsync)
     )]
     [Description(
-        "Restores a backup as a new guest under a free VMID. Never overwrites an existing guest. Starts it only if start is set."
+        "Restores a backup as a new guest under a free VMID. Never overwrites an existing guest. Starts it only if start is set. "
+            + "A copy of an existing guest is renamed and disconnected."
     )]
     [Examples(
         "restore {guest} from backup",
@@ -147,11 +150,8 @@ internal sealed class BackupTools(
             settings["unique"] = "1";
         }
 
-        if (run.Plan?.Changes.Contains(GuestCopies.StartAtBootChange) is true)
-        {
-            GuestCopies.DisableStartAtBoot(settings);
-        }
-
+        var changes = run.Plan?.Changes ?? [];
+        GuestCopies.AddRestoreSettings(changes, isVm: backup.Type is not GuestType.Container, settings);
         var type = backup.Type is GuestType.Container ? Jarvis.Proxmox.GuestType.Lxc : Jarvis.Proxmox.GuestType.Qemu;
         var report = await taskRunner.RunAsync(
             liveCluster,
@@ -162,12 +162,14 @@ internal sealed class BackupTools(
             cancellationToken
         );
         var config = await run.RequireNewGuestAsync(client, node.Value, vmid);
-        await finisher.FinishAsync(
+        var nextStep = await GuestCopies.FinishAsync(
+            finisher,
             new(liveCluster, client, node.Value, type, vmid) { Start = start },
+            changes,
             run,
             cancellationToken
         );
-        return new(vmid, report) { Undo = UndoCall.ForNewGuest(liveCluster, vmid, config) };
+        return new(vmid, report) { NextStep = nextStep, Undo = UndoCall.ForNewGuest(liveCluster, vmid, config) };
     }
 
     [
@@ -356,6 +358,18 @@ internal sealed class BackupTools(
             );
         }
 
+        var original = FindCopiedGuest(liveCluster, backup, config?.Name);
+        var copy = await GuestCopies.PlanRestoreAsync(
+            owners,
+            new(liveCluster, node.Value, vmid, IsVm: backup.Type is not GuestType.Container, config)
+            {
+                Name = config?.Name ?? original?.Name,
+                Original = original is { Template: false } ? original.DisplayName : null,
+                IsRenamed = original is not null,
+                KeepsMacAddresses = keepMacAddresses,
+            },
+            cancellationToken
+        );
         return new()
         {
             Summary =
@@ -367,19 +381,16 @@ internal sealed class BackupTools(
             Changes =
             [
                 new($"{kind} {vmid.ToString(CultureInfo.InvariantCulture)}", null, start ? "running" : "stopped"),
-                .. config?.OnBoot is not false && IsCopy(liveCluster, backup, config?.Name)
-                    ? (Change[])[GuestCopies.StartAtBootChange]
-                    : [],
+                .. copy.Changes,
             ],
             WarningDetails =
             [
+                .. copy.Warnings,
                 .. newVmid is null
                     ? (PlanWarning[])
                         [PlanWarning.Note("The VMID may differ: the next free one is used when the restore starts.")]
                     : [],
-                .. !backup.IsOfEarlierGuest && FindOriginalGuest(liveCluster, backup) is { } original
-                    ? WarnOfOriginal(original, config, keepMacAddresses)
-                    : [],
+                .. original is null ? [] : (PlanWarning[])[DescribeOriginal(original, keepMacAddresses)],
                 .. config is not null && DescribeDroppedSettings(config.Settings.Keys) is { } dropped
                     ? (string[])[dropped]
                     : [],
@@ -394,29 +405,16 @@ internal sealed class BackupTools(
     }
 
     /// <summary>The original can have another VMID after an earlier restore.</summary>
-    private static bool IsCopy(LiveCluster liveCluster, BackupVolume backup, string? name) =>
-        GetSubject(liveCluster, backup) is not null
-        || liveCluster.Current.View.Guests.Any(guest =>
+    private static GuestView? FindCopiedGuest(LiveCluster liveCluster, BackupVolume backup, string? name) =>
+        (backup.IsOfEarlierGuest ? null : FindOriginalGuest(liveCluster, backup))
+        ?? liveCluster.Current.View.Guests.FirstOrDefault(guest =>
             guest is { Missing: false, Template: false } && guest.Type == backup.Type && guest.Name == name
         );
 
-    private static string[] WarnOfOriginal(GuestView original, GuestConfig? config, bool keepMacAddresses)
-    {
-        var unchanged = $"{ResourceRef.FormatGuest(original.Name, original.Vmid)} will not be changed.";
-        if (keepMacAddresses)
-        {
-            return
-            [
-                $"{unchanged} The restored guest keeps its MAC and IP addresses, so it must not run beside a copy of itself.",
-            ];
-        }
-
-        return
-        [
-            $"{unchanged} The copy gets new MAC addresses, but keeps any static IP address.",
-            .. config is null ? [] : GuestCopies.WarnOfAddresses(config),
-        ];
-    }
+    private static PlanWarning DescribeOriginal(GuestView original, bool keepMacAddresses) =>
+        keepMacAddresses
+            ? $"{original.DisplayName} will not be changed. The copy keeps its MAC addresses, so only one of the two may be connected."
+            : PlanWarning.Note($"{original.DisplayName} will not be changed. The copy gets new MAC addresses.");
 
     internal static Dictionary<string, string> CreateRestoreSettings(string volume, bool isContainer) =>
         isContainer
@@ -565,5 +563,8 @@ internal sealed class BackupTools(
 /// <summary>The VMID of the restored guest and the result of the restore task.</summary>
 public sealed record RestoreReport([Unit(UnitKind.GuestId)] int Vmid, TaskReport Task)
 {
+    /// <summary>How to connect a guest that was disconnected from the network.</summary>
+    public string? NextStep { get; init; }
+
     public UndoCall? Undo { get; init; }
 }

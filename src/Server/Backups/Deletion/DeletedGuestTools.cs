@@ -8,6 +8,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations;
+using Jarvis.Server.Operations.Addresses;
 using Jarvis.Server.Operations.Provisioning;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
@@ -22,6 +23,8 @@ internal sealed class DeletedGuestTools(
     DeletedGuestLister lister,
     BackupVolumeReader backups,
     ProxmoxTaskRunner taskRunner,
+    NewGuestFinisher finisher,
+    AddressOwnerFinder owners,
     TimeProvider time
 )
 {
@@ -93,7 +96,14 @@ internal sealed class DeletedGuestTools(
         var config = await run.RequireNewGuestAsync(client, restore.Node, vmid);
         guest.RestoredAt = time.GetUtcNow();
         await store.SaveAsync(guest);
-        return new(vmid, report) { Undo = UndoCall.ForNewGuest(restore.Cluster, vmid, config) };
+        var nextStep = await GuestCopies.FinishAsync(
+            finisher,
+            new(restore.Cluster, client, restore.Node, type, vmid),
+            restore.Changes,
+            run,
+            cancellationToken
+        );
+        return new(vmid, report) { NextStep = nextStep, Undo = UndoCall.ForNewGuest(restore.Cluster, vmid, config) };
     }
 
     [Tool(
@@ -171,13 +181,13 @@ internal sealed class DeletedGuestTools(
     {
         var restore = await PrepareRestoreAsync(id, node, storage, cluster, cancellationToken);
         var guest = restore.Guest;
-        var restored = ResourceRef.FormatGuest(guest.Name, restore.Vmid);
+        var restored = ResourceRef.FormatGuest(GuestCopies.FindNewName(restore.Changes) ?? guest.Name, restore.Vmid);
         var disks = restore.Settings.TryGetValue("storage", out var name) ? $", with its disks on {name}" : "";
         return new()
         {
             Summary = $"Restore {restored} on {restore.Node}{disks}.",
             Subject = new(guest.Name, restore.Vmid),
-            Changes = [new(restored, null, "stopped")],
+            Changes = [new(restored, null, "stopped"), .. restore.Changes],
             Touches = [new(new(Kind.Node, restore.Node, guest.Cluster), Effect.Adds)],
             WarningDetails =
             [
@@ -300,13 +310,24 @@ internal sealed class DeletedGuestTools(
         );
         var restored = GuestVolume.From(config).Where(disk => disk.IsBackedUp);
         restore.Warnings.AddRange(NodeStorages.DescribeSpace(cluster, nodeName, restored, disks));
-        await AvoidDuplicateAddressesAsync(restore, client, cancellationToken);
+        var copy = await GuestCopies.PlanRestoreAsync(
+            owners,
+            new(cluster, nodeName, vmid, IsVm: !isContainer, config)
+            {
+                Name = config.Name,
+                Original = await FindEarlierRestoreAsync(restore, client, cancellationToken),
+            },
+            cancellationToken
+        );
+        GuestCopies.AddRestoreSettings(copy.Changes, isVm: !isContainer, restore.Settings);
+        restore.Changes.AddRange(copy.Changes);
+        restore.Warnings.InsertRange(0, copy.Warnings);
         await ReturnToPoolAsync(restore, client, cancellationToken);
         return restore;
     }
 
-    /// <summary>The guest keeps its MAC addresses, unless it was restored in Proxmox or by an interrupted run.</summary>
-    private static async Task AvoidDuplicateAddressesAsync(
+    /// <summary>Names the guest that may be this one, restored in Proxmox or by an interrupted run. Null if there is none.</summary>
+    private static async Task<string?> FindEarlierRestoreAsync(
         PreparedRestore restore,
         ProxmoxClient client,
         CancellationToken cancellationToken
@@ -328,15 +349,15 @@ internal sealed class DeletedGuestTools(
 
             if (mayExist)
             {
-                restore.Settings["unique"] = "1";
-                GuestCopies.DisableStartAtBoot(restore.Settings);
+                var id = PlanText.FormatNumber(vmid);
                 restore.Warnings.Add(
-                    $"Guest {PlanText.FormatNumber(vmid)} may be a copy of this guest, so the restored one gets new MAC "
-                        + "addresses and does not start at boot. It keeps any static IP address."
+                    $"Guest {id} may be a copy of this guest, so the restored one gets new MAC addresses and does not start at boot."
                 );
-                return;
+                return $"guest {id}";
             }
         }
+
+        return null;
     }
 
     private static async Task ReturnToPoolAsync(
@@ -420,6 +441,8 @@ internal sealed class DeletedGuestTools(
         Dictionary<string, string> Settings
     )
     {
+        public List<Change> Changes { get; } = [];
+
         public List<PlanWarning> Warnings { get; } = [];
     }
 }

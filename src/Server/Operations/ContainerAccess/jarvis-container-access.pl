@@ -20,7 +20,14 @@ my $PATH = qr{(?:/(?!\.\.?(?:[/,]|\z))[^/,=`\\]+)+(?<! )};
 my $TARGET = qr{(?:/(?!\.\.?(?:[/,]|\z))[A-Za-z0-9_.-]+)+};
 my $SYSTEM_FOLDER = qr{\A/(?!var/lib/vz/)(?:bin|boot|dev|etc|lib(?:32|64|x32)?|proc|root|run|sbin|sys|tmp|usr|var)(?:/|\z)};
 my $GUEST_DATA = qr{\A(?:(?:vm|base)-[0-9]+-disk-|(?:subvol|basevol)-[0-9]+-|vzdump-(?:qemu|lxc)-|\.(?:chunks|zfs)\z)};
-my @STORAGE_FOLDERS = qw(images private dump snippets template import);
+# The content types with guests' data: their usual folders, and what is in them. Snippets include hook scripts, which root runs.
+my %GUEST_CONTENT = (
+    images => [['images'], "guests' disks"],
+    rootdir => [['images', 'private'], "guests' disks"],
+    backup => [['dump'], 'backups'],
+    snippets => [['snippets'], 'hook scripts and cloud-init files'],
+);
+my $MAX_SUGGESTIONS = 5;
 my $SAFE_DEVICE = qr{\A/dev/(?:
     dri/(?:renderD|card)[0-9]+ | kfd | accel/accel[0-9]+ | apex_[0-9]+ | hailo[0-9]+
     | nvidia(?:[0-9]+|ctl|-uvm|-uvm-tools|-modeset|-caps/nvidia-cap[0-9]+)
@@ -113,22 +120,31 @@ sub read_container {
     return (\%settings, @map ? \@map : \@default_map, $current);
 }
 
-# Returns the folders that hold guests' disks, backups, templates or hook scripts, and the mount points of ZFS storages.
+# Returns the folders that hold guests' disks, backups or hook scripts, and the mount points of ZFS storages. Each maps to its content.
 sub list_storage_folders {
-    my (@folders, @pools);
+    my (%folders, %pools);
     for ("dir: local\n\tpath /var/lib/vz\n", split /^(?=\w)/m, read_file('/etc/pve/storage.cfg')) {
         my ($type, $id) = /\A(\w+):\s*(\S+)/ or next;
         my %options = /^[ \t]+(\S+)[ \t]+(.*?)[ \t]*$/mg;
-        push @pools, $options{mountpoint} // "/$options{pool}" if $type eq 'zfspool';
+        $pools{ $options{mountpoint} // "/$options{pool}" } = "the guests' disks of the storage $id" if $type eq 'zfspool';
         my $is_share = $type =~ /\A(?:nfs|cifs|cephfs|glusterfs)\z/;
         my $path = $options{path} // ($is_share ? "/mnt/pve/$id" : next);
-        my @names = (@STORAGE_FOLDERS, ($options{'content-dirs'} // '') =~ /=([^,]+)/g);
-        # Resolving a path on a share that is down would hang.
-        push @folders, map { $is_share ? $_ : resolve_existing($_) } map { "$path/$_" =~ s{/+}{/}gr } @names;
+        my %moved = ($options{'content-dirs'} // '') =~ /(\w+)=([^,]+)/g;
+        my @content = defined $options{content} ? split /[,;\s]+/, $options{content} : sort keys %GUEST_CONTENT;
+        for my $content (grep { $GUEST_CONTENT{$_} } @content) {
+            my ($names, $what) = @{ $GUEST_CONTENT{$content} };
+            # A container's volumes are in the folder for images.
+            my @moved = grep { defined } @moved{ $content, $content eq 'rootdir' ? 'images' : () };
+            for my $folder (map { "$path/$_" =~ s{/+}{/}gr } @$names, @moved) {
+                # Resolving a path on a share that is down would hang.
+                $folders{ $is_share ? $folder : resolve_existing($folder) } = "the $what of the storage $id";
+            }
+        }
     }
     my $backups = join "\n", map { read_file("/etc/$_") } qw(vzdump.conf pve/jobs.cfg proxmox-backup/datastore.cfg);
-    push @folders, map { resolve_existing($_) } $backups =~ m{^\s*(?:dumpdir|tmpdir|path):?[ \t]+(/.*?)[ \t]*$}mg;
-    return (\@folders, \@pools);
+    $folders{ resolve_existing($_) } //= 'the backups of a backup job or datastore'
+        for $backups =~ m{^\s*(?:dumpdir|tmpdir|path):?[ \t]+(/.*?)[ \t]*$}mg;
+    return (\%folders, \%pools);
 }
 
 # Resolves the links in the part of a path that exists.
@@ -141,7 +157,8 @@ sub resolve_existing {
 # Recognizes a storage by its content, such as a share that is also mounted elsewhere.
 sub has_guest_data {
     my ($path) = @_;
-    my @images = map { "$path/images/$_" } grep { /\A[0-9]{3,9}\z/ } list_folder("$path/images");
+    my $images = $path =~ m{/images\z} ? $path : "$path/images";
+    my @images = map { "$images/$_" } grep { /\A[0-9]{3,9}\z/ } list_folder($images);
     return grep { $_ ne '.zfs' && /$GUEST_DATA/ } map { list_folder($_) } $path, "$path/dump", @images;
 }
 
@@ -151,11 +168,44 @@ sub list_mounts_below {
     return grep { $_ ne $path && is_within($_, $path) } @mounts;
 }
 
+# Returns why a container must not get a folder, and whether a folder inside it can be free of guests' data.
+sub find_guest_data {
+    my ($path, $folders, $pools) = @_;
+    my %roots = (%$folders, %$pools);
+    if (my ($outer) = grep { is_within($path, $_) } sort keys %$folders) {
+        return ("$outer is reserved for $folders->{$outer}.", 0);
+    }
+    return ("$path is part of a guest's disk, a backup or a snapshot.", 0) if grep { /$GUEST_DATA/ } split m{/}, $path;
+    if (my ($inner) = grep { is_within($_, $path) } sort keys %roots) {
+        my $subject = $inner eq $path ? $path : "$path contains $inner, which";
+        return ("$subject is reserved for $roots{$inner}.", 1);
+    }
+    return ("A guest's disk or a snapshot is mounted below $path.", 1)
+        if grep { /$GUEST_DATA/ } map { split m{/} } list_mounts_below($path);
+    return ("$path contains files of guests' disks or backups.", 1) if has_guest_data($path);
+    return;
+}
+
+# Names only folders that root has allowed, and only plain names, because the text is shown to users and models.
+sub suggest_folders {
+    my ($path, $folders, $pools) = @_;
+    my @allowed = read_allow_list();
+    my @usable;
+    for my $name (sort grep { /\A[A-Za-z0-9][\w .-]{0,39}(?<! )\z/a && !/\A(?:template|import)\z/ } list_folder($path)) {
+        my $folder = "$path/$name";
+        next if !grep({ is_within($folder, $_) } @allowed) || -l $folder || !-d _;
+        my ($reason) = find_guest_data($folder, $folders, $pools);
+        push @usable, $folder if !$reason;
+        last if @usable == $MAX_SUGGESTIONS;
+    }
+    return "Mount a folder inside $path instead" . (@usable ? ', such as ' . join(', ', @usable) : ", one without guests' data") . '.';
+}
+
 # Proxmox opens each part of the path without following links whenever it mounts the folder. A part that is replaced
 # with a link after this check therefore fails the mount, and cannot redirect it.
 sub check_folder {
     my ($path) = @_;
-    refuse('forbidden', "$path is a system folder.") if $path =~ $SYSTEM_FOLDER;
+    refuse('forbidden', "$path is a system folder. Choose a data folder, such as one in /mnt or /srv.") if $path =~ $SYSTEM_FOLDER;
     refuse('missing', "There is no folder $path.") if !-d $path;
     my $real = realpath($path) // die "Cannot resolve $path: $!\n";
     if ($real ne $path) {
@@ -164,11 +214,9 @@ sub check_folder {
     }
 
     my ($folders, $pools) = list_storage_folders();
-    refuse('forbidden', "$path overlaps a folder for guests' disks, backups or templates. Choose a folder beside it.")
-        if grep({ is_within($path, $_) || is_within($_, $path) } @$folders)
-        || grep({ is_within($_, $path) } @$pools)
-        || grep({ /$GUEST_DATA/ } map { split m{/} } $path, list_mounts_below($path))
-        || has_guest_data($path);
+    if (my ($reason, $is_only_part) = find_guest_data($path, $folders, $pools)) {
+        refuse('forbidden', "$reason " . ($is_only_part ? suggest_folders($path, $folders, $pools) : 'Choose a folder outside it.'));
+    }
     refuse('not-listed', "$path is not among the folders that containers may use.")
         if !grep { is_within($path, $_) } read_allow_list();
 }

@@ -4,6 +4,7 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Operations.Addresses;
 using Jarvis.Server.Operations.Provisioning;
 using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Tools;
@@ -14,6 +15,7 @@ namespace Jarvis.Server.Operations.Migration;
 internal sealed class MigrateAndCloneTools(
     TargetResolver resolver,
     ProxmoxTaskRunner taskRunner,
+    AddressOwnerFinder owners,
     GuestMigrator migrator,
     ManagedSnapshotService snapshots
 )
@@ -227,6 +229,7 @@ internal sealed class MigrateAndCloneTools(
         CancellationToken cancellationToken
     ) =>
         GuestCloner.PlanAsync(
+            owners,
             resolver.GetGuest(guest, cluster),
             new(name, newVmid, targetNode, full, storage),
             cancellationToken
@@ -236,5 +239,8 @@ internal sealed class MigrateAndCloneTools(
 /// <summary>The VMID of the clone and the result of the task.</summary>
 public sealed record CloneReport([Unit(UnitKind.GuestId)] int Vmid, TaskReport Task)
 {
+    /// <summary>How to connect a clone that was disconnected from the network.</summary>
+    public string? NextStep { get; init; }
+
     public UndoCall? Undo { get; init; }
 }

@@ -37,6 +37,10 @@ internal sealed class NetworkConfig(ImmutableSortedDictionary<string, NodeInterf
     /// <summary>Returns an interface that is built on this one, and so activates it.</summary>
     public NodeInterface? FindUser(string name) => Interfaces.FirstOrDefault(item => item.Lower.Contains(name));
 
+    /// <summary>A bridge without its own MTU takes the lowest of its ports.</summary>
+    public int GetMtu(NodeInterface bridge) =>
+        bridge.Mtu ?? bridge.Ports.Min(port => (int?)(this[port]?.Mtu ?? DefaultMtu)) ?? DefaultMtu;
+
     /// <summary>Returns the configuration after one write. Null removes the interface.</summary>
     public NetworkConfig With(string name, NodeInterface? item)
     {

@@ -4,6 +4,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
+using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
 namespace Jarvis.Server.Operations.NodeNetworks;
 
@@ -36,6 +37,7 @@ internal static class NetworkImpact
         }
 
         var configs = await ReadGuestsAsync(resolver, cluster, change.Node, cancellationToken);
+        List<PlanWarning> losses = [];
         List<PlanWarning> warnings = [];
         List<PlannedTarget> targets = [];
         foreach (var bridge in bridges)
@@ -76,7 +78,18 @@ internal static class NetworkImpact
                     Effect.Interrupts
                 )
             );
-            var tagged = ListGuests(configs, network => network["bridge"] == bridge.Name && network["tag"] is not null);
+            var ports =
+                from item in configs
+                where !item.Guest.Template
+                from network in item.Config.Networks.Values
+                where network["bridge"] == bridge.Name
+                select new GuestPort(item.Guest.DisplayName, item.Guest.Type is GuestType.Vm, network);
+            var lost = NetworkLosses.ListForGuests(change, bridge.Name, ports);
+            losses.AddRange(lost.Select(loss => loss.Warning));
+            var tagged = ListGuests(
+                configs.Where(item => !lost.Exists(loss => loss.Guests.Contains(item.Guest.DisplayName))),
+                network => network["bridge"] == bridge.Name && network["tag"] is not null
+            );
             if (
                 tagged is not null
                 && (after["bridge_vids"] != bridge["bridge_vids"] || after["bridge_ports"] != bridge["bridge_ports"])
@@ -86,7 +99,7 @@ internal static class NetworkImpact
             }
         }
 
-        return (warnings, targets);
+        return ([.. losses, .. warnings], targets);
     }
 
     /// <summary>Finds the users that no configuration shows, such as an SDN zone or a guest with a pending change.</summary>

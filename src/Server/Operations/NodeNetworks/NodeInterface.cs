@@ -4,6 +4,7 @@ using System.Globalization;
 using System.Net;
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using Jarvis.Proxmox.Wire;
 
 namespace Jarvis.Server.Operations.NodeNetworks;
 
@@ -14,6 +15,8 @@ internal sealed partial record NodeInterface(
     ImmutableSortedDictionary<string, string> Settings
 )
 {
+    public const string AllVlans = "2-4094";
+
     /// <summary>Fields that show the present state, or repeat another field.</summary>
     private static readonly FrozenSet<string> DerivedKeys =
     [
@@ -62,6 +65,8 @@ internal sealed partial record NodeInterface(
             .OfType<IPAddress>();
 
     public bool Autostarts => Settings.ContainsKey("autostart");
+
+    public bool IsVlanAware => Settings.ContainsKey("bridge_vlan_aware");
 
     public int? Mtu => int.TryParse(this["mtu"], CultureInfo.InvariantCulture, out var mtu) ? mtu : null;
 
@@ -121,7 +126,7 @@ internal sealed partial record NodeInterface(
         var (device, tag) = ParseVlanName(Name);
         return Type switch
         {
-            "bridge" => With("bridge_vids", this["bridge_vlan_aware"] is null ? null : this["bridge_vids"] ?? "2-4094"),
+            "bridge" => With("bridge_vids", this["bridge_vlan_aware"] is null ? null : this["bridge_vids"] ?? AllVlans),
             "bond" => With("bond_mode", mode)
                 .With("bond-primary", mode is "active-backup" ? this["bond-primary"] : null)
                 .With(
@@ -133,6 +138,19 @@ internal sealed partial record NodeInterface(
             _ => this,
         };
     }
+
+    /// <summary>Returns the settings that decide which networks the node has addresses in.</summary>
+    public NetworkInterface ToRow() =>
+        new()
+        {
+            Iface = Name,
+            Type = Type,
+            Cidr = this["cidr"],
+            Cidr6 = this["cidr6"],
+            BridgePorts = this["bridge_ports"],
+            VlanRawDevice = this["vlan-raw-device"],
+            VlanId = int.TryParse(this["vlan-id"], CultureInfo.InvariantCulture, out var tag) ? tag : null,
+        };
 
     public bool Matches(NodeInterface? other) => other?.Type == Type && other.Settings.SequenceEqual(Settings);
 

@@ -6,6 +6,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Addresses;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
@@ -22,6 +23,7 @@ internal sealed class NodeNetworkTools(
     TargetResolver resolver,
     INetworkProgram program,
     LockoutGuard guard,
+    AddressOwnerFinder owners,
     LongRunTracker runs,
     NetworkChangeReconciler reconciler,
     ISettingChangeLog changeLog,
@@ -160,6 +162,13 @@ internal sealed class NodeNetworkTools(
         NetworkImpact.RequireUnused(change, inspection.Links);
         await guard.RequireAddressesAsync(live, change, inspection.Rewrite.Addresses, cancellationToken);
         await guard.RequireNoFencingAsync(live, view.Name, cancellationToken);
+        var conflicts = await owners.FindForNodeAsync(
+            live,
+            view.Name,
+            [.. change.Before.Interfaces.Select(item => item.ToRow())],
+            [.. change.After.Interfaces.Select(item => item.ToRow())],
+            cancellationToken
+        );
         // Refuses a change that Proxmox cannot stage.
         NetworkWrite.Order(change);
         var outline = OutlineChangeNodeNetwork();
@@ -170,6 +179,8 @@ internal sealed class NodeNetworkTools(
             Touches = guests,
             WarningDetails =
             [
+                .. conflicts.RequireFree(isOnline: true, "changes"),
+                .. NetworkLosses.ListForNode(change),
                 .. guestWarnings,
                 .. NetworkImpact.ListWarnings(change, inspection.Rewrite),
                 .. outline.Warnings,

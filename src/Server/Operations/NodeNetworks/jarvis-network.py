@@ -184,9 +184,16 @@ def list_detached_guests(change):
     return sorted({int(re.search(r"\d+", port)[0]) for port in detached})
 
 
+def normalize(key, words):
+    with suppress(ValueError):
+        if key in ("address", "gateway"):
+            return ipaddress.ip_interface(words[0])
+    return words
+
+
 def predict_rewrite():
     """What Proxmox loses when it writes the file again. Returns line numbers, because a line can hold a secret."""
-    lines, comments, addresses = [], [], []
+    lines, comments = [], []
     interface, family, seen = None, None, {}
     for number, line in enumerate(CONFIG.read_text(errors="replace").split("\n"), 1):
         words = line.split()
@@ -205,13 +212,15 @@ def predict_rewrite():
             lines.append(number)
         elif key in SINGLE_OPTIONS:
             option = (interface, key, family[0] == "inet6" if family else ":" in words[1])
-            if option in seen:
-                earlier, value = seen[option]
-                lines.append(earlier)
-                if key == "address":
-                    with suppress(ValueError):
-                        addresses.append(str(ipaddress.ip_interface(value).ip))
-            seen[option] = (number, words[1])
+            seen.setdefault(option, []).append((number, normalize(key, words[1:])))
+    # The last value of an option stays. Proxmox itself repeats an IPv6 address in a stanza without a family.
+    replaced, kept = [], set()
+    for (_, key, _), values in seen.items():
+        lines += [number for number, value in values if value != values[-1][1]]
+        if key == "address":
+            replaced += [value.ip for _, value in values if hasattr(value, "ip")]
+            kept.add(getattr(values[-1][1], "ip", None))
+    addresses = [str(address) for address in dict.fromkeys(replaced) if address not in kept]
     return {"lines": sorted(lines), "comments": comments, "addresses": addresses}
 
 

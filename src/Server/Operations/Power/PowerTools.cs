@@ -3,12 +3,18 @@ using System.ComponentModel.DataAnnotations;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Operations.Addresses;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Operations.Power;
 
 /// <summary>Tools that start, stop, restart, pause and resume guests.</summary>
-internal sealed class PowerTools(TargetResolver resolver, GuestPowerService power, ProxmoxTaskRunner taskRunner)
+internal sealed class PowerTools(
+    TargetResolver resolver,
+    GuestPowerService power,
+    ProxmoxTaskRunner taskRunner,
+    AddressOwnerFinder owners
+)
 {
     private const string StatusReadBack = "the guest's status on its node";
     private const string UptimeReadBack = "the guest's status and uptime";
@@ -388,6 +394,12 @@ internal sealed class PowerTools(TargetResolver resolver, GuestPowerService powe
             cancellationToken
         );
         var plan = transition.CreatePlan(handle, status);
+        if (transition == PowerTransition.Start)
+        {
+            var addressWarnings = await owners.WarnOfStartAsync(handle, cancellationToken);
+            return plan with { WarningDetails = [.. addressWarnings, .. plan.WarningDetails] };
+        }
+
         return
             transition == PowerTransition.Stop
             && await HardStop.DescribeRunningTaskAsync(handle, cancellationToken) is { } warning

@@ -3,6 +3,7 @@ using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Operations.Addresses;
 using Jarvis.Server.Operations.Provisioning.OperatingSystems;
 using Jarvis.Server.Platform.References;
 using Jarvis.Server.Platform.Tools;
@@ -14,7 +15,8 @@ internal sealed class CreateGuestTools(
     TargetResolver resolver,
     ProxmoxTaskRunner taskRunner,
     NewGuestFinisher finisher,
-    ReferenceService references
+    ReferenceService references,
+    AddressOwnerFinder owners
 )
 {
     private const int Hour = 3600;
@@ -270,7 +272,7 @@ internal sealed class CreateGuestTools(
             Pool = pool,
             Nesting = nesting,
         };
-        return await NewGuestPlanner.PlanAsync(liveCluster, client, spec, cancellationToken);
+        return await NewGuestPlanner.PlanAsync(liveCluster, client, owners, spec, cancellationToken);
     }
 
     private async Task<Plan> PlanCreateVmAsync(
@@ -340,7 +342,7 @@ internal sealed class CreateGuestTools(
             };
         }
 
-        var plan = await NewGuestPlanner.PlanAsync(liveCluster, client, spec, cancellationToken);
+        var plan = await NewGuestPlanner.PlanAsync(liveCluster, client, owners, spec, cancellationToken);
         return spec.DriverCd is null ? plan : plan with { Binds = [spec.DriverCd] };
     }
 }
@@ -348,5 +350,8 @@ internal sealed class CreateGuestTools(
 /// <summary>The VMID of the new guest and the result of the task.</summary>
 public sealed record CreateReport([Unit(UnitKind.GuestId)] int Vmid, TaskReport Task)
 {
+    /// <summary>How to connect a guest that was disconnected from the network.</summary>
+    public string? NextStep { get; init; }
+
     public UndoCall? Undo { get; init; }
 }

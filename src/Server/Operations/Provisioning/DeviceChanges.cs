@@ -101,7 +101,7 @@ internal static partial class DeviceChanges
         }
 
         var device = request.Device ?? FindFreeSlot(handle, config, "net", MaxInterfaces);
-        var ipKey = GetIpConfigKey(device);
+        var ipKey = GuestNic.GetIpConfigKey(device);
         request.Validate(handle.Type);
         var state = (before is null ? request with { Firewall = request.Firewall ?? true } : request).Apply(
             handle.Type,
@@ -193,7 +193,7 @@ internal static partial class DeviceChanges
     public static DeviceChange RemoveInterface(GuestHandle handle, GuestConfig config, string device)
     {
         var before = GetInterface(handle, config, device);
-        var ipKey = GetIpConfigKey(device);
+        var ipKey = GuestNic.GetIpConfigKey(device);
         var added = new InterfaceState(CreateInterface(handle, config, without: device), null);
         var bootIndex = BootOrder.Read(config)?.IndexOf(device) ?? -1;
         int? bootPosition = bootIndex < 0 ? null : bootIndex + 1;
@@ -344,8 +344,6 @@ internal static partial class DeviceChanges
             );
         }
     }
-
-    private static string GetIpConfigKey(string device) => $"ipconfig{device["net".Length..]}";
 
     // Excludes commas, which would add options to the property string, and the segments . and ..
     [GeneratedRegex(@"\A(?:/(?!\.{1,2}(?:/|\z))[a-zA-Z0-9_.\-]+)+\z")]

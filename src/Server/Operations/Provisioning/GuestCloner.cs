@@ -3,6 +3,7 @@ using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Operations.Addresses;
 using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Placement;
 using GuestType = Jarvis.Proxmox.GuestType;
@@ -19,6 +20,9 @@ internal sealed record CloneOptions(string Name, VmId? NewVmid, NodeName? Target
 
     /// <summary>The settings that the caller writes after cloning. Null for a plain clone.</summary>
     public IReadOnlyDictionary<string, string?>? Changes { get; init; }
+
+    /// <summary>The address with its prefix length that the caller has chosen for the clone.</summary>
+    public string? IpAddress { get; init; }
 
     /// <summary>Whether the caller starts the clone.</summary>
     public bool Starts { get; init; }
@@ -61,23 +65,20 @@ internal static class GuestCloner
         );
         var node = request.Target ?? handle.Guest.Node;
         var config = await run.RequireNewGuestAsync(handle.Client, node, vmid);
-        if (run.Plan?.Changes.Contains(GuestCopies.StartAtBootChange) is true && !options.KeepsStartAtBoot)
-        {
-            // A clone request takes no settings.
-            Dictionary<string, string> settings = [];
-            GuestCopies.DisableStartAtBoot(settings);
-            await new NewGuestFinisher(taskRunner).FinishAsync(
-                new(handle.Cluster, handle.Client, node, handle.Type, vmid) { GetSettings = _ => settings },
-                run,
-                cancellationToken
-            );
-        }
-
-        return new(vmid, report) { Undo = UndoCall.ForNewGuest(handle.Cluster, vmid, config) };
+        // A clone request takes no settings.
+        var nextStep = await GuestCopies.FinishAsync(
+            new(taskRunner),
+            new(handle.Cluster, handle.Client, node, handle.Type, vmid),
+            run.Plan?.Changes ?? [],
+            run,
+            cancellationToken
+        );
+        return new(vmid, report) { NextStep = nextStep, Undo = UndoCall.ForNewGuest(handle.Cluster, vmid, config) };
     }
 
     /// <exception cref="WrongStateException">Proxmox would refuse the clone.</exception>
     public static async Task<Plan> PlanAsync(
+        AddressOwnerFinder owners,
         GuestHandle handle,
         CloneOptions options,
         CancellationToken cancellationToken
@@ -87,6 +88,18 @@ internal static class GuestCloner
         var status = await TargetResolver.RequireUnlockedAsync(handle, cancellationToken);
         GuestIdentityRules.ValidateName(name);
         GuestIdentityRules.RequireFreeVmid(handle.Cluster, newVmid);
+        // A VM from a template is a new guest, which may be meant to replace one of that name.
+        if (
+            GuestIdentityRules.FindNamed(handle.Cluster, name) is { } namesake
+            && (!handle.Guest.Template || namesake.Vmid == handle.Vmid)
+        )
+        {
+            throw new WrongStateException(
+                $"{namesake.DisplayName} already has this name. Choose another name for the clone.",
+                "name"
+            );
+        }
+
         var isFullClone = IsFullClone(handle, full);
         if (!isFullClone && !handle.Guest.Template)
         {
@@ -178,6 +191,14 @@ internal static class GuestCloner
         }
 
         var nodeWarnings = await CheckTargetNodeAsync(handle, config, options, cancellationToken);
+        var copy = handle.Guest.Template
+            ? await PlanFromTemplateAsync(owners, handle, config, options, cancellationToken)
+            : GuestCopies.PlanBesideOriginal(
+                handle.Guest.DisplayName,
+                config,
+                isVm: handle.Type is GuestType.Qemu,
+                keepsMacAddresses: false
+            );
         var targetStorage = GetTargetStorage(handle, options);
         var snapshotWarnings = targetStorage is null
             ? []
@@ -194,12 +215,11 @@ internal static class GuestCloner
             [
                 new($"{name} ({vmid.ToString(CultureInfo.InvariantCulture)})", null, "stopped"),
                 .. targetStorage is null ? [] : (Change[])[new("Storage", null, targetStorage.Name)],
-                .. GuestCopies.MustNotStartAtBoot(config) && !options.KeepsStartAtBoot
-                    ? (Change[])[GuestCopies.StartAtBootChange]
-                    : [],
+                .. copy.Changes,
             ],
             WarningDetails =
             [
+                .. copy.Warnings,
                 .. newVmid is null
                     ? (PlanWarning[])
                         [PlanWarning.Note("The VMID may differ: the next free one is used when cloning starts.")]
@@ -215,12 +235,40 @@ internal static class GuestCloner
                         ]
                     : [],
                 .. nodeWarnings,
-                .. GuestCopies.WarnOfAddresses(config),
                 .. snapshotWarnings,
                 .. space,
             ],
             Undo = "delete the clone",
         };
+    }
+
+    /// <summary>A template never runs, so its clones conflict only with other machines, such as an earlier clone.</summary>
+    /// <exception cref="WrongStateException">The clone would come online with a requested address that is in use.</exception>
+    private static async Task<CopyPlan> PlanFromTemplateAsync(
+        AddressOwnerFinder owners,
+        GuestHandle handle,
+        GuestConfig config,
+        CloneOptions options,
+        CancellationToken cancellationToken
+    )
+    {
+        var clone = new GuestNeeds(handle.Type is GuestType.Qemu, config.Settings).With(
+            options.Changes?.ToList() ?? []
+        );
+        var networks = GuestNic.From(clone.Settings).ConvertAll(network => network with { Mac = null });
+        var node = options.TargetNode?.Value ?? handle.Guest.Node;
+        var conflicts = await owners.FindForNewGuestAsync(handle.Cluster, node, networks, cancellationToken);
+        new AddressConflicts([.. conflicts.Items.Where(IsRequested)], []).RequireFree(options.Starts, "ip_address");
+        var plan = GuestCopies.PlanAroundOwners(conflicts, conflict => !IsRequested(conflict));
+        var isStatic = networks.Exists(network => network.Addresses.Count > 0);
+        return config.OnBoot && isStatic && !options.KeepsStartAtBoot
+            ? plan with
+            {
+                Changes = [.. plan.Changes, GuestCopies.StartAtBootChange],
+            }
+            : plan;
+
+        bool IsRequested(AddressConflict conflict) => conflict.Wanted.Address == options.IpAddress?.Split('/')[0];
     }
 
     /// <exception cref="WrongStateException">The node lacks a storage of the guest, or cannot start a clone that is to start.</exception>

@@ -1,41 +1,247 @@
 using Jarvis.Proxmox;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Addresses;
 
 namespace Jarvis.Server.Operations.Provisioning;
 
+/// <summary>How a clone or a restored guest will differ from its source. The run applies exactly these rows.</summary>
+internal sealed record CopyPlan(IReadOnlyList<Change> Changes, IReadOnlyList<PlanWarning> Warnings);
+
 /// <summary>
-/// Keeps a clone or a restored copy from taking over its original's IP address. Proxmox changes a copy's MAC addresses
-/// and keeps all other settings.
+/// Keeps a clone or a restored guest from taking the place of another machine: its addresses, its name, and the
+/// schedules and rules that select it by its tags. Proxmox itself changes only a copy's MAC addresses.
 /// </summary>
 internal static class GuestCopies
 {
-    /// <summary>The row in the plan of a copy that <see cref="DisableStartAtBoot"/> applies to.</summary>
+    private const string NameLabel = "Name of the copy";
+    private const string TagsLabel = "Tags";
+
+    /// <summary>Stands for all interfaces of a backup whose configuration could not be read.</summary>
+    private const string NetworkLabel = "Network";
+    private const int MaxNameLength = 63;
+
     public static Change StartAtBootChange { get; } = new("Start at boot", "yes", "no");
 
-    public static void DisableStartAtBoot(IDictionary<string, string> settings) => settings["onboot"] = "0";
+    private static Change MacAddressChange { get; } = new("MAC addresses", null, "new") { IsDetail = true };
 
-    /// <summary>A template never runs, so its clones can conflict only with each other, through a static address.</summary>
-    public static bool MustNotStartAtBoot(GuestConfig source) =>
-        source.OnBoot && (!source.Template || FindStaticAddresses(source.Settings).Count > 0);
+    /// <summary>Plans the copy of a guest that exists.</summary>
+    /// <param name="original">The guest's display name.</param>
+    /// <param name="config">The copy's configuration, or null if it is unknown.</param>
+    /// <param name="isVm">Whether the copy is a VM.</param>
+    /// <param name="keepsMacAddresses">Whether the copy has the original's MAC addresses.</param>
+    public static CopyPlan PlanBesideOriginal(string original, GuestConfig? config, bool isVm, bool keepsMacAddresses)
+    {
+        // A VM can have its address on its disk, and many get their original's DHCP lease by its machine ID.
+        var networks = GuestNic
+            .From(config?.Settings)
+            .FindAll(network => network.IsConnected && (isVm || keepsMacAddresses || !network.IsAutomatic));
+        List<string> keys = config is null ? [NetworkLabel] : networks.ConvertAll(network => network.Key);
+        List<Change> changes = [.. keys.Select(Disconnect)];
+        if (config?.OnBoot is not false)
+        {
+            changes.Add(StartAtBootChange);
+        }
 
-    public static string[] WarnOfAddresses(GuestConfig config) =>
-        FindStaticAddresses(config.Settings) is { Count: > 0 } addresses
-            ?
+        if (config?.Tags is not [])
+        {
+            changes.Add(new(TagsLabel, config is null ? null : PlanText.FormatList(config.Tags), "none"));
+        }
+
+        var addresses = networks.SelectMany(network => network.Addresses).Select(address => $"{address}").ToList();
+        var shared = addresses.Count == 0 ? "the address" : $"the IP address {PlanText.FormatList(addresses)}";
+        var warning = PlanWarning.Downtime(
+            $"The copy will be disconnected from the network, so that it cannot take {shared} of {original}. "
+                + DescribeConnecting(keys)
+        );
+        return new(changes, keys.Count == 0 ? [] : [warning]);
+    }
+
+    /// <summary>Plans a guest whose source does not run: it is connected, unless another machine has its address.</summary>
+    /// <param name="conflicts">The owners of its addresses.</param>
+    /// <param name="disconnects">Selects the conflicts for which an interface is disconnected. The others are warnings.</param>
+    public static CopyPlan PlanAroundOwners(AddressConflicts conflicts, Func<AddressConflict, bool> disconnects)
+    {
+        var taken = conflicts
+            .Items.Where(item => item.Wanted.IsConnected && disconnects(item))
+            .DistinctBy(item => item.Wanted.Device)
+            .ToList();
+        var others = conflicts.Items.Where(item => !taken.Exists(each => each.Wanted.Device == item.Wanted.Device));
+        return new(
+            [.. taken.Select(item => Disconnect(item.Wanted.Device))],
             [
-                $"The copy keeps the static IP address {string.Join(", ", addresses)}. Change it before you start the copy.",
+                .. taken.Select(item =>
+                    PlanWarning.Downtime(
+                        $"{item.Ownership}, so {item.Wanted.Device} of the new guest will be disconnected. "
+                            + DescribeConnecting([item.Wanted.Device])
+                    )
+                ),
+                .. (conflicts with { Items = [.. others] }).Warnings,
             ]
-            : [];
+        );
+    }
 
-    private static List<string> FindStaticAddresses(IEnumerable<KeyValuePair<string, string>> settings) =>
-        [
-            .. settings
-                .Where(s =>
-                    s.Key.StartsWith("net", StringComparison.Ordinal)
-                    || s.Key.StartsWith("ipconfig", StringComparison.Ordinal)
-                )
-                .Select(s => PropertyString.Parse(s.Value, "model"))
-                .SelectMany(net => new[] { net["ip"], net["ip6"] })
-                .OfType<string>()
-                .Where(ip => ip.Contains('/', StringComparison.Ordinal)),
-        ];
+    public static async Task<CopyPlan> PlanRestoreAsync(
+        AddressOwnerFinder owners,
+        RestoredGuest guest,
+        CancellationToken cancellationToken
+    )
+    {
+        var (cluster, node, vmid, isVm, config) = guest;
+        var original = guest.Original;
+        var conflicts = AddressConflicts.None;
+        if (original is null && config is { Template: false })
+        {
+            var networks = GuestNic.From(config.Settings);
+            conflicts = await owners.FindForNewGuestAsync(cluster, node, networks, cancellationToken);
+            // After an earlier restore, the original can have another VMID and name.
+            original = conflicts
+                .Items.FirstOrDefault(item => item.Wanted.IsMac && item.Owner.Target.Cluster == cluster.Key)
+                ?.Owner.Name;
+        }
+
+        var plan =
+            original is null || config is { Template: true }
+                ? PlanAroundOwners(conflicts, conflict => !conflict.Owner.IsStopped)
+                : PlanBesideOriginal(original, config, isVm, guest.KeepsMacAddresses);
+        List<Change> changes = [.. plan.Changes];
+        if (original is not null && !guest.KeepsMacAddresses)
+        {
+            changes.Add(MacAddressChange);
+        }
+
+        if (FindFreeName(cluster, guest.Name, vmid) is { } name && (original is not null || guest.IsRenamed))
+        {
+            changes.Insert(0, new(NameLabel, guest.Name, name));
+        }
+
+        return plan with
+        {
+            Changes = changes,
+        };
+    }
+
+    /// <summary>Adds what a restore request can set. With new MAC addresses, it ignores a container's interfaces.</summary>
+    public static void AddRestoreSettings(IReadOnlyList<Change> changes, bool isVm, Dictionary<string, string> settings)
+    {
+        if (changes.Contains(MacAddressChange))
+        {
+            settings["unique"] = "1";
+        }
+
+        if (changes.Contains(StartAtBootChange))
+        {
+            settings["onboot"] = "0";
+        }
+
+        if (FindNewName(changes) is { } name)
+        {
+            settings[isVm ? "name" : "hostname"] = name;
+        }
+    }
+
+    public static string? FindNewName(IReadOnlyList<Change> changes) =>
+        changes.FirstOrDefault(change => change.What is NameLabel)?.After;
+
+    /// <summary>Applies the rows of a <see cref="CopyPlan"/>, and then starts the guest if that is requested.</summary>
+    /// <returns>How to connect the guest, or null if nothing was disconnected.</returns>
+    /// <exception cref="TaskFailedException">A step failed, and the guest was not started.</exception>
+    public static async Task<string?> FinishAsync(
+        NewGuestFinisher finisher,
+        NewGuest guest,
+        IReadOnlyList<Change> changes,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var keys = changes.Where(change => change == Disconnect(change.What)).Select(change => change.What).ToList();
+        var stopsOnBoot = changes.Contains(StartAtBootChange);
+        if (keys.Count > 0 || stopsOnBoot)
+        {
+            var isolating = guest with { GetSettings = config => Isolate(config, keys, stopsOnBoot), Start = false };
+            await finisher.FinishAsync(isolating, run, cancellationToken);
+        }
+
+        // In a request of its own, because a registered tag needs a further privilege.
+        var removesTags = changes.Any(change => change.What is TagsLabel);
+        await finisher.FinishAsync(
+            guest with
+            {
+                GetSettings = removesTags ? RemoveTags : null,
+            },
+            run,
+            cancellationToken
+        );
+        return keys.Count == 0 ? null : $"The new guest is disconnected from the network. {DescribeConnecting(keys)}";
+    }
+
+    private static Change Disconnect(string key) => new(key, "connected", "disconnected");
+
+    private static string DescribeConnecting(IReadOnlyList<string> keys) =>
+        "To connect it, change its address or shut down the other machine, then edit "
+        + $"{(keys is [NetworkLabel] ? "its interfaces" : PlanText.FormatList(keys))} on its Hardware tab and select Connected.";
+
+    private static Dictionary<string, string> Isolate(GuestConfig config, List<string> keys, bool stopsOnBoot)
+    {
+        var settings = GuestNic
+            .From(config.Settings)
+            .Where(network => network.IsConnected && (keys is [NetworkLabel] || keys.Contains(network.Key)))
+            .ToDictionary(network => network.Key, network => PropertyText.With(config[network.Key], "link_down", "1"));
+        if (stopsOnBoot && config.OnBoot)
+        {
+            settings["onboot"] = "0";
+        }
+
+        return settings;
+    }
+
+    private static Dictionary<string, string> RemoveTags(GuestConfig config) =>
+        config.Tags.Count == 0 ? [] : new() { ["delete"] = "tags" };
+
+    /// <summary>Returns null if no guest has the name.</summary>
+    private static string? FindFreeName(LiveCluster cluster, string? name, int vmid)
+    {
+        if (
+            name is null
+            || !GuestIdentityRules.IsValidName(name)
+            || GuestIdentityRules.FindNamed(cluster, name) is null
+        )
+        {
+            return null;
+        }
+
+        var copy = AddSuffix("-copy");
+        return GuestIdentityRules.FindNamed(cluster, copy) is null
+            ? copy
+            : AddSuffix($"-copy-{PlanText.FormatNumber(vmid)}");
+
+        // A host name can include its domain.
+        string AddSuffix(string suffix)
+        {
+            var host = name.Split('.')[0];
+            return name.Length + suffix.Length <= MaxNameLength
+                ? name.Insert(host.Length, suffix)
+                : host[..Math.Min(host.Length, MaxNameLength - suffix.Length)] + suffix;
+        }
+    }
+}
+
+/// <summary>A guest that a restore will create.</summary>
+/// <param name="Cluster">Its cluster.</param>
+/// <param name="Node">Its node.</param>
+/// <param name="Vmid">Its new VMID.</param>
+/// <param name="IsVm">Whether it is a VM.</param>
+/// <param name="Config">The configuration in the backup, or null if that could not be read.</param>
+internal sealed record RestoredGuest(LiveCluster Cluster, string Node, int Vmid, bool IsVm, GuestConfig? Config)
+{
+    public required string? Name { get; init; }
+
+    /// <summary>The display name of the guest that the backup is of, if that is known to exist and can run.</summary>
+    public string? Original { get; init; }
+
+    /// <summary>Whether it gives up a name that is in use also without an <see cref="Original"/>.</summary>
+    public bool IsRenamed { get; init; }
+
+    public bool KeepsMacAddresses { get; init; }
 }

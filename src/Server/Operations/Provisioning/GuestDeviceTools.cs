@@ -1,6 +1,8 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Operations.Addresses;
 using Jarvis.Server.Operations.Hardware;
 using Jarvis.Server.Operations.Placement;
 using Jarvis.Server.Platform.Tools;
@@ -8,7 +10,7 @@ using Jarvis.Server.Platform.Tools;
 namespace Jarvis.Server.Operations.Provisioning;
 
 /// <summary>Tools that add disks to a guest and change its network interfaces.</summary>
-internal sealed class GuestDeviceTools(DeviceChangeRunner runner)
+internal sealed class GuestDeviceTools(DeviceChangeRunner runner, AddressOwnerFinder owners)
 {
     private const int TenMinutes = 600;
 
@@ -199,8 +201,19 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner)
             BootPosition = bootPosition,
         };
         var (_, settings, plan) = DeviceChanges.SetInterface(edited.Handle, edited.Config, request);
-        var editWarnings = await edited.CheckEditAsync(GuestEditChecker.ToChanges(settings), cancellationToken);
-        return plan with { WarningDetails = [.. plan.WarningDetails, .. warnings, .. editWarnings] };
+        var changes = GuestEditChecker.ToChanges(settings);
+        var editWarnings = await edited.CheckEditAsync(changes, cancellationToken);
+        var conflicts = await owners.FindForChangeAsync(
+            edited.Handle,
+            GuestNic.From(edited.Config.Settings),
+            GuestNic.From(edited.Needs.With(changes).Settings),
+            cancellationToken
+        );
+        var addressWarnings = conflicts.RequireFree(edited.IsRunning, ipAddress is null ? "device" : "ip_address");
+        return plan with
+        {
+            WarningDetails = [.. addressWarnings, .. plan.WarningDetails, .. warnings, .. editWarnings],
+        };
     }
 
     private static StepOutline OutlineRemoveNetworkInterface() => new() { Undo = "add the interface again" };

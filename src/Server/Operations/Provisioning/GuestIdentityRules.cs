@@ -22,6 +22,12 @@ internal static partial class GuestIdentityRules
 
     public static bool IsValidName(string name) => HostNamePattern().IsMatch(name);
 
+    /// <summary>Returns a guest that has the name, among those that the caller can see.</summary>
+    public static GuestView? FindNamed(LiveCluster cluster, string name) =>
+        cluster.Current.View.Guests.FirstOrDefault(guest =>
+            !guest.Missing && guest.Name.Equals(name, StringComparison.OrdinalIgnoreCase)
+        );
+
     /// <exception cref="WrongStateException">The VMID is in use.</exception>
     public static void RequireFreeVmid(LiveCluster cluster, VmId? vmid)
     {

@@ -3,6 +3,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Addresses;
 using Jarvis.Server.Operations.Placement;
 using Jarvis.Server.Operations.Provisioning.OperatingSystems;
 using Jarvis.Server.Platform.Formatting;
@@ -18,6 +19,7 @@ internal static class NewGuestPlanner
     public static async Task<Plan> PlanAsync(
         LiveCluster cluster,
         ProxmoxClient client,
+        AddressOwnerFinder owners,
         GuestSpec spec,
         CancellationToken cancellationToken
     )
@@ -61,6 +63,9 @@ internal static class NewGuestPlanner
 
         // The storages and the source have been checked above.
         var needs = new GuestNeeds(isVm, spec.ToSettings(storage, release));
+        var networks = GuestNic.From(needs.Settings);
+        var conflicts = await owners.FindForNewGuestAsync(cluster, node.Value, networks, cancellationToken);
+        warnings.InsertRange(0, conflicts.RequireFree(spec.Start, "ip_address"));
         needs = needs.Without(needs.Volumes.Select(volume => volume.Slot));
         var unmet = await nodes.CheckAsync(needs, node.Value, cancellationToken);
         warnings.AddRange(unmet.Select(item => new PlanWarning(item.Describe("The guest", node.Value))));

@@ -4,6 +4,7 @@ using System.Globalization;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Operations.Addresses;
 using Jarvis.Server.Operations.Placement;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.References;
@@ -18,7 +19,8 @@ internal sealed class VmTemplateTools(
     TargetResolver resolver,
     ProxmoxTaskRunner taskRunner,
     NewGuestFinisher finisher,
-    ReferenceService references
+    ReferenceService references,
+    AddressOwnerFinder owners
 )
 {
     private const int SixHours = 21_600;
@@ -91,11 +93,7 @@ internal sealed class VmTemplateTools(
         var clone = await GuestCloner.CloneAsync(
             taskRunner,
             handle,
-            new(name, newVmid, targetNode, full, storage)
-            {
-                KeepsStartAtBoot = onboot is not null || ipAddress is not null,
-                Pool = pool,
-            },
+            new(name, newVmid, targetNode, full, storage) { Pool = pool },
             run,
             cancellationToken
         );
@@ -109,7 +107,7 @@ internal sealed class VmTemplateTools(
             run,
             cancellationToken
         );
-        return new(clone.Vmid, clone.Task) { Undo = clone.Undo };
+        return new(clone.Vmid, clone.Task) { NextStep = clone.NextStep, Undo = clone.Undo };
     }
 
     private async Task<Plan> PlanCreateVmFromTemplateAsync(
@@ -152,11 +150,13 @@ internal sealed class VmTemplateTools(
         var warnings = await network.ValidateAsync(new(handle.Cluster, handle.Client), node, cancellationToken);
         var changes = GuestEditChecker.ToChanges(GetSettings(config, overrides));
         var plan = await GuestCloner.PlanAsync(
+            owners,
             handle,
             new(name, newVmid, targetNode, full, storage)
             {
                 KeepsStartAtBoot = onboot is not null || ipAddress is not null,
                 Changes = changes,
+                IpAddress = ipAddress,
                 Starts = start,
             },
             cancellationToken

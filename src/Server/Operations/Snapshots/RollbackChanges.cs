@@ -26,6 +26,10 @@ internal sealed record RollbackChanges(IReadOnlyList<Change> Rows, IReadOnlyList
         "vmstate"
     );
 
+    public required IReadOnlyList<GuestNic> CurrentNics { get; init; }
+
+    public required IReadOnlyList<GuestNic> SavedNics { get; init; }
+
     public static async Task<RollbackChanges> ReadAsync(
         GuestHandle handle,
         string snapshot,
@@ -45,7 +49,11 @@ internal sealed record RollbackChanges(IReadOnlyList<Change> Rows, IReadOnlyList
             where !IgnoredKeys.Contains(key) && !key.StartsWith("unused", StringComparison.Ordinal)
             where current[key] != saved[key]
             select CreateRow(key, current[key], saved[key]);
-        return new([.. rows], [.. WarnOfDisks(current, saved)]);
+        return new([.. rows], [.. WarnOfDisks(current, saved)])
+        {
+            CurrentNics = GuestNic.From(current.Settings),
+            SavedNics = GuestNic.From(saved.Settings),
+        };
     }
 
     private static Change CreateRow(string key, string? before, string? after)

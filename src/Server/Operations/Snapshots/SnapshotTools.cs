@@ -4,6 +4,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Addresses;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 using Snapshot = Jarvis.Proxmox.Wire.Snapshot;
@@ -17,6 +18,7 @@ internal sealed class SnapshotTools(
     ManagedSnapshotStore records,
     TargetResolver resolver,
     SnapshotCreator creator,
+    AddressOwnerFinder owners,
     ProxmoxTaskRunner taskRunner
 )
 {
@@ -212,6 +214,13 @@ internal sealed class SnapshotTools(
             ? Timestamps.Format(DateTimeOffset.FromUnixTimeSeconds(snapshot.SnapTime.Value))
             : "an unknown time";
         var changes = await RollbackChanges.ReadAsync(handle, name.Value, cancellationToken);
+        var addressWarnings = await owners.CheckRollbackAsync(
+            handle,
+            snapshot,
+            changes.CurrentNics,
+            changes.SavedNics,
+            cancellationToken
+        );
         return new()
         {
             Summary = $"Roll back {handle.Guest.DisplayName} to snapshot {name} from {createdAt}.",
@@ -219,6 +228,7 @@ internal sealed class SnapshotTools(
             WarningDetails =
             [
                 .. OutlineRollback().Warnings,
+                .. addressWarnings,
                 .. changes.Warnings,
                 .. handle.Guest.Status is GuestStatus.Running or GuestStatus.Paused
                     ? (string[])["The guest will be stopped, and started again after the rollback."]

@@ -151,7 +151,7 @@ public sealed class BackupPreflightTests
         await rig.RunAsync("restore_backup", args, confirmed: true);
 
         Assert.Contains("with its disks on nfs.", plan, StringComparison.Ordinal);
-        Assert.Contains("keeps the static IP address 10.0.0.106/24", plan, StringComparison.Ordinal);
+        Assert.Contains("cannot take the IP address 10.0.0.106 of files (106)", plan, StringComparison.Ordinal);
         Assert.StartsWith(
             "nfs:",
             (await rig.GetFromProxmoxAsync("/nodes/pve1/lxc/140/config")).GetProperty("rootfs").GetString(),

@@ -158,7 +158,7 @@ public sealed class ContainerAccessScriptTests
             mkdir -p /tank/subvol-101-disk-0/etc /var/lib/vz/dump /var/lib/vz/media /var/log /root /pbs/store /old/dump /nightly
             ln -s /srv/linked/backups /srv/data/dump
             touch /old/dump/vzdump-qemu-101-2026_01_01-00_00_00.vma
-            printf 'dir: data\n\tpath /srv/data\n\tcontent-dirs import=saved\n\nzfspool: tank\n\tpool tank\n\n' > /etc/pve/storage.cfg
+            printf 'dir: data\n\tpath /srv/data\n\tcontent-dirs snippets=saved\n\nzfspool: tank\n\tpool tank\n\n' > /etc/pve/storage.cfg
             printf 'nfs: nas\n\texport /export\n\nlvmthin: thin\n\tvgname pve\n' >> /etc/pve/storage.cfg
             printf 'vzdump: nightly\n\tdumpdir /nightly\n' > /etc/pve/jobs.cfg
             mkdir /etc/proxmox-backup
@@ -195,6 +195,66 @@ public sealed class ContainerAccessScriptTests
         await AssertFoldersAsync(node, [.. forbidden.Select(path => (path, "forbidden"))]);
         Assert.Equal("", node.PctCalls);
         await AssertFoldersAsync(node, [.. allowed.Select(path => (path, "ok"))]);
+    }
+
+    [Fact]
+    public async Task A_share_reserves_only_the_folders_of_its_content_and_a_refusal_says_what_works()
+    {
+        using var node = await TemporaryNode.CreateAsync(
+            """
+            printf '/mnt/pve\n/tank\n' > /etc/jarvis-container-access.conf
+            mkdir -p /mnt/pve/media/template/iso /mnt/pve/media/images /mnt/pve/nas/dump/old /mnt/pve/nas/Films /mnt/pve/nas/images
+            mkdir -p /mnt/pve/old/images/101 /tank/subvol-101-disk-0/etc /srv/data/dump /srv/data/unlisted
+            touch /mnt/pve/old/images/101/vm-101-disk-0.raw
+            printf 'nfs: media\n\tcontent iso\n\nnfs: nas\n\tcontent backup,iso\n\nnfs: old\n\tcontent iso\n\n' > /etc/pve/storage.cfg
+            printf 'zfspool: tank\n\tpool tank\n\ndir: data\n\tpath /srv/data\n\tcontent backup\n' >> /etc/pve/storage.cfg
+            """
+        );
+        (string Path, string Message)[] refusals =
+        [
+            (
+                "/mnt/pve/nas",
+                "/mnt/pve/nas contains /mnt/pve/nas/dump, which is reserved for the backups of the storage nas. "
+                    + "Mount a folder inside /mnt/pve/nas instead, such as /mnt/pve/nas/Films, /mnt/pve/nas/images."
+            ),
+            (
+                "/mnt/pve/nas/dump/old",
+                "/mnt/pve/nas/dump is reserved for the backups of the storage nas. Choose a folder outside it."
+            ),
+            (
+                "/mnt/pve/old",
+                "/mnt/pve/old contains files of guests' disks or backups. "
+                    + "Mount a folder inside /mnt/pve/old instead, one without guests' data."
+            ),
+            (
+                "/tank",
+                "/tank is reserved for the guests' disks of the storage tank. "
+                    + "Mount a folder inside /tank instead, such as /tank/media."
+            ),
+            (
+                "/tank/subvol-101-disk-0/etc",
+                "/tank/subvol-101-disk-0/etc is part of a guest's disk, a backup or a snapshot. Choose a folder outside it."
+            ),
+            (
+                "/srv/data",
+                "/srv/data contains /srv/data/dump, which is reserved for the backups of the storage data. "
+                    + "Mount a folder inside /srv/data instead, one without guests' data."
+            ),
+        ];
+
+        foreach (var (path, message) in refusals)
+        {
+            var answer = await node.SendAsync(TemporaryNode.Serialize(new(100, "mp0", Folder(path))));
+            Assert.Equal(message, answer.GetProperty("refusal").GetProperty("message").GetString());
+        }
+
+        await AssertFoldersAsync(
+            node,
+            ("/mnt/pve/old/images", "forbidden"),
+            ("/mnt/pve/media", "ok"),
+            ("/mnt/pve/media/images", "ok"),
+            ("/mnt/pve/nas/Films", "ok")
+        );
     }
 
     [Fact]

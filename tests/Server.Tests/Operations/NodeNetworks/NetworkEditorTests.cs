@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Operations.NodeNetworks;
 
@@ -183,6 +184,42 @@ public sealed class NetworkEditorTests
         );
         Assert.EndsWith("through vmbr1.300.", refusal.Message, StringComparison.Ordinal);
     }
+
+    [Theory]
+    [InlineData("'vlan_ids':'10 20-29 30'", "tag=20", null)]
+    [InlineData("'vlan_ids':'10 30'", "tag=10", null)]
+    [InlineData("'vlan_ids':'10 30'", "tag=40", null)]
+    [InlineData("'vlan_ids':'10 30'", "tag=20", "will lose VLAN 20, because vmbr1 will carry only the VLANs 10, 30.")]
+    [InlineData("'vlan_ids':'10 20'", "trunks=10;20-22;25", "will lose the VLANs 21-22, 25, because")]
+    [InlineData("'vlan_ids':'10 20'", "firewall=1", "can use VLANs from inside, and will lose the VLANs 21-29")]
+    [InlineData("'vlan_aware':false", "trunks=10", "will lose the trunk with VLAN 10")]
+    [InlineData("'vlan_aware':false", "tag=10", null)]
+    [InlineData("'ports':''", "tag=10", "will reach nothing outside pve1 on vmbr1")]
+    [InlineData("'mtu':1400", "mtu=1500", "will lose large packets and not start again, because the MTU 1500 is above")]
+    [InlineData("'mtu':1400", "mtu=1400", null)]
+    [InlineData("'mtu':1400", "mtu=1", "will lose packets above 1400 bytes")]
+    public void A_change_names_what_a_guest_loses(string settings, string options, string? expected)
+    {
+        var change = Edit(Node, $"{{'name':'vmbr1',{settings}}}");
+        var port = new GuestPort("web (100)", IsVm: true, PropertyString.Parse($"virtio,{options}", "model"));
+
+        var losses = NetworkLosses.ListForGuests(change, "vmbr1", [port]);
+
+        Assert.Equal(expected is null ? 0 : 1, losses.Count);
+        Assert.All(losses, loss =>
+            Assert.StartsWith($"web (100) {expected}", loss.Warning.Text, StringComparison.Ordinal)
+        );
+    }
+
+    [Theory]
+    [InlineData("{'name':'vmbr1','vlan_ids':'10'}", "")]
+    [InlineData("{'name':'vmbr1','vlan_ids':'30'}", "pve1 will lose VLAN 10 on vmbr1.10 (fd00::2/64)")]
+    [InlineData("{'name':'vmbr1.40','create':'vlan'}", "pve1 will not reach VLAN 40 on vmbr1.40")]
+    public void A_change_names_the_VLAN_that_the_node_loses(string request, string expected) =>
+        Assert.Equal(
+            expected,
+            string.Concat(NetworkLosses.ListForNode(Edit(Node, request)).Select(w => w.Text.Split(',')[0]))
+        );
 
     private static JsonElement Parse(string text) => JsonElement.Parse(text.Replace('\'', '"'));
 

@@ -212,6 +212,20 @@ public sealed class NetworkProgramTests
         Assert.Equal(["192.0.2.10"], rewrite.Addresses);
     }
 
+    [Fact]
+    public async Task An_address_that_is_written_twice_is_not_reported_as_lost()
+    {
+        using var node = await StartAsync();
+        await node.RunAsync(
+            $"printf '%s\\n' 'iface vmbr9' ' address fd00:75::11/64' 'iface vmbr9 inet6 static' ' address FD00:75:0::11/64' >> {Config}"
+        );
+
+        var rewrite = (await node.InspectAsync()).Value!.Rewrite;
+
+        Assert.Empty(rewrite.Lines);
+        Assert.Empty(rewrite.Addresses);
+    }
+
     private static async Task<TimerStatus> WaitForRevertAsync(NetworkNode node)
     {
         await Polling.UntilAsync("the revert", async () =>

@@ -66,6 +66,31 @@ public sealed class NodeNetworkToolsTests
     }
 
     [Fact]
+    public async Task A_plan_says_that_a_guest_loses_its_VLAN_and_refuses_the_address_of_a_guest()
+    {
+        await using var rig = await StartAsync();
+        await rig.PutToProxmoxAsync("/nodes/pve1/lxc/101/config", ("net0", "name=eth0,bridge=vmbr0,ip=dhcp,tag=130"));
+        var list = new
+        {
+            name = "vmbr0",
+            vlan_aware = true,
+            vlan_ids = "10 20",
+        };
+        var vlan = new
+        {
+            name = "vmbr0.130",
+            create = "vlan",
+            address = "10.0.0.101/25",
+        };
+
+        var plan = await rig.PlanTextAsync(Tool, Request(list));
+
+        Assert.Contains("dns (101) will lose VLAN 130", plan, StringComparison.Ordinal);
+        Assert.DoesNotContain("may need a restart", plan, StringComparison.Ordinal);
+        await rig.AssertRefusedAsync(Tool, Request(vlan), "10.0.0.101 belongs to dns (101)");
+    }
+
+    [Fact]
     public async Task A_protected_guest_refuses_a_change_that_can_cut_it_off()
     {
         await using var rig = await StartAsync(("Safety:ProtectedGuests:0", "101"));

@@ -1,3 +1,4 @@
+using Jarvis.Proxmox;
 using Jarvis.Server.Tests.Backups.Deletion;
 
 namespace Jarvis.Server.Tests.Operations.Provisioning;
@@ -73,12 +74,7 @@ public sealed class GuestCopyTests
     )
     {
         await using var rig = await ToolRig.StartAsync();
-        await rig.RunInProxmoxAsync("/nodes/pve1/vzdump", ("vmid", $"{vmid}"), ("storage", "nfs"));
-        var volume = (await rig.GetFromProxmoxAsync($"/nodes/pve1/storage/nfs/content?content=backup&vmid={vmid}"))
-            .EnumerateArray()
-            .MaxBy(backup => backup.GetProperty("ctime").GetInt64())
-            .GetProperty("volid")
-            .GetString();
+        var volume = await BackUpAsync(rig, vmid);
         if (isGone)
         {
             await rig.RunInProxmoxAsync($"/nodes/pve1/{type}/{vmid}/status/stop");
@@ -115,6 +111,128 @@ public sealed class GuestCopyTests
 
         Assert.True(await StartsAtBootAsync(rig, "pve3/qemu/105"));
         Assert.False(await StartsAtBootAsync(rig, $"pve3/qemu/{run.GetProperty("result").GetProperty("vmid")}"));
+    }
+
+    [Theory]
+    [InlineData("lxc", 101, "name=eth0,bridge=vmbr0,ip=10.0.0.53/24", false, true)]
+    [InlineData("lxc", 101, "name=eth0,bridge=vmbr0,ip=dhcp,ip6=fd00::53/64", false, true)]
+    [InlineData("lxc", 101, "name=eth0,bridge=vmbr0,ip=manual", false, true)]
+    [InlineData("lxc", 101, "name=eth0,bridge=vmbr0,ip=dhcp", false, false)]
+    [InlineData("lxc", 101, "name=eth0,bridge=vmbr0,ip=dhcp", true, true)]
+    [InlineData("qemu", 100, "virtio,bridge=vmbr0", false, true)]
+    public async Task A_restored_copy_starts_without_the_address_name_and_tags_of_its_original(
+        string type,
+        int vmid,
+        string network,
+        bool keepsMacAddresses,
+        bool isDisconnected
+    )
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.PutToProxmoxAsync($"/nodes/pve1/{type}/{vmid}/config", ("net0", network));
+        var original = await ReadConfigAsync(rig, $"pve1/{type}/{vmid}");
+        var args = new
+        {
+            volume = await BackUpAsync(rig, vmid),
+            node = "pve1",
+            new_vmid = 140,
+            keep_mac_addresses = keepsMacAddresses,
+            start = true,
+        };
+
+        var plan = await rig.PlanTextAsync("restore_backup", args);
+        var run = await rig.RunAsync("restore_backup", args, confirmed: true);
+
+        const string Advice = "edit net0 on its Hardware tab and select Connected";
+        var copy = await ReadConfigAsync(rig, $"pve1/{type}/140");
+        Assert.Equal(isDisconnected, copy.Networks["net0"]["link_down"] is "1");
+        Assert.Equal(isDisconnected, plan.Split('\n')[1].Contains(Advice, StringComparison.Ordinal));
+        Assert.Equal(isDisconnected, $"{run.GetProperty("result")}".Contains(Advice, StringComparison.Ordinal));
+        Assert.Equal($"{original.Name}-copy", copy.Name);
+        Assert.Empty(copy.Tags);
+        Assert.StartsWith("pve1 running", (await rig.GetGuestStatesAsync())[140], StringComparison.Ordinal);
+        Assert.Equal(original.Settings, (await ReadConfigAsync(rig, $"pve1/{type}/{vmid}")).Settings);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_lost_guest_comes_back_as_it_was_unless_its_address_has_a_new_owner(bool isTaken)
+    {
+        const string Network = "name=eth0,bridge=vmbr0,ip=10.0.0.53/24";
+        await using var rig = await ToolRig.StartAsync();
+        await rig.PutToProxmoxAsync("/nodes/pve1/lxc/101/config", ("net0", Network));
+        var volume = await BackUpAsync(rig, 101);
+        await rig.RunInProxmoxAsync("/nodes/pve1/lxc/101/status/stop");
+        await rig.SendToProxmoxAsync(HttpMethod.Delete, "/nodes/pve1/lxc/101");
+        await rig.Cluster.Server.Time.RunForAsync(TimeSpan.FromMinutes(1), TimeSpan.FromSeconds(5));
+        if (isTaken)
+        {
+            await rig.PutToProxmoxAsync("/nodes/pve2/lxc/103/config", ("net0", Network));
+        }
+
+        var args = new
+        {
+            volume,
+            node = "pve1",
+            new_vmid = 101,
+        };
+        var plan = await rig.PlanTextAsync("restore_backup", args);
+        await rig.RunAsync("restore_backup", args, confirmed: true);
+
+        var restored = await ReadConfigAsync(rig, "pve1/lxc/101");
+        Assert.Equal(isTaken, plan.Contains("10.0.0.53 belongs to cache (103)", StringComparison.Ordinal));
+        Assert.Equal(isTaken, restored.Networks["net0"]["link_down"] is "1");
+        Assert.Equal(("dns", 2, true), (restored.Name, restored.Tags.Count, restored.OnBoot));
+    }
+
+    [Fact]
+    public async Task A_clone_is_disconnected_and_has_neither_the_tags_nor_the_name_of_its_original()
+    {
+        await using var rig = await ToolRig.StartAsync();
+
+        await rig.AssertRefusedAsync(
+            "clone_guest",
+            new { guest = 100, name = "web" },
+            "web (100) already has this name"
+        );
+        var run = await rig.RunAsync("clone_guest", new { guest = 100, name = "web2" }, confirmed: true);
+
+        var result = run.GetProperty("result");
+        var copy = await ReadConfigAsync(rig, $"pve1/qemu/{result.GetProperty("vmid")}");
+        Assert.Equal("1", copy.Networks["net0"]["link_down"]);
+        Assert.Empty(copy.Tags);
+        Assert.Contains("select Connected", result.GetProperty("nextStep").GetString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Only_the_first_clone_of_a_template_is_connected_with_its_static_address()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.PutToProxmoxAsync("/nodes/pve1/qemu/900/config", ("ipconfig0", "ip=10.0.0.9/24"));
+        List<string?> links = [];
+
+        foreach (var name in (string[])["first", "second"])
+        {
+            var run = await rig.RunAsync("clone_guest", new { guest = 900, name }, confirmed: true);
+            var clone = await ReadConfigAsync(rig, $"pve1/qemu/{run.GetProperty("result").GetProperty("vmid")}");
+            links.Add(clone.Networks["net0"]["link_down"]);
+        }
+
+        Assert.Equal([null, "1"], links);
+    }
+
+    private static async Task<GuestConfig> ReadConfigAsync(ToolRig rig, string guest) =>
+        GuestConfig.FromJson(await rig.GetFromProxmoxAsync($"/nodes/{guest}/config"));
+
+    private static async Task<string?> BackUpAsync(ToolRig rig, int vmid)
+    {
+        await rig.RunInProxmoxAsync("/nodes/pve1/vzdump", ("vmid", $"{vmid}"), ("storage", "nfs"));
+        return (await rig.GetFromProxmoxAsync($"/nodes/pve1/storage/nfs/content?content=backup&vmid={vmid}"))
+            .EnumerateArray()
+            .MaxBy(backup => backup.GetProperty("ctime").GetInt64())
+            .GetProperty("volid")
+            .GetString();
     }
 
     private static async Task<bool> StartsAtBootAsync(ToolRig rig, string guest) =>

@@ -29,15 +29,6 @@ internal sealed record GuestProfile(
             ]
         );
 
-    /// <summary>A container has its static address in netN, and a VM with cloud-init in ipconfigN.</summary>
-    public static IEnumerable<IPAddress> ListStaticAddresses(ProxmoxConfig? config)
-    {
-        var texts =
-            from setting in config?.Settings.AsEnumerable() ?? []
-            where GuestDevice.GetKind(setting.Key) is "net" or "ipconfig"
-            let options = Jarvis.Proxmox.PropertyString.Parse(setting.Value, "")
-            from address in new[] { options["ip"], options["ip6"] }
-            select address?.Split('/')[0];
-        return texts.Select(text => IPAddress.TryParse(text, out var address) ? address : null).OfType<IPAddress>();
-    }
+    public static IEnumerable<IPAddress> ListStaticAddresses(ProxmoxConfig? config) =>
+        GuestNic.From(config?.Settings).SelectMany(network => network.Addresses);
 }

@@ -1,4 +1,5 @@
 using System.Net;
+using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Investigation.Diagnosis.Facts;
 using static Jarvis.Server.Investigation.Diagnosis.Measurements.Measurement;
 
@@ -116,7 +117,7 @@ internal sealed class NetworkMeter(Fault fault, NodeFacts node)
         var isDropped =
             bridge is { BridgeVlanAware: true, BridgeVids: { } allowed }
             && MeasurementKind.ParseNumber(main.Vlan) is > 1 and var vlan
-            && !IsInRanges(vlan, allowed);
+            && !VlanList.Parse(allowed).Contains((int)vlan);
         var isAlone = main.Vlan is not null && !active.Exists(other => other.Segment == main.Segment);
         yield return ForState(
             "guest.vlan",
@@ -138,14 +139,6 @@ internal sealed class NetworkMeter(Fault fault, NodeFacts node)
             mtu == DefaultMtu ? null : $"{_name} has an MTU of {mtu} instead of {DefaultMtu}."
         );
     }
-
-    private static bool IsInRanges(double value, string ranges) =>
-        ranges
-            .Split([' ', ',', ';'], StringSplitOptions.RemoveEmptyEntries)
-            .Select(range => range.Split('-'))
-            .Any(ends =>
-                value >= MeasurementKind.ParseNumber(ends[0]) && value <= MeasurementKind.ParseNumber(ends[^1])
-            );
 
     /// <summary>A bridge without a port ends at its node.</summary>
     private bool AreLinked(NetworkEndpoint own, NetworkEndpoint other) =>

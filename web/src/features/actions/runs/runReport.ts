@@ -29,6 +29,8 @@ interface ToolResult {
   readonly outcome?: string
   readonly exitStatus?: string
   readonly needsRestart?: boolean | null
+  /** How to connect a copy that was disconnected from the network. */
+  readonly nextStep?: string | null
   readonly notes?: readonly string[]
   readonly restartNotes?: readonly string[]
   readonly steps?: readonly {
@@ -52,6 +54,7 @@ function getWarnings(result: ToolResult): readonly string[] {
   const { outcome, exitStatus } = result.task ?? result
   return [
     formatPendingChange(result),
+    result.nextStep,
     outcome === 'warnings' && `The task ended with ${exitStatus}; see its log.`,
     needsRestart === true && 'A reboot is required.',
     needsRestart === null && 'Could not determine whether a reboot is required.',
