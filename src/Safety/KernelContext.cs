@@ -43,6 +43,7 @@ internal sealed class KernelContext
         Executor = new ToolExecutor(this);
         RequestLimit = new RequestLimit(this);
         Checkpoints = new RunCheckpoints(this);
+        FileConsents = new FileConsents(this);
     }
 
     public ToolCatalogue Catalogue { get; }
@@ -62,6 +63,7 @@ internal sealed class KernelContext
     public ToolExecutor Executor { get; }
     public RequestLimit RequestLimit { get; }
     public RunCheckpoints Checkpoints { get; }
+    public FileConsents FileConsents { get; }
     public Action<FaultPoint> InjectFault { get; set; } = static _ => { };
 
     public string? FindSecret(PreparedToolCall call) => SecretArguments.Find(call, Rules.Output);

@@ -54,6 +54,7 @@ public sealed class SafetyKernel : IDisposable
     public ApprovalKeyword Keyword { get; }
     public AuditTrail Audit { get; }
     public Jobs Jobs { get; }
+    public FileConsents FileConsents => _context.FileConsents;
 
     /// <summary>The active break-glass sessions, in which RED and ORANGE calls run without approval.</summary>
     public IReadOnlyList<BreakGlass> BreakGlasses => _breakGlassSessions.RemoveAll(g => g.Until <= _context.Clock.Now);

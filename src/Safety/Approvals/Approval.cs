@@ -79,6 +79,9 @@ public sealed record Approval
 
     public bool KeywordRequired => Verdict == VerdictCode.NeedsFactor;
 
+    /// <summary>Whether the call is a read that waits only for the consent to read file content.</summary>
+    public bool IsOnlyFileConsent => Plan.AsksForFileConsent is { IsOnlyReason: true };
+
     /// <summary>The chat service in which the request has just been decided. Only the audit log stores it.</summary>
     internal string? ApprovedVia { get; init; }
 

@@ -67,7 +67,11 @@ internal sealed class ApprovalExecutor(KernelContext context, CallAuthorizer aut
     {
         var cancellationToken = CancellationToken.None;
         var id = context.AuditEntries.NewId();
-        var turn = new Turn(approval.Channel, approval.Conversation) { AnswerAtOnce = answerAtOnce };
+        var turn = new Turn(approval.Channel, approval.Conversation)
+        {
+            AnswerAtOnce = answerAtOnce,
+            UsesApproval = true,
+        };
         var caller = JsonSerializer.Deserialize(approval.Caller, SafetyJson.Default.Caller)!;
         using var scope = AmbientScope.Enter(caller.Access);
         var activeRun = context.Executor.Register(id, caller, writes: true);

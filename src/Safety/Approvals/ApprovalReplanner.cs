@@ -77,6 +77,11 @@ internal sealed class ApprovalReplanner(KernelContext context, CallAuthorizer au
             turn.Mark(source);
         }
 
+        if (FileConsentRules.NeedsConsent(call))
+        {
+            call = call with { WithoutFileConsent = original.Plan.AsksForFileConsent?.Recipient };
+        }
+
         var kill = context.KillSwitch.Read(transaction);
         var verdict = authorizer.EvaluateWithoutLimits(call, caller, turn, kill, transaction.Settings.IsKeywordSet);
         if (!verdict.Allows && !verdict.Waits)

@@ -58,7 +58,7 @@ internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer au
         DateTimeOffset now
     )
     {
-        if (context.KillSwitch.Read(transaction).Active)
+        if (context.KillSwitch.Read(transaction).Active && approval.Tier > Tier.Green)
         {
             return new(VerdictCode.DenyKill, "The kill switch is on.");
         }
@@ -100,6 +100,11 @@ internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer au
         if (by.Role < Role.Admin && toolNames.Any(name => context.Catalogue.Find(name) is { AdminApproves: true }))
         {
             return new(VerdictCode.DenyRole, "Only an administrator can approve this action.");
+        }
+
+        if (FileConsentRules.CheckDecision(approval, approve, by) is { } consentRefusal)
+        {
+            return consentRefusal;
         }
 
         var tool = context.Catalogue.Find(approval.Tool);
@@ -202,7 +207,7 @@ internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer au
             changes.Add(RulesChanged);
         }
 
-        if (authorizer.RequiresTwoPersons(call) && !approval.TwoPersons)
+        if (authorizer.RequiresTwoPersons(call) && !approval.TwoPersons && !approval.IsOnlyFileConsent)
         {
             changes.Add("The two-person rule now applies to a target.");
         }
@@ -256,7 +261,8 @@ internal sealed class ApprovalValidator(KernelContext context, CallAuthorizer au
                 return new Verdict(VerdictCode.DenyRole, "The approver no longer has permission to approve calls.");
             }
 
-            if (caller.Person is not null && await GetRoleAsync(caller.Person, cancellationToken) < Role.Operator)
+            var minRole = call.Tier is Tier.Green ? call.Tool.MinRole : Role.Operator;
+            if (caller.Person is not null && await GetRoleAsync(caller.Person, cancellationToken) < minRole)
             {
                 return new Verdict(
                     VerdictCode.DenyRole,

@@ -420,10 +420,15 @@ public sealed class Approvals
             if (!approved)
             {
                 transaction.Limits.AddDenial(
-                    CallAuthorizer.DenialKey(approval!.Person, approval.Actor, approval.Digest),
+                    DenialRules.GetKey(approval!),
                     now + _context.Rules.Options.DenialLives,
                     id
                 );
+            }
+
+            if (decision is Decision.Approve consent)
+            {
+                _context.FileConsents.Record(transaction, approval!, consent, by);
             }
 
             var auditReason = decision is Decision.Approve { Passkey: not null } ? "confirmed with a passkey" : reason;

@@ -27,6 +27,9 @@ public abstract record Decision
         /// <summary>The value that <see cref="ShownPlan.AsksForSecret"/> asks for.</summary>
         public string? Secret { get; init; }
 
+        /// <summary>Whether the consent that <see cref="ShownPlan.AsksForFileConsent"/> asks for applies always.</summary>
+        public bool AllowsFilesAlways { get; init; }
+
         public override string ToString() => nameof(Approve);
     }
 

@@ -162,6 +162,10 @@ public sealed record ShownPlan
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public SecretRequest? AsksForSecret { get; init; }
 
+    /// <summary>The consent to read file content that the approval gives, or null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public FileConsentRequest? AsksForFileConsent { get; init; }
+
     public IEnumerable<string> ListWarnings() =>
         WarningDetails.Where(warning => warning.Severity > WarningSeverity.Note).Select(warning => warning.Text);
 

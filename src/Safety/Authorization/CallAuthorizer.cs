@@ -102,9 +102,10 @@ internal sealed class CallAuthorizer(KernelContext context)
                 budgetLeft,
                 context.Rules.Options.RequestsPerMinute
                     - transaction.Approvals.CountRequestsSince(RequestLimit.GetActors(caller), now - Minute),
-                FindDenial(transaction, call, caller)
+                DenialRules.FindEnd(transaction, call, caller, turn)
             );
             input = RequestBudget.Apply(input, context.Rules.Gate);
+            input = input with { AwaitsFileConsent = FileConsentRules.IsAwaited(transaction, call, turn) };
             var verdict = JobStarter.CheckLimit(transaction, call, caller) ?? context.Rules.Gate.Evaluate(input);
             context.InjectFault(FaultPoint.Record);
             if (!verdict.Allows && !verdict.Waits)
@@ -130,6 +131,7 @@ internal sealed class CallAuthorizer(KernelContext context)
             if (approval is not null)
             {
                 transaction.Approvals.Insert(approval);
+                turn.AddApproval(approval.Id);
             }
 
             if (HashIdempotencyKey(turn) is { } newKey)
@@ -226,6 +228,7 @@ internal sealed class CallAuthorizer(KernelContext context)
             StateErrorCommands = call.StateErrorCommands,
             SecretArgument = call.SecretArgument,
             AsksForSecret = call.Plan?.AsksForSecret,
+            WithoutFileConsent = call.WithoutFileConsent,
             Tainted = turn.Tainted,
             RequestedByUser = turn.WasRequested(call.Tool.Name, call.Targets),
             IsQuestion = turn.IsQuestion && !(turn.AllowsScheduling && call.Schedule is not null),
@@ -329,6 +332,7 @@ internal sealed class CallAuthorizer(KernelContext context)
     )
     {
         var plan = context.Rules.PlanRenderer.Render(call, caller, turn);
+        plan = FileConsentRules.AddRequest(plan, call, verdict, context.Rules.Output);
         return new Approval
         {
             Id = RandomNumberGenerator.GetHexString(40, lowercase: true),
@@ -339,7 +343,7 @@ internal sealed class CallAuthorizer(KernelContext context)
             Verdict = verdict.Code,
             Why = verdict.Why,
             BareReason = verdict.BareReason,
-            TwoPersons = RequiresTwoPersons(call),
+            TwoPersons = RequiresTwoPersons(call) && plan.AsksForFileConsent is not { IsOnlyReason: true },
             Actor = caller.Actor,
             Person = caller.Person,
             Channel = turn.Channel,
@@ -370,13 +374,6 @@ internal sealed class CallAuthorizer(KernelContext context)
                 rule.Fits(t.State) || t.Effect >= Effect.Interrupts && t.State.Holds.Any(rule.Fits)
             )
         );
-
-    // A denied call cannot be requested again as a step of a job either.
-    private static DateTimeOffset? FindDenial(SafetyTransaction transaction, PreparedToolCall call, Caller caller) =>
-        call
-            .Steps.Select(step => step.Call.Digest)
-            .Append(call.Digest)
-            .Max(digest => transaction.Limits.DeniedUntil(DenialKey(caller.Person, caller.Actor, digest)));
 
     private static string? HashIdempotencyKey(Turn turn) =>
         turn.IdempotencyKey is { } key ? PreparedToolCall.Hash(key) : null;

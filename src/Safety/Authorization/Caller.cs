@@ -79,6 +79,9 @@ public abstract record Caller
     public sealed record McpClient : Caller
     {
         public required string Key { get; init; }
+
+        /// <summary>The permanent ID of the key, which a later key with that name does not share.</summary>
+        public Guid? KeyId { get; init; }
         public required string Owner { get; init; }
         public required Tier Limit { get; init; }
         public IReadOnlyList<Grant> Grants { get; init; } = [];
@@ -92,6 +95,9 @@ public abstract record Caller
     public sealed record ApiKey : Caller
     {
         public required string Key { get; init; }
+
+        /// <summary>The permanent ID of the key, which a later key with that name does not share.</summary>
+        public Guid? KeyId { get; init; }
         public required string Owner { get; init; }
         public required Tier Limit { get; init; }
         public IReadOnlyList<Grant> Grants { get; init; } = [];

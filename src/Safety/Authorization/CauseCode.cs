@@ -73,6 +73,9 @@ public enum CauseCode
 
     /// <summary>No administrator has allowed changes of this family of Proxmox settings.</summary>
     SettingFamilyOff,
+
+    /// <summary>No user has agreed that the hosted model or API key reads the content of files.</summary>
+    FileConsent,
 }
 
 public static class CauseCodeExtensions

@@ -34,6 +34,12 @@ internal sealed record GateInput
 
     /// <summary>The secret that the call lacks, or null.</summary>
     public SecretRequest? AsksForSecret { get; init; }
+
+    /// <inheritdoc cref="PreparedToolCall.WithoutFileConsent"/>
+    public FileRecipient? WithoutFileConsent { get; init; }
+
+    /// <summary>Whether an earlier request for that consent is still open.</summary>
+    public bool AwaitsFileConsent { get; init; }
     public required bool Tainted { get; init; }
 
     /// <summary>Whether the user explicitly requested this tool on these targets.</summary>

@@ -12,6 +12,7 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
         {
             return CheckSteps(call with { StateError = null })
                 ?? FindRefusal(call)
+                ?? FileConsentRules.Evaluate(call, Evaluate)
                 ?? EvaluateSecretRequest(call)
                 ?? EvaluateSchedule(call)
                 ?? EvaluateJob(call)
@@ -167,10 +168,7 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
 
         if (call.DeniedUntil is { } until && until > call.Now)
         {
-            return new(
-                VerdictCode.DenyReplay,
-                "A user recently denied this exact call, so it cannot be requested again yet."
-            );
+            return DenialRules.Refuse(until);
         }
 
         return call.BudgetLeft >= call.BudgetUnits

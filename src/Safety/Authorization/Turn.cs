@@ -16,6 +16,7 @@ public sealed class Turn(string channel, string conversation)
     private ImmutableList<UntrustedSource> _taints = [];
     private ImmutableHashSet<(string Tool, Target? Target)> _requestedCalls = [];
     private ImmutableList<(string Tool, JsonElement Arguments)> _exactCalls = [];
+    private ImmutableHashSet<string> _approvalIds = [];
 
     public string Channel => channel;
 
@@ -38,6 +39,9 @@ public sealed class Turn(string channel, string conversation)
 
     /// <summary>Whether the call is a step of a job, whose report other operators can read.</summary>
     public bool IsJobStep { get; internal init; }
+
+    /// <summary>Whether the call runs on an approval, after its requester has stopped waiting.</summary>
+    internal bool UsesApproval { get; init; }
 
     /// <summary>Receives the progress of this turn's runs. Must not block or throw.</summary>
     public Action<string, double?>? Progress { get; init; }
@@ -65,6 +69,9 @@ public sealed class Turn(string channel, string conversation)
 
     /// <summary>The model provider that requests the calls, if any. It has no effect on the gate's decisions.</summary>
     public string? Provider { get; set; }
+
+    /// <summary>The hosted model that receives the results, or null. It gets file content only with consent.</summary>
+    public FileRecipient? FileRecipient { get; set; }
 
     /// <summary>The descriptions of the sources of the untrusted text that was read.</summary>
     public IReadOnlyList<string> Taints => _taints.ConvertAll(source => source.Text);
@@ -122,6 +129,11 @@ public sealed class Turn(string channel, string conversation)
         var content = PlainText.Stripped(text).Replace(Marker, "(marker)", StringComparison.OrdinalIgnoreCase);
         return $"<outside {Marker} source=\"{PlainText.Shown(source, 200).Replace('"', '\'')}\">\n{content}\n</outside {Marker}>";
     }
+
+    internal void AddApproval(string id) =>
+        ImmutableInterlocked.Update(ref _approvalIds, (ids, added) => ids.Add(added), id);
+
+    internal bool HasRequestedApproval(string id) => _approvalIds.Contains(id);
 
     /// <summary>Records the targets of a call that <see cref="AskExactly"/> announced. Ignores any other call.</summary>
     internal void ResolveExactCall(string tool, ReadOnlySpan<byte> argumentsJson, IReadOnlyList<Touched> targets)

@@ -43,6 +43,9 @@ internal sealed record PreparedToolCall
             ? Tool.Parameters.Members[index].Name
             : null;
 
+    /// <summary>The hosted model or API key that the call would return file content to without consent, or null.</summary>
+    public FileRecipient? WithoutFileConsent { get; init; }
+
     /// <summary>The guests of a read that has a selector, or null.</summary>
     public GuestSelection? Selection { get; init; }
 

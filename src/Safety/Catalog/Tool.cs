@@ -45,6 +45,7 @@ public sealed class Tool
         Timeout = TimeSpan.FromSeconds(attribute.TimeoutSeconds);
         ReadBack = GetReadBackDeclarations(declaration).FirstOrDefault();
         MayChangeNothing = declaration.GetCustomAttribute<ReadBackAttribute>()?.MayChangeNothing is true;
+        FileContent = declaration.GetCustomAttribute<ReturnsFileContentAttribute>();
         _body = body;
         _plan = plan;
         _escalate = escalate;
@@ -137,6 +138,8 @@ public sealed class Tool
     public bool CanBeRaised => _escalate is not null;
 
     internal ObjectType Parameters { get; }
+
+    internal ReturnsFileContentAttribute? FileContent { get; }
 
     internal bool TakesApiArguments { get; }
 

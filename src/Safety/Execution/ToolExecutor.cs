@@ -188,6 +188,7 @@ internal sealed class ToolExecutor(KernelContext context)
             Checkpoints = context.Checkpoints,
             IncludedTargets = InclusionRules.Read(call),
             Rules = context.Rules,
+            FileConsents = context.FileConsents,
             ScheduleApproval = (verdict.Consent is Consent.Own ? call.ApprovedBy(caller.Person!, false) : call)
                 .Schedule
                 ?.Approval,
@@ -421,7 +422,7 @@ internal sealed class ToolExecutor(KernelContext context)
                 );
             }
         });
-        if (call.Tier > Tier.Green && !isPending)
+        if ((call.Tier > Tier.Green || turn.UsesApproval) && !isPending)
         {
             ReportEnd(outcome.AuditId, call.Tool.Name, ending);
         }
@@ -458,9 +459,12 @@ internal sealed class ToolExecutor(KernelContext context)
         }
     }
 
-    /// <summary>Whether the call has a stored run: every change, and a read whose answer belongs in a job's report.</summary>
+    /// <summary>
+    /// Whether the call has a stored run: every change, and a read whose answer is fetched later, after its approval or for
+    /// a job's report.
+    /// </summary>
     public static bool StoresRun(PreparedToolCall call, Turn turn) =>
-        call.Tier > Tier.Green || (turn.IsJobStep && call.Tool.TakesApiArguments);
+        call.Tier > Tier.Green || turn.UsesApproval || (turn.IsJobStep && call.Tool.TakesApiArguments);
 
     public void ReportEnd(string id, string tool, NoticeRun run) =>
         context.Host.Tell(new Notice(NoticeKind.RunEnded, id, run.DescribeEnd(tool)) { Tool = tool, Run = run });

@@ -337,6 +337,7 @@ public sealed class ToolInvoker
                 return stepRefusal;
             }
 
+            call = _context.FileConsents.Check(call, caller, turn);
             var scheduled = PowerPlanRules.AsSchedule(caller, call);
             return await ScheduleRules.VerifyAsync(call, scheduled, _context.Host, cancellationToken);
         }
@@ -378,7 +379,7 @@ public sealed class ToolInvoker
     {
         try
         {
-            if (call.Tier == Tier.Green)
+            if (call.Tier == Tier.Green && call.WithoutFileConsent is null)
             {
                 return (new AuthorizationResult(_authorizer.AuthorizeRead(call, caller, turn, id)), true);
             }

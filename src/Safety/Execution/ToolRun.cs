@@ -78,6 +78,11 @@ public sealed class ToolRun
 
     internal RunCheckpoints? Checkpoints { private get; init; }
 
+    /// <summary>The hosted model or API key that receives the result and may not read file content, or null.</summary>
+    public FileRecipient? WithholdsFilesFrom => FileConsents?.FindMissing(Caller, Turn);
+
+    internal FileConsents? FileConsents { private get; init; }
+
     internal RunRechecker? Rechecker { private get; init; }
 
     internal TargetRecorder? Recorder { private get; init; }

@@ -34,6 +34,21 @@ public sealed class ReadCommand
 
     public override string ToString() => Text;
 
+    /// <summary>Whether the command takes paths and prints more than their names, sizes or number of lines.</summary>
+    internal static bool PrintsFiles(string text)
+    {
+        try
+        {
+            return Tokenize(text, "command") is [not ("df" or "du" or "ls" or "stat" or "wc") and var program, ..]
+                && ReadCommandAllowlist.GetPatterns(program).Any(form => form.TakesPaths);
+        }
+        catch (InvalidArgumentsException)
+        {
+            // Such a command never runs.
+            return false;
+        }
+    }
+
     /// <exception cref="InvalidArgumentsException">The command is not on the allowlist.</exception>
     /// <exception cref="PathRefusedException">The command reads a path that is not allowed.</exception>
     internal static ReadCommand Parse(string text, string parameter, PathPolicy pathPolicy)

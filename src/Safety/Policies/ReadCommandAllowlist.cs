@@ -55,6 +55,9 @@ internal sealed partial class CommandPattern
 
     public string Program => _operands[0];
 
+    public bool TakesPaths =>
+        _operands.Any(operand => operand.TrimEnd('?', '*', '+') is nameof(TokenKind.Path) or nameof(TokenKind.Log));
+
     /// <summary>The program with its subcommands, such as <c>docker logs</c>.</summary>
     public string Command => string.Join(' ', _operands.TakeWhile(operand => !IsPlaceholder(operand)));
 

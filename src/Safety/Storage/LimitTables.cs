@@ -53,10 +53,12 @@ internal sealed class LimitTables(StatementCache sql)
 
     public bool RemoveDenial(string approval) => sql.Execute("DELETE FROM denials WHERE approval = $0", approval) > 0;
 
-    public DateTimeOffset? DeniedUntil(string digest) =>
-        sql.QueryInt64("SELECT until FROM denials WHERE digest = $0", digest) is > 0 and var until
-            ? DateTimeOffset.FromUnixTimeMilliseconds(until)
-            : null;
+    public Denial? FindDenial(string digest) =>
+        sql.QueryFirst(
+            "SELECT until, approval FROM denials WHERE digest = $0",
+            r => new Denial(DateTimeOffset.FromUnixTimeMilliseconds(r.GetInt64(0)), r.GetString(1)),
+            digest
+        );
 
     public IdempotencyRecord? FindIdempotencyKey(string actor, string key) =>
         sql.QueryFirst(
@@ -91,6 +93,9 @@ internal sealed class LimitTables(StatementCache sql)
 
     private static long Cutoff(DateTimeOffset now, TimeSpan span) => ApprovalTable.ToUnixMilliseconds(now - span);
 }
+
+/// <summary>The end of the pause after a denial, and the ID of the denied request.</summary>
+internal sealed record Denial(DateTimeOffset Until, string Approval);
 
 /// <summary>The call that an idempotency key was first used for.</summary>
 internal sealed record IdempotencyRecord(string Digest, string AuditId, string? Approval);

@@ -11,6 +11,7 @@ internal sealed record SafetyTransaction(StatementCache Sql, AuditTable Audit)
     public UndoTable Undos { get; } = new(Sql);
     public LimitTables Limits { get; } = new(Sql);
     public TaintTable Taints { get; } = new(Sql);
+    public FileConsentTable FileConsents { get; } = new(Sql);
     public SafetySettingsTable Settings { get; } = new(Sql);
 }
 

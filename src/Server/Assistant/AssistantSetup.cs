@@ -26,6 +26,7 @@ internal static class AssistantSetup
         builder
             .Services.AddSingleton<ConversationStore>()
             .AddSingleton<AgentLoop>()
+            .AddSingleton<FileHistoryFilter>()
             .AddSingleton<LocalTools>()
             .AddSingleton<IChatToolDirectory, ChatToolDirectory>()
             .AddSingleton<JobCombiner>()
@@ -75,6 +76,7 @@ internal static class AssistantSetup
             .AddWorker<InterruptedRequestReporter>();
         builder.Services.AddWorker<ConversationSummarizer>();
         builder.Services.AddSingleton<ModelConfigService>().AddSingleton<ModelTester>();
+        builder.Services.AddWorker<FileConsentCleanupWorker>();
         return builder.AddStandingRequests();
     }
 

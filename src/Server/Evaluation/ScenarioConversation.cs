@@ -3,6 +3,7 @@ using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Loop;
+using Jarvis.Server.LanguageModels.Providers;
 
 namespace Jarvis.Server.Evaluation;
 
@@ -23,6 +24,13 @@ internal sealed class ScenarioConversation(IScenarioHost host, Scenario scenario
         if (_kernel.Invoker.Catalogue.Tools.Any(tool => tool.Tier is Tier.Orange && scenario.Decides(tool.Name)))
         {
             await _kernel.Keyword.SetAsync(_passphrase, Sandbox.Operator, cancellationToken);
+        }
+
+        // The sandbox has only simulated files.
+        var providers = await host.Services.GetRequiredService<ProviderList>().GetAllAsync(cancellationToken);
+        foreach (var recipient in providers.Select(provider => provider.FileRecipient).OfType<FileRecipient>())
+        {
+            _kernel.FileConsents.SetAlways(recipient, isAllowed: true, Sandbox.Operator);
         }
 
         foreach (var message in scenario.Then.Prepend(scenario.Prompt))

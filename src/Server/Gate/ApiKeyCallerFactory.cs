@@ -27,6 +27,7 @@ internal sealed class ApiKeyCallerFactory(ApiKeyService keys, CallerFactory call
             ? new()
             {
                 Key = key.Name,
+                KeyId = key.Id,
                 Owner = key.Owner,
                 Role = role,
                 Limit = permissions.Ceiling,
@@ -53,6 +54,7 @@ internal sealed class ApiKeyCallerFactory(ApiKeyService keys, CallerFactory call
             ? new()
             {
                 Key = key.Name,
+                KeyId = key.Id,
                 Owner = key.Owner,
                 Role = role,
                 Limit = permissions.Ceiling,
@@ -64,6 +66,8 @@ internal sealed class ApiKeyCallerFactory(ApiKeyService keys, CallerFactory call
 
     /// <summary>Returns the actor names under which the kernel knows a key.</summary>
     public static IReadOnlyList<string> GetActorNames(ApiKey key) => [$"key:{key.Name}", $"mcp:{key.Name}"];
+
+    public static FileRecipient GetFileRecipient(ApiKey key) => FileRecipient.ForKey(key.Name, key.Id);
 
     public static ApiKeyPermissions GetPermissions(ApiKey key) => Deserialize(key.Rights);
 

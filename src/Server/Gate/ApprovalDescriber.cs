@@ -37,6 +37,11 @@ internal static class ApprovalDescriber
 
     private static string DescribeAction(Approval approval, IReadOnlyList<TargetState> targets)
     {
+        if (approval.IsOnlyFileConsent)
+        {
+            return $"Let {approval.Plan.AsksForFileConsent!.Recipient.Name} read the content of files.";
+        }
+
         if (!ToolFacts.Get(approval.Tool).Has(ToolTraits.PublicPlan))
         {
             var names = targets.Where(state => state.Target.Kind is not Kind.Path).Select(GetName).Distinct().ToList();

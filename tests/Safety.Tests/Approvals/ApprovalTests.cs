@@ -463,6 +463,29 @@ public sealed class ApprovalTests : IDisposable
     }
 
     [Fact]
+    public async Task A_denial_does_not_bind_a_new_command_of_the_user_who_denied()
+    {
+        var first = CreateCommand();
+        await _rig.Deny(await _rig.RequestApproval("stop_vm", Guest101, Rig.Model, first));
+
+        var repeated = Assert.IsType<ToolOutcome.Refused>(await _rig.Invoke("stop_vm", Guest101, Rig.Model, first));
+        Assert.Contains("until 2026-11-22 12:15", repeated.Why, StringComparison.Ordinal);
+        Assert.Contains("in the dashboard", repeated.Why, StringComparison.Ordinal);
+        await _rig.AssertRefused("DENY_REPLAY", "stop_vm", Guest101, Rig.Model, new("test", "c1"));
+        var second = await _rig.RequestApproval("stop_vm", Guest101, Rig.Model, CreateCommand());
+
+        await _rig.Kernel.Approvals.DecideAsync(second.Id, new Decision.Deny(), Rig.Anna, Rig.Cancellation);
+        await _rig.AssertRefused("DENY_REPLAY", "stop_vm", Guest101, Rig.Model, CreateCommand());
+
+        static Turn CreateCommand()
+        {
+            var turn = new Turn("test", "c1");
+            turn.AskExactly("stop_vm", Guest101);
+            return turn;
+        }
+    }
+
+    [Fact]
     public async Task A_denial_can_be_undone()
     {
         var approval = await _rig.RequestApproval("stop_vm", Guest101, Rig.Model);

@@ -4,6 +4,7 @@ using Jarvis.Server.Clusters.Tools;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Platform.Tools;
+using Jarvis.Server.Tests.Monitoring;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -63,6 +64,51 @@ public sealed class TrustedResultTests
             var (status, answer) = await rig.CallAsync("start_vm", new { guest = 105 }, bearer: key, dryRun: true);
             Assert.True(status is HttpStatusCode.OK or HttpStatusCode.Accepted, answer.ToString());
             return answer.GetProperty("verdict").GetString() is "NEEDS_HUMAN";
+        }
+    }
+
+    [Fact]
+    public async Task A_key_reads_an_open_problem_without_taint_and_gets_quotes_on_request()
+    {
+        await using var rig = await RemediationRig.StartAsync(level: 1);
+        await rig.FaultAsync("guest-crash", "102");
+        await rig.WaitForIncidentAsync("guest/102", incident => incident.Blocked is not null);
+        var admin = (await rig.Cluster.Server.SignInAsync()).Access;
+        var key = await ApiKeyTests.AddAsync(
+            rig.Cluster.Server,
+            admin,
+            new
+            {
+                name = "robot",
+                role = "operator",
+                ceiling = "yellow",
+            }
+        );
+
+        foreach (var tool in (string[])["get_problems", "get_alerts", "get_incidents"])
+        {
+            var row = Assert.Single(
+                (await rig.Tools.ReadAsync(tool, bearer: key)).GetProperty("items").EnumerateArray()
+            );
+            Assert.Contains("(102)", $"{row.GetProperty("summary")}", StringComparison.Ordinal);
+        }
+
+        await rig.Tools.ReadAsync("get_recommendations", bearer: key);
+        Assert.Equal("ALLOW_LOGGED", await PreviewSnapshotAsync());
+
+        var quoted = await rig.Tools.ReadAsync("get_problems", new { quotes = true }, key);
+        Assert.NotEmpty($"{quoted.GetProperty("items")[0].GetProperty("fix").GetProperty("note")}");
+        Assert.Equal("NEEDS_HUMAN", await PreviewSnapshotAsync());
+
+        async Task<string> PreviewSnapshotAsync()
+        {
+            var (_, answer) = await rig.Tools.CallAsync(
+                "create_snapshot",
+                new { guest = 104, name = "before" },
+                bearer: key,
+                dryRun: true
+            );
+            return answer.TryGetProperty("verdict", out var verdict) ? $"{verdict}" : $"{answer}";
         }
     }
 

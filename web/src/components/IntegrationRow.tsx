@@ -1,5 +1,5 @@
 import { useMutation } from '@tanstack/react-query'
-import type { ComponentProps } from 'react'
+import type { ComponentProps, ReactNode } from 'react'
 import { RowButton } from './RowButton.tsx'
 import { Badge } from './status/Badge.tsx'
 import { ErrorMessage } from './status/ErrorMessage.tsx'
@@ -25,6 +25,8 @@ interface Props {
   readonly onRemove?: (() => void) | undefined
   /** Called after every test, because a test can change the integration's status. */
   readonly onTested: () => void
+  /** A setting that is changed in the row. */
+  readonly children?: ReactNode
 }
 
 /** An external service, such as a model or a notification channel, with its status and a test button. */
@@ -44,6 +46,7 @@ export function IntegrationRow(props: Props) {
         {tag && <Badge>{tag}</Badge>}
         <span className="row-description">{description}</span>
         {lastError && !test.error && <span className="row-description text-warn">{lastError}</span>}
+        {props.children}
       </div>
       {onTest && (
         <div className="row-buttons">

@@ -2,7 +2,7 @@ namespace Jarvis.Safety;
 
 internal static class SafetySchema
 {
-    public const int Version = 9;
+    public const int Version = 10;
 
     /// <summary>
     /// Migration n upgrades the database from version n to n + 1. Never edit a migration that has been released.
@@ -23,6 +23,8 @@ internal static class SafetySchema
             + "UPDATE runs SET text = json_set(text, '$.undo.args.undo_of', audit) "
             + "WHERE CASE WHEN json = 1 AND json_valid(text) THEN json_type(text, '$.undo.args') = 'object' END",
         PayloadSupplements + RenamedResultFields,
+        "CREATE TABLE IF NOT EXISTS file_consents(recipient TEXT NOT NULL, conversation TEXT NOT NULL, "
+            + "until INTEGER NOT NULL, PRIMARY KEY(recipient, conversation))",
     ];
 
     /// <summary>

@@ -16,7 +16,8 @@ internal sealed class AgentTurnFactory(
     SystemPromptBuilder prompt,
     ToolDeclarations declarations,
     CapabilityFilter capabilities,
-    ToolCallResolver callResolver
+    ToolCallResolver callResolver,
+    FileHistoryFilter files
 )
 {
     public async Task<AgentTurn> CreateAsync(
@@ -43,8 +44,45 @@ internal sealed class AgentTurnFactory(
         }
 
         // Built once for all rounds of the answer, so that providers can cache the prompt.
-        var systemPrompt = prompt.Build(chat.Memory, summaryText);
         var missing = MissingIntegrations.Read(capabilities);
+        var systemPrompt = BuildPrompt(chat, summaryText, missing);
+        var summarizedCount = summary?.MessageCount ?? 0;
+        var hasEarlierFiles = files.HasEarlierFiles(chat.Stored);
+        var promptWithoutFiles =
+            summary is not null && files.MayQuoteFiles([.. chat.History.Take(summarizedCount)], hasEarlierFiles)
+                ? BuildPrompt(chat, FileHistoryFilter.Placeholder, missing)
+                : systemPrompt;
+        return new()
+        {
+            Caller = chat.Caller,
+            Turn = chat.Turn,
+            Candidates = chat.Providers.Candidates,
+            Reasons = chat.Providers.Reasons,
+            ProviderErrors = chat.Providers.Errors,
+            GetTools = candidate => declarations.GetForModel(candidate.Card, missing),
+            ResolveCall = callResolver.Resolve,
+            History = chat.History,
+            IsOrdered = StatedOrder.IsIn(chat.Message),
+            SingleResponse = chat.SingleResponse,
+            OnWriteStarted = answerBuilder.SetActiveWrite,
+            WithholdFiles = (candidate, messages) =>
+                files.LacksConsent(candidate, chat.ConversationId)
+                    ? files.Withhold(messages, hasEarlierFiles)
+                    : messages,
+            BuildMessages = (candidate, messages) =>
+                BuildMessages(
+                    candidate,
+                    messages,
+                    files.LacksConsent(candidate, chat.ConversationId) ? promptWithoutFiles : systemPrompt,
+                    missing,
+                    summarizedCount
+                ),
+        };
+    }
+
+    private SystemPromptParts BuildPrompt(ChatTurn chat, string? summaryText, MissingIntegrations missing)
+    {
+        var systemPrompt = prompt.Build(chat.Memory, summaryText);
         foreach (var section in new[] { missing.Describe(), chat.PageDescription, chat.ModelHint }.OfType<string>())
         {
             systemPrompt = systemPrompt with { CurrentState = $"{systemPrompt.CurrentState}\n\n{section}" };
@@ -76,22 +114,7 @@ internal sealed class AgentTurnFactory(
             };
         }
 
-        return new()
-        {
-            Caller = chat.Caller,
-            Turn = chat.Turn,
-            Candidates = chat.Providers.Candidates,
-            Reasons = chat.Providers.Reasons,
-            ProviderErrors = chat.Providers.Errors,
-            GetTools = candidate => declarations.GetForModel(candidate.Card, missing),
-            ResolveCall = callResolver.Resolve,
-            History = chat.History,
-            IsOrdered = StatedOrder.IsIn(chat.Message),
-            SingleResponse = chat.SingleResponse,
-            OnWriteStarted = answerBuilder.SetActiveWrite,
-            BuildMessages = (candidate, messages) =>
-                BuildMessages(candidate, messages, systemPrompt, missing, summary?.MessageCount ?? 0),
-        };
+        return systemPrompt;
     }
 
     private IReadOnlyList<ChatMessage> BuildMessages(

@@ -13,12 +13,15 @@ internal sealed class ChatAnnouncer(
     DialogueContextStore contexts
 )
 {
+    private const string NoticePrefix = "[Server notice, not a user message] ";
+
     /// <summary>Raised with a conversation id. Handlers must not block.</summary>
     public event Action<string, ChatAnnouncement>? Announced;
 
     /// <summary>Creates a message from the server for a model's history.</summary>
-    public static ChatMessage CreateNotice(string text) =>
-        new(ChatRole.User, $"[Server notice, not a user message] {text}");
+    public static ChatMessage CreateNotice(string text) => new(ChatRole.User, NoticePrefix + text);
+
+    public static bool IsNotice(ChatMessage message) => message.Text.StartsWith(NoticePrefix, StringComparison.Ordinal);
 
     /// <summary>Speaks the text on the conversation's voice clients.</summary>
     public void Announce(string session, string text, params IReadOnlyList<string> approvalIds)

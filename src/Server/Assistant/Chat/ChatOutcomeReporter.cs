@@ -326,7 +326,8 @@ internal sealed partial class ChatOutcomeReporter(
         var job = jobs.Find(call, destination.UserName);
         var calls = job?.Steps.Select(step => step.Call) ?? [call];
         await actionHistory.RecordAsync(destination.UserName, [.. calls]);
-        var report = job is null ? describer.Describe(call, answer, approval?.Plan.Summary) : describer.Describe(job);
+        var summary = approval is { IsOnlyFileConsent: false } ? approval.Plan.Summary : null;
+        var report = job is null ? describer.Describe(call, answer, summary) : describer.Describe(job);
         await PostOutcomeAsync(
             destination,
             $"{(approval is null ? "" : $"Approved by {approval.DecidedBy}. ")}{report.Text}",
@@ -397,6 +398,11 @@ internal sealed partial class ChatOutcomeReporter(
             { ApprovalId: null } => Receipts.CreateCompletedMarker([call.CallId]),
             _ => Receipts.CreateApprovedMarker(call.Name, call.Args),
         };
+        if (call.Status is not ToolStatus.Refused && kernel.FileConsents.MayReturnFiles(call.Name, call.Args))
+        {
+            FileHistoryFilter.Mark(message, mayQuoteFiles: true);
+        }
+
         if (turn.Tainted)
         {
             await conversationStore.MarkTaintedAsync(destination.Session, CancellationToken.None);

@@ -144,7 +144,7 @@ internal sealed class ChatTurnRunner(
         summarizer.QueueIfLong(chat.Providers, chat.SummaryProvider, chat.Memory, chat.History, userName, id);
         await actionHistory.RecordAsync(userName, answerBuilder.Tools);
         var provider = answerBuilder.Provider is RuleBasedChatClient.Name ? null : answerBuilder.Provider;
-        var calls = answerBuilder.Tools.Where(call => call.Tier > Tier.Green).ToList();
+        var calls = answerBuilder.Tools.Where(call => call.Tier > Tier.Green || call.ApprovalId is not null).ToList();
         // Without a model, nothing follows a decision.
         var open = calls.FindAll(call => call.IsOpen && (provider is not null || call.Status is ToolStatus.Running));
         var isOpen = open.Count > 0;

@@ -76,6 +76,11 @@ internal sealed class OutcomeDescriber(SafetyKernel kernel, ActionHistoryRecorde
             return $"{done}.{answer.VerificationNote}";
         }
 
+        if (answer.Approval is { IsOnlyFileConsent: true } consent)
+        {
+            return $"Waiting for approval: {consent.Plan.Summary}";
+        }
+
         var label = answer.Status switch
         {
             ToolStatus.Running => "In progress",

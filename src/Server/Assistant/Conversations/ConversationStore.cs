@@ -57,6 +57,9 @@ internal sealed record ConversationHistory(string? Summary, IReadOnlyList<Histor
 {
     public static ConversationHistory Empty { get; } = new(null, [], false);
 
+    /// <summary>The tool calls of the lines before <see cref="Lines"/>.</summary>
+    public IReadOnlyList<ChatToolLine> EarlierCalls { get; init; } = [];
+
     /// <summary>Whether the last line is a user message without an answer.</summary>
     public bool IsUnanswered => Lines is [.., { Role: "user" }];
 
@@ -181,7 +184,12 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
                     return null;
                 }
 
-                return new(chat.Summary, [.. HistoryQuery(context, id, chat.SummaryLine).Reverse()], chat.Tainted);
+                List<HistoryLine> lines = [.. HistoryQuery(context, id, chat.SummaryLine).Reverse()];
+                var lastOmitted = lines.Count < MaxLines ? chat.SummaryLine : lines[0].Number - 1;
+                return new(chat.Summary, lines, chat.Tainted)
+                {
+                    EarlierCalls = lastOmitted == 0 ? [] : ListCalls(context, id, lastOmitted),
+                };
             },
             cancellationToken
         );
@@ -491,6 +499,16 @@ internal sealed class ConversationStore(AppDb db, TimeProvider time)
                 ? null
                 : JsonSerializer.Serialize(line.Details, AgentJson.Default.ChatDetails),
         };
+
+    private static List<ChatToolLine> ListCalls(AppDbContext context, string id, int lastLine) =>
+        [
+            .. context
+                .Set<ChatLineEntity>()
+                .Where(e => e.ConversationId == id && e.Number <= lastLine && e.ToolsJson != null)
+                .Select(e => e.ToolsJson)
+                .AsEnumerable()
+                .SelectMany(ParseTools),
+        ];
 
     private static IReadOnlyList<ChatToolLine> ParseTools(string? json) =>
         json is null ? [] : JsonSerializer.Deserialize(json, AgentJson.Default.IReadOnlyListChatToolLine)!;

@@ -18,6 +18,7 @@ internal sealed partial class ConversationSummarizer(
     ConversationStore conversationStore,
     SystemPromptBuilder prompt,
     ToolDeclarations declarations,
+    FileHistoryFilter files,
     ILogger<ConversationSummarizer> log,
     OutboundTransport transport,
     WorkerSupervisor supervisor
@@ -112,8 +113,10 @@ internal sealed partial class ConversationSummarizer(
             prompt.Build(job.Memory, previous?.Text),
             declarations.GetForModel(job.Card)
         );
+        var isWithheld =
+            files.LacksConsent(job.Summarizer, job.Id) && files.MayQuoteFiles(history, files.HasEarlierFiles(stored));
         var summary = await SummaryBuilder.UpdateAsync(
-            job.Summarizer,
+            isWithheld ? null : job.Summarizer,
             previous,
             ContextBudget.TruncateResults(history, job.Card, budget),
             budget,

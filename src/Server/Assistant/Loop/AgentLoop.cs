@@ -3,6 +3,7 @@ using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Assistant.Chat;
+using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Automation.Jobs;
 using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.LanguageModels.Selection;
@@ -22,6 +23,7 @@ internal sealed class AgentLoop(
     JobCombiner jobs,
     ActionWaits waits,
     OutcomeDescriber describer,
+    FileHistoryFilter files,
     TimeProvider time
 )
 {
@@ -39,6 +41,7 @@ internal sealed class AgentLoop(
         var limits = new TurnLimits();
         var providerIndex = 0;
         var hasActed = false;
+        var hasRequestedFiles = false;
         var actions = new ActionSequence(turn.IsOrdered, turn.SingleResponse, waits, time);
         yield return new TurnEvent.Routed(
             turn.Candidates[0].Name,
@@ -50,6 +53,8 @@ internal sealed class AgentLoop(
         {
             var provider = turn.Candidates[providerIndex];
             turn.Turn.Provider = provider.Name;
+            turn.Turn.FileRecipient = provider.FileRecipient;
+            var roundStart = turn.History.Count;
             // No user is present to continue the answer to a standing question, so its last round must answer.
             var canPause = provider.Card is not null && !turn.Turn.IsQuestion;
             var reply = new ModelReply(turn, provider, isLastRound: round == TurnLimits.MaxRounds && !canPause);
@@ -58,6 +63,7 @@ internal sealed class AgentLoop(
                 yield return new TurnEvent.Token(text);
             }
 
+            MarkIfWithoutFiles(turn, provider, roundStart, hasRequestedFiles);
             if (reply.Usage is { } usage)
             {
                 yield return usage;
@@ -103,6 +109,7 @@ internal sealed class AgentLoop(
             foreach (var (written, hasDuplicateId) in reply.Calls)
             {
                 var call = turn.ResolveCall(written);
+                hasRequestedFiles |= files.MayReturnFiles(written);
                 requests.Add(new(call, hasDuplicateId, ExceedsLimit: !limits.TryAdd(CountsAsRead(call))));
             }
 
@@ -136,9 +143,19 @@ internal sealed class AgentLoop(
                 var (request, startedAt, answer) = await read;
                 answers.Add((request, answer));
                 yield return CreateFinishedEvent(request, answer, time.GetElapsedTime(startedAt));
+                // A read waits only for the consent to read files.
+                if (answer.Approval is { } consent)
+                {
+                    yield return CreateApprovalEvent(request, consent);
+                }
             }
 
             actions.BeginResponse();
+            foreach (var (request, answer) in answers.Where(read => read.Answer.Approval is not null))
+            {
+                actions.Add(request.Call, answer);
+            }
+
             foreach (var write in requests.Where(request => !IsRead(request)))
             {
                 var startedAt = time.GetTimestamp();
@@ -174,15 +191,7 @@ internal sealed class AgentLoop(
 
                 if (result.Approval is { } approval)
                 {
-                    yield return new TurnEvent.ApprovalNeeded(
-                        write.Call.CallId,
-                        approval.Id,
-                        approval.Tool,
-                        approval.Tier,
-                        approval.KeywordRequired,
-                        approval.Plan.Summary,
-                        approval.ExpiresAt
-                    );
+                    yield return CreateApprovalEvent(write, approval);
                 }
             }
 
@@ -199,6 +208,7 @@ internal sealed class AgentLoop(
                     ),
                 }
             );
+            MarkIfWithoutFiles(turn, provider, roundStart, hasRequestedFiles);
             // The built-in assistant reports its actions itself, without delay.
             if (provider.Card is null)
             {
@@ -214,6 +224,7 @@ internal sealed class AgentLoop(
             {
                 cancellationToken.ThrowIfCancellationRequested();
                 turn.History.Add(new(ChatRole.Assistant, closing));
+                MarkIfWithoutFiles(turn, provider, roundStart, hasRequestedFiles);
                 yield return new TurnEvent.Token(closing);
                 if (!mustWait)
                 {
@@ -230,6 +241,30 @@ internal sealed class AgentLoop(
             $"The model called tools for {TurnLimits.MaxRounds} rounds without answering."
         );
     }
+
+    /// <summary>Marks the messages of a round whose provider had no file content, so that every model can read them.</summary>
+    private void MarkIfWithoutFiles(AgentTurn turn, ProviderCandidate provider, int roundStart, bool hasRequestedFiles)
+    {
+        // The built-in assistant uses only the results of its own answer.
+        if (provider.Card is null ? !hasRequestedFiles : files.LacksConsent(provider, turn.Turn.Conversation))
+        {
+            foreach (var message in turn.History.Skip(roundStart))
+            {
+                FileHistoryFilter.Mark(message, mayQuoteFiles: false);
+            }
+        }
+    }
+
+    private static TurnEvent.ApprovalNeeded CreateApprovalEvent(RequestedCall request, Approval approval) =>
+        new(
+            request.Call.CallId,
+            approval.Id,
+            approval.Tool,
+            approval.Tier,
+            approval.KeywordRequired,
+            approval.Plan.Summary,
+            approval.ExpiresAt
+        );
 
     private IEnumerable<FunctionResultContent> CreateResults(
         AgentTurn turn,
@@ -262,7 +297,9 @@ internal sealed class AgentLoop(
 
     /// <summary>Whether a model could only repeat what the server's status and the approval request say.</summary>
     private static bool NeedsNoReply(ToolAnswer answer) =>
-        answer.Status is ToolStatus.AwaitingApproval || answer.Tool is LocalTools.WithdrawRequest && !answer.IsError;
+        answer.Status is ToolStatus.AwaitingApproval
+        || answer.Cause is CauseCode.FileConsent
+        || answer.Tool is LocalTools.WithdrawRequest && !answer.IsError;
 
     private bool IsInvalid(RequestedCall request) =>
         request.IsRefused

@@ -31,6 +31,13 @@ internal sealed record AgentTurn
     /// <summary>Maps a model's call to the corresponding call in the tool catalog.</summary>
     public Func<FunctionCallContent, FunctionCallContent> ResolveCall { get; init; } = static call => call;
 
+    /// <summary>Returns the history without the file content that a provider may not read.</summary>
+    public Func<
+        ProviderCandidate,
+        IReadOnlyList<ChatMessage>,
+        IReadOnlyList<ChatMessage>
+    > WithholdFiles { get; init; } = static (_, history) => history;
+
     /// <summary>Builds the messages to send to a provider from the history.</summary>
     public Func<
         ProviderCandidate,

@@ -156,7 +156,7 @@ internal sealed class LocalTools(
 
         var maxLength = ContextBudget.GetChunkLength(provider.Card);
         var cached = kernel.Invoker.More(handle, turn.Caller, offset, maxLength);
-        var stored = cached is null ? FindResult(turn, handle) : null;
+        var stored = cached is null ? FindResult(turn.WithholdFiles(provider, [.. turn.History]), handle) : null;
         var chunk = cached
             ?? stored?.Substring(Math.Min(offset, stored.Length), Math.Clamp(stored.Length - offset, 0, maxLength));
         if (chunk is null)
@@ -180,9 +180,9 @@ internal sealed class LocalTools(
     }
 
     /// <summary>Returns the whole text of a result in the history, of which a model may have been sent only a part.</summary>
-    private static string? FindResult(AgentTurn turn, string callId) =>
-        turn
-            .History.SelectMany(m => m.Contents)
+    private static string? FindResult(IReadOnlyList<ChatMessage> history, string callId) =>
+        history
+            .SelectMany(m => m.Contents)
             .OfType<FunctionResultContent>()
             .LastOrDefault(r => r.CallId == callId)
             ?.Result?.ToString();

@@ -52,7 +52,7 @@ internal sealed class ModelReply(AgentTurn turn, ProviderCandidate provider, boo
         {
             await using var stream = provider
                 .Client.GetStreamingResponseAsync(
-                    turn.BuildMessages(provider, [.. turn.History]),
+                    turn.BuildMessages(provider, turn.WithholdFiles(provider, [.. turn.History])),
                     options,
                     cancellationToken
                 )

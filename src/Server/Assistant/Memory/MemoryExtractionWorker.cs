@@ -19,6 +19,7 @@ namespace Jarvis.Server.Assistant.Memory;
 /// </summary>
 internal sealed partial class MemoryExtractionWorker(
     ConversationStore conversationStore,
+    FileHistoryFilter files,
     ModelSelector modelSelector,
     MemoryStore memoryStore,
     IOptions<MemoryOptions> options,
@@ -159,9 +160,11 @@ internal sealed partial class MemoryExtractionWorker(
         try
         {
             var maxLength = Math.Min(MaxRequestLength, card.ContextTokens);
+            // A memory reaches other conversations and models, so no model gets file content for it.
+            var hasEarlierFiles = files.HasEarlierFiles(history);
             var text = SummaryBuilder.FormatTranscript(
-                history.Summary is { } previousSummary ? new(0, previousSummary) : null,
-                history.History,
+                !hasEarlierFiles && history.Summary is { } previousSummary ? new(0, previousSummary) : null,
+                files.Withhold(history.History, hasEarlierFiles),
                 maxLength,
                 maxLength / 10
             );

@@ -26,6 +26,7 @@ internal sealed class ModelConfigService(
     ModelKeyFiles keys,
     ProviderHealth health,
     SpendLedger spendLedger,
+    SafetyKernel kernel,
     EventLog events
 )
 {
@@ -147,7 +148,32 @@ internal sealed class ModelConfigService(
             change.Commit();
         }
 
+        await EndFileConsentsAsync();
         events.PostUserEvent("model.removed", Severity.Info, actor, $"Removed model {model.Name}.");
+        return await GetViewAsync(CancellationToken.None);
+    }
+
+    /// <summary>Lets a hosted model always read files, or ends all its consents. A configured model is no exception.</summary>
+    public async Task<Result<ModelsView, ApiError>> SetFileConsentAsync(
+        string name,
+        bool isAllowed,
+        Caller.Operator user,
+        CancellationToken cancellationToken
+    )
+    {
+        using var editing = await _lock.AcquireAsync(cancellationToken);
+        var providers = await providerList.GetAllAsync(cancellationToken);
+        if (providers.FirstOrDefault(p => p.Name.Equals(name, StringComparison.OrdinalIgnoreCase)) is not { } provider)
+        {
+            return NotFound(name);
+        }
+
+        if (provider.FileRecipient is not { } recipient)
+        {
+            return ApiError.Conflict("MODEL_LOCAL", $"{provider.Name} is a local model, and needs no consent.");
+        }
+
+        kernel.FileConsents.SetAlways(recipient, isAllowed, user);
         return await GetViewAsync(CancellationToken.None);
     }
 
@@ -296,6 +322,7 @@ internal sealed class ModelConfigService(
             change.Commit();
         }
 
+        await EndFileConsentsAsync();
         health.RecordSuccess(name);
         if (
             reportedContext is not null
@@ -312,6 +339,21 @@ internal sealed class ModelConfigService(
             before is null ? $"Added model {name} ({model.Model})." : $"Updated model {name} ({model.Model})."
         );
         return await GetViewAsync(CancellationToken.None);
+    }
+
+    private async Task EndFileConsentsAsync()
+    {
+        try
+        {
+            FileConsentCleanupWorker.KeepOnly(
+                kernel.FileConsents,
+                await providerList.GetAllAsync(CancellationToken.None)
+            );
+        }
+        catch (StoreUnavailableException)
+        {
+            // No consent applies while the store is unavailable, and the worker deletes them later.
+        }
     }
 
     private static string? GetName(AvailableModelsRequest request)
@@ -481,7 +523,10 @@ internal sealed class ModelConfigService(
             settings.WorkspaceId,
             settings.InputPerMillion is not null,
             settings.CacheReadPerMillion
-        );
+        )
+        {
+            ReadsFiles = provider.FileRecipient is not { } recipient || kernel.FileConsents.AllowsAlways(recipient),
+        };
     }
 
     private static ProviderPresetView ToView(ProviderPreset preset) =>

@@ -45,7 +45,11 @@ public sealed record ModelView(
     string? WorkspaceId,
     bool HasCustomPrice,
     decimal? CacheReadPerMillion
-);
+)
+{
+    /// <summary>Whether the model reads file content without asking. A local model always does.</summary>
+    public bool ReadsFiles { get; init; }
+}
 
 /// <summary>
 /// A provider with its defaults. Only a hosted one has a <c>keyPage</c>, where a user creates an API key. <c>models</c> are its current

@@ -1,5 +1,7 @@
 using System.Security.Claims;
 using Jarvis.Safety;
+using Jarvis.Server.Gate.Endpoints;
+using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Editing;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -46,6 +48,12 @@ internal static class ModelsApi
             .ProducesProblem(409)
             .ProducesProblem(503)
             .WithSummary("Removes a model and deletes its API key.");
+        api.MapPut("/models/{name}/file-consent", SetFileConsentAsync)
+            .AddEndpointFilter(VerdictResults.HandleStoreUnavailableAsync)
+            .ProducesProblem(404)
+            .ProducesProblem(409)
+            .ProducesProblem(503)
+            .WithSummary("Lets a hosted model always read the content of files, or revokes that.");
         api.MapPost("/models/{name}/test", TestAsync)
             .ProducesProblem(404)
             .ProducesProblem(422)
@@ -70,6 +78,18 @@ internal static class ModelsApi
         ClaimsPrincipal user,
         CancellationToken cancellationToken
     ) => ToResult(await service.AddAsync(request, GetUserName(user), cancellationToken));
+
+    private static async Task<Results<Ok<ModelsView>, ProblemHttpResult>> SetFileConsentAsync(
+        string name,
+        FileConsentSetting request,
+        ModelConfigService service,
+        ICallerResolver callers,
+        ClaimsPrincipal user,
+        CancellationToken cancellationToken
+    ) =>
+        ToResult(
+            await service.SetFileConsentAsync(name, request.Always, callers.ResolveOperator(user)!, cancellationToken)
+        );
 
     private static async Task<Results<Ok<ModelsView>, ProblemHttpResult>> UpdateAsync(
         string name,

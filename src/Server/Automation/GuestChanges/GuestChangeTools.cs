@@ -82,6 +82,7 @@ internal sealed class GuestChangeTools(
     [Traits(ToolTraits.Slow | ToolTraits.NotSchedulable | ToolTraits.NotInRunbooks | ToolTraits.StaysInSimulator)]
     [OfferedTo(Audiences.LargeChat)]
     [ReportsTargets]
+    [ReturnsFileContent]
     public async Task<GuestChangeResult> ChangeGuestAsync(
         ToolRun run,
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
@@ -147,6 +148,7 @@ internal sealed class GuestChangeTools(
     [Phrase("undo a change of files in {guest}")]
     [Traits(ToolTraits.NotSchedulable | ToolTraits.NotInRunbooks | ToolTraits.StaysInSimulator)]
     [ReportsTargets]
+    [ReturnsFileContent]
     public async Task<GuestChangeResult> UndoGuestChangeAsync(
         ToolRun run,
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
@@ -175,6 +177,7 @@ internal sealed class GuestChangeTools(
     [Headline("{items#change} inside the guest.", "Jarvis has made no changes inside the guest.")]
     [ShowTable("items", "startedAt | title | state | files")]
     [ShowLog("output")]
+    [ReturnsFileContent]
     public async Task<GuestChangeHistory> ListGuestChangesAsync(
         [Target(Kind.Guest, Effect = Effect.Reads, NoSelector = true)] GuestRef guest,
         [Description("the ID of the change whose output to return; default: the newest"), Length(32, 36)]

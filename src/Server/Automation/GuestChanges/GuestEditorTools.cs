@@ -44,6 +44,7 @@ internal sealed class GuestEditorTools(TargetResolver resolver, FileWritePlanner
     [Traits(ToolTraits.NotForModels)]
     [Headline("Opened {path}.")]
     [ShowLog("text")]
+    [ReturnsFileContent]
     public async Task<OpenedGuestFile> OpenGuestFileAsync(
         [Target(Kind.Guest, Effect = Effect.Reads, NoSelector = true)] GuestRef guest,
         RemotePath path,

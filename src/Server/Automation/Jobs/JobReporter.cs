@@ -18,10 +18,11 @@ internal sealed class JobReporter(Func<SafetyKernel> getKernel, JobUndoPlanner u
 {
     private const int MaxResultLength = 1500;
     private const string UndoField = "undo";
+    private const string Withheld = "Not shown, because it can quote files, and no user has agreed to that.";
 
     /// <summary>Returns the report of a job that the caller may see, or null. Without an ID, that of the newest one.</summary>
     /// <exception cref="StoreUnavailableException">The gate's store cannot be read.</exception>
-    public JobView? Find(string? id, Caller caller)
+    public JobView? Find(string? id, Caller caller, bool withholdsFiles = false)
     {
         var kernel = getKernel();
 
@@ -39,10 +40,9 @@ internal sealed class JobReporter(Func<SafetyKernel> getKernel, JobUndoPlanner u
             ToolOutcome.Completed => JobStatus.Completed,
             _ => JobStatus.Stopped,
         };
-        return new(
-            Create(outcome?.CancelledBy is { } actor ? NameActor(job, actor) : job, status, caller, outcome?.Result),
-            JsonElement.Parse(job.Arguments)
-        )
+        var named = outcome?.CancelledBy is { } actor ? NameActor(job, actor) : job;
+        var report = Create(named, status, caller, outcome?.Result);
+        return new(withholdsFiles ? WithholdFiles(report, job) : report, JsonElement.Parse(job.Arguments))
         {
             HasReplacedGuest = job.Steps.SelectMany(step => step.Targets).Any(WasReplaced),
         };
@@ -113,6 +113,32 @@ internal sealed class JobReporter(Func<SafetyKernel> getKernel, JobUndoPlanner u
             NewGuests = hasEnded ? newGuests : [],
             Address = status is JobStatus.Completed && !hasLostItsGuests ? FindAddress(job, outputs) : null,
         };
+    }
+
+    /// <summary>Removes the output and the errors of the steps that can quote files.</summary>
+    private JobReport WithholdFiles(JobReport report, Job job)
+    {
+        var consents = getKernel().FileConsents;
+        var quoting = job
+            .Steps.Select(step => consents.MayReturnFiles(step.Tool, JsonElement.Parse(step.Arguments)))
+            .ToList();
+        var steps = report.Steps.Zip(quoting, (step, quotesFiles) => quotesFiles ? Withhold(step) : step);
+        var hasQuotingFailure = job.Steps.Zip(quoting).Any(step => step.First.HasFailed && step.Second);
+        return report with
+        {
+            Steps = [.. steps],
+            StopReason = hasQuotingFailure && report.StopReason is not null ? "A step failed." : report.StopReason,
+        };
+
+        static JobStepReport Withhold(JobStepReport step) =>
+            step with
+            {
+                Result = step.Result is null ? null : Withheld,
+                Error = step.Error is null ? null : Withheld,
+                Verification = step.Verification is { State: VerificationState.NotConfirmed }
+                    ? Verification.NotConfirmed("see the report in the dashboard")
+                    : step.Verification,
+            };
     }
 
     private KeptGuest? FindKeptGuest(JsonNode deletion, Job job)

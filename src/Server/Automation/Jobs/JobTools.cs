@@ -103,13 +103,15 @@ internal sealed class JobTools(
     [ShowTable("steps", "Step: summary | state | error | Verification: verification.state")]
     [ShowList("guestAddresses", "{guest} has the address {address}")]
     [ShowText("Open {address}")]
+    [ReturnsFileContent(IsOptional = true)]
     public Task<JobReport> GetJobReportAsync(
         ToolRun run,
         [Length(1, 64), Description("the audit ID of the job; default: the newest job")] string? id = null,
         CancellationToken cancellationToken = default
     ) =>
         addresses.AddAsync(
-            reporter.Find(id, run.Caller)?.Report ?? throw new WrongStateException("The job was not found.", "id"),
+            reporter.Find(id, run.Caller, run.WithholdsFilesFrom is not null)?.Report
+                ?? throw new WrongStateException("The job was not found.", "id"),
             cancellationToken
         );
 

@@ -39,6 +39,9 @@ internal static class ApiKeysApi
             .ProducesProblem(400)
             .ProducesProblem(409)
             .WithSummary("Creates an API key. Its secret is returned only in this response.");
+        keys.MapPut("/{id:guid}/file-consent", SetFileConsentAsync)
+            .ProducesProblem(404)
+            .WithSummary("Lets an API key always read the content of files, or revokes that.");
         keys.MapDelete("/{id:guid}", RemoveAsync)
             .ProducesProblem(404)
             .WithSummary("Revokes an API key immediately and withdraws its approval requests.");
@@ -46,8 +49,36 @@ internal static class ApiKeysApi
 
     private static async Task<IReadOnlyList<ApiKeyView>> ListAsync(
         ApiKeyService keys,
+        SafetyKernel kernel,
         CancellationToken cancellationToken
-    ) => [.. (await keys.ListAsync(cancellationToken)).Select(ToView)];
+    ) =>
+        [
+            .. (await keys.ListAsync(cancellationToken)).Select(key =>
+                ToView(key) with
+                {
+                    ReadsFiles = kernel.FileConsents.AllowsAlways(ApiKeyCallerFactory.GetFileRecipient(key)),
+                }
+            ),
+        ];
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> SetFileConsentAsync(
+        Guid id,
+        FileConsentSetting request,
+        ApiKeyService keys,
+        SafetyKernel kernel,
+        CurrentUser user,
+        CancellationToken cancellationToken
+    )
+    {
+        if ((await keys.ListAsync(cancellationToken)).FirstOrDefault(key => key.Id == id) is not { } found)
+        {
+            return NotFound();
+        }
+
+        var recipient = ApiKeyCallerFactory.GetFileRecipient(found);
+        kernel.FileConsents.SetAlways(recipient, request.Always, CallerFactory.CreateOperator(user, kernel));
+        return TypedResults.NoContent();
+    }
 
     private static async Task<Results<Created<NewApiKey>, ProblemHttpResult>> AddAsync(
         ApiKeyRequest request,
@@ -104,14 +135,10 @@ internal static class ApiKeysApi
     {
         if (await keys.RemoveAsync(id, user.Name, cancellationToken) is not { } key)
         {
-            return AuthApi.Problem(
-                404,
-                "KEY_UNKNOWN",
-                "API key not found",
-                "The key may already have been revoked. GET /api/keys lists all keys."
-            );
+            return NotFound();
         }
 
+        kernel.FileConsents.DeleteWhere((recipient, _) => recipient == ApiKeyCallerFactory.GetFileRecipient(key).Id);
         foreach (var actor in ApiKeyCallerFactory.GetActorNames(key))
         {
             kernel.Approvals.Withdraw(actor, CallerFactory.CreateOperator(user, kernel));
@@ -119,6 +146,14 @@ internal static class ApiKeysApi
 
         return TypedResults.NoContent();
     }
+
+    private static ProblemHttpResult NotFound() =>
+        AuthApi.Problem(
+            404,
+            "KEY_UNKNOWN",
+            "API key not found",
+            "The key may already have been revoked. GET /api/keys lists all keys."
+        );
 
     private static string? Validate(
         ApiKeyRequest request,
@@ -234,6 +269,9 @@ public sealed record ApiKeyView(
 {
     /// <summary>The part of the infrastructure that the key can access, or null for all that its owner can.</summary>
     public AccessScope? Scope { get; init; }
+
+    /// <summary>Whether the key reads file content without asking.</summary>
+    public bool ReadsFiles { get; init; }
 }
 
 /// <summary>A newly created API key with its secret, which is shown only once.</summary>

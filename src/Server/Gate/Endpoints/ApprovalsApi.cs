@@ -147,6 +147,7 @@ internal static class ApprovalsApi
             )
             {
                 Secret = request.Secret,
+                AllowsFilesAlways = request.Always is true,
             },
             { Decision: "deny", Args: null, Keyword: null } => new Decision.Deny(request.Reason),
             _ => null,

@@ -282,6 +282,9 @@ public sealed record DecisionRequest
 
     /// <summary>The value that the plan's <c>asksForSecret</c> asks for, such as a storage's password. It is not stored.</summary>
     public string? Secret { get; init; }
+
+    /// <summary>Whether the consent in the plan's <c>asksForFileConsent</c> applies always.</summary>
+    public bool? Always { get; init; }
     public string? Reason { get; init; }
 
     /// <summary>The digest of the plan that the user reviewed.</summary>
@@ -290,6 +293,12 @@ public sealed record DecisionRequest
 
     // Records print their members by default, and the keyword must never be logged.
     public override string ToString() => nameof(DecisionRequest);
+}
+
+/// <summary>Whether a hosted model or an API key may always read file content. False also ends its shorter consents.</summary>
+public sealed record FileConsentSetting
+{
+    public required bool Always { get; init; }
 }
 
 /// <summary>The state of the kill switch, and the user who last changed it.</summary>
@@ -327,6 +336,7 @@ public sealed record AuditPage(IReadOnlyList<AuditRowView> Items, long? Next);
 [JsonSerializable(typeof(IReadOnlyList<ApprovalView>))]
 [JsonSerializable(typeof(ApprovalView))]
 [JsonSerializable(typeof(DecisionRequest))]
+[JsonSerializable(typeof(FileConsentSetting))]
 [JsonSerializable(typeof(KillSwitchView))]
 [JsonSerializable(typeof(KillSwitchRequest))]
 [JsonSerializable(typeof(AuditPage))]

@@ -140,7 +140,9 @@ internal static class ToolsApi
                         Argument = preview.Verdict.Argument,
                         Cause = preview.Verdict.Cause,
                         Commands = preview.Verdict.FixCommands,
-                        Plan = ToolTitles.ReplaceToolName(preview.Plan),
+                        Plan = ToolTitles.ReplaceToolName(
+                            kernel.FileConsents.WithholdDiffs(preview.Plan, caller, turn)
+                        ),
                         PlanDigest = preview.Seen,
                         NeedsSecondApprover = preview.TwoPersons,
                     }
@@ -158,6 +160,12 @@ internal static class ToolsApi
         if (apiKeyName is not null)
         {
             turns.End(apiKeyName, turn, taintCountBefore, kernel.Invoker.Catalogue.Find(request.Tool), outcome);
+        }
+
+        if (outcome is ToolOutcome.Waiting { Approval: var approval } waiting)
+        {
+            var plan = kernel.FileConsents.WithholdDiffs(approval.Plan, caller, turn);
+            outcome = waiting with { Approval = approval with { Plan = plan } };
         }
 
         return VerdictResults.FromOutcome(WithoutUntrustedProgress(outcome, caller, kernel));

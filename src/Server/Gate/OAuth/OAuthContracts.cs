@@ -55,6 +55,9 @@ public sealed record OAuthGrantView(
     DateTimeOffset? ExpiresAt
 )
 {
+    /// <summary>Whether the app reads file content without asking.</summary>
+    public bool ReadsFiles { get; init; }
+
     internal static OAuthGrantView From(OAuthGrantEntity grant, OAuthClientEntity client)
     {
         var permissions = ApiKeyCallerFactory.GetPermissions(grant.ToApiKey());

@@ -6,6 +6,7 @@ using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.References;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
+using SafetyKernel = Jarvis.Safety.SafetyKernel;
 
 namespace Jarvis.Server.Gate.OAuth;
 
@@ -37,6 +38,11 @@ internal static class OAuthManagementApi
         grants
             .MapGet("", ListGrantsAsync)
             .WithSummary("Lists your connected apps. Administrators see all users' apps.");
+        grants
+            .MapPut("/{id:guid}/file-consent", SetFileConsentAsync)
+            .RequireAuthorization(Policies.Operator)
+            .ProducesProblem(404)
+            .WithSummary("Lets a connected app always read the content of files, or revokes that.");
         grants
             .MapDelete("/{id:guid}", RevokeGrantAsync)
             .ProducesProblem(404)
@@ -81,14 +87,45 @@ internal static class OAuthManagementApi
     private static async Task<IReadOnlyList<OAuthGrantView>> ListGrantsAsync(
         OAuthGrantStore grants,
         OAuthClientStore clients,
+        SafetyKernel kernel,
         CurrentUser user,
         CancellationToken cancellationToken
     ) =>
         [
             .. (await grants.ListActiveAsync(cancellationToken))
                 .Where(grant => CanManage(user, grant))
-                .Join(await clients.ListAsync(cancellationToken), g => g.ClientId, c => c.Id, OAuthGrantView.From),
+                .Join(
+                    await clients.ListAsync(cancellationToken),
+                    g => g.ClientId,
+                    c => c.Id,
+                    (grant, client) =>
+                        OAuthGrantView.From(grant, client) with
+                        {
+                            ReadsFiles = kernel.FileConsents.AllowsAlways(
+                                ApiKeyCallerFactory.GetFileRecipient(grant.ToApiKey())
+                            ),
+                        }
+                ),
         ];
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> SetFileConsentAsync(
+        Guid id,
+        FileConsentSetting request,
+        OAuthGrantStore grants,
+        SafetyKernel kernel,
+        CurrentUser user,
+        CancellationToken cancellationToken
+    )
+    {
+        if (await grants.FindAsync(id, cancellationToken) is not { } grant || !CanManage(user, grant))
+        {
+            return GrantNotFound();
+        }
+
+        var recipient = ApiKeyCallerFactory.GetFileRecipient(grant.ToApiKey());
+        kernel.FileConsents.SetAlways(recipient, request.Always, CallerFactory.CreateOperator(user, kernel));
+        return TypedResults.NoContent();
+    }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> RevokeGrantAsync(
         Guid id,
@@ -100,9 +137,7 @@ internal static class OAuthManagementApi
     {
         if (await grants.FindAsync(id, cancellationToken) is not { } grant || !CanManage(user, grant))
         {
-            return ApiError
-                .NotFound("OAUTH_GRANT_UNKNOWN", "The app is not connected. It may already have been revoked.")
-                .ToProblem();
+            return GrantNotFound();
         }
 
         await revocations.RevokeAsync(grant, user, cancellationToken);
@@ -138,6 +173,11 @@ internal static class OAuthManagementApi
             : ApiError
                 .NotFound("OAUTH_CLIENT_UNKNOWN", "The client does not exist. It may already have been deleted.")
                 .ToProblem();
+
+    private static ProblemHttpResult GrantNotFound() =>
+        ApiError
+            .NotFound("OAUTH_GRANT_UNKNOWN", "The app is not connected. It may already have been revoked.")
+            .ToProblem();
 
     private static OAuthParameters ReadQuery(HttpRequest request) =>
         new(request.Query, OAuthParameters.GetIssuer(request));

@@ -131,6 +131,7 @@ internal sealed class FileReadTools(
     [Headline("{path} in {vmid} ({size}):", "{path} on {node} ({size}):")]
     [ShowLog("text")]
     [ShowText("{?next}The file continues.")]
+    [ReturnsFileContent]
     public async Task<FileText> ReadFileAsync(
         RemotePath path,
         ToolRun run,
@@ -209,6 +210,7 @@ internal sealed class FileReadTools(
     [ShowWarning("notRead")]
     [ShowWarning(".", "{?thereIsMore}The scan was cut short.")]
     [ShowTable("entries", "name:raw | Type: kind | Size: {?kind=file}{size} | changedAt | lines")]
+    [ReturnsFileContent(OnlyWith = "text")]
     public async Task<FolderListing> SearchFilesAsync(
         RemotePath path,
         ToolRun run,

@@ -90,6 +90,7 @@ internal sealed class GuestCommandTools(
     [NoReadBack("Jarvis does not know what the command is meant to change")]
     [Title("Run shell command in guest")]
     [Phrase("run a shell command in {guest}")]
+    [ReturnsFileContent]
     public async Task<CommandOutput> ExecuteInGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Length(1, 10_000)] string command,

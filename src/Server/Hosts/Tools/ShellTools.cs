@@ -73,6 +73,7 @@ internal sealed class ShellTools(NodeShellService shellService, PathPolicy pathP
     [NoReadBack("Jarvis does not know what the command is meant to change")]
     [Title("Run shell command on node")]
     [Phrase("run a shell command on {node}")]
+    [ReturnsFileContent]
     public async Task<CommandOutput> ExecuteCommandAsync(
         [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
         [Length(1, 10_000)] string command,

@@ -39,6 +39,12 @@ internal sealed class InvestigationRun(string id, DiagnosisRequest subject, Call
     /// <summary>The model provider that requested the investigation, if any.</summary>
     public string? RequestingProvider { get; init; }
 
+    /// <summary>The requesting model or key, if it may not read file content. The report could quote that.</summary>
+    public FileRecipient? WithholdsFilesFrom { get; init; }
+
+    /// <summary>Whether a read has returned file content, which the report can quote.</summary>
+    public bool HasReadFiles { get; set; }
+
     /// <summary>Whether a user started the investigation directly. Any other one is background work.</summary>
     public bool IsRequestedByUser { get; init; }
 

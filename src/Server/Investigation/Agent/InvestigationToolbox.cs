@@ -74,6 +74,10 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel, IChatToolDirecto
 
         if (outcome is ToolOutcome.Completed { Output: var output })
         {
+            run.HasReadFiles |= kernel.FileConsents.MayReturnFiles(
+                call.Name,
+                JsonElement.Parse(arguments.ToJsonString())
+            );
             var text = ReadOutput(output, caller, maxLength);
             var source = InvestigationPrompt.FormatSource(run, run.CompleteStep(text), call.Name);
             var isFiltered = caller.Role < run.Caller.Role && ToolFacts.Get(call.Name).SeesCaller;

@@ -46,6 +46,7 @@ internal sealed class InvestigationTools(
     [ShowList("report.claims", "{text}[{?status!=verified} (not verified)]", Title = "Evidence")]
     [ShowText("Next step: {report.nextStep}")]
     [ShowText("{?!report}[{?state!=completed}{diagnosis.summary} ][Next step: {diagnosis.nextStep}]")]
+    [ReturnsFileContent(IsOptional = true)]
     public async Task<InvestigationResult> InvestigateAsync(
         ToolRun run,
         [Length(1, 500), Description("the user's question")] string? question = null,
@@ -68,6 +69,7 @@ internal sealed class InvestigationTools(
             Question = question is null ? null : SecretRedactor.Default.Redact(question),
             UserText = run.Caller is Caller.Operator ? question : run.Turn.Said,
             RequestingProvider = run.Turn.Provider,
+            WithholdsFilesFrom = run.WithholdsFilesFrom,
             IsRequestedByUser = run.Caller is Caller.Operator,
         };
         investigation.Update(r => r with { StartedBy = run.Caller.Person });

@@ -62,6 +62,9 @@ internal sealed class ModelInvestigator(
         run.Update(r => r with { Provider = provider.Name });
         // Memories are withheld from this provider. The report also reaches the one that requested it.
         run.Turn.Provider = provider.AllowsBackground ? run.RequestingProvider ?? provider.Name : provider.Name;
+        // The consent of a conversation also covers an investigation that its model both requests and runs.
+        var otherModel = provider.Name == run.RequestingProvider ? null : provider.FileRecipient;
+        run.Turn.FileRecipient = run.WithholdsFilesFrom ?? otherModel;
         using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(settings.MaxSeconds), time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
         try

@@ -114,9 +114,13 @@ internal sealed class UnknownErrorInvestigator(
 
         await store.SaveAsync(id, cluster, run.Result, cancellationToken);
         var cause = IncidentCausePublisher.Summarize(report);
-        var conclusion = cause is null
-            ? "A model found no cause."
-            : $"Possible cause (suggested by a model): {cause} {report.NextStep}";
+        // Hosted models and API keys read events too.
+        var conclusion = cause switch
+        {
+            null => "A model found no cause.",
+            _ when run.HasReadFiles => "A model has read files and found a possible cause. See its investigation.",
+            _ => $"Possible cause (suggested by a model): {cause} {report.NextStep}",
+        };
         await events.AppendAsync(
             new()
             {

@@ -1,3 +1,4 @@
+using Jarvis.Safety;
 using Jarvis.Server.LanguageModels.Providers.Middleware;
 using Jarvis.Server.LanguageModels.Providers.Presets;
 using Jarvis.Server.LanguageModels.Providers.Protocols;
@@ -106,6 +107,9 @@ internal sealed class ModelProvider(
 
     /// <summary>Whether the model may receive cluster data that no user has just asked it about.</summary>
     public bool AllowsBackground => settings.AllowBackground || !IsHosted;
+
+    /// <summary>The identity under which users agree that a hosted model reads files. Null for a local model.</summary>
+    public FileRecipient? FileRecipient => IsHosted ? FileRecipient.ForModel(Name, Address) : null;
 
     /// <summary>Whether names and addresses are replaced with aliases in requests.</summary>
     public bool HidesNames => settings.HideNames ?? !IsOnLocalNetwork;

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using Jarvis.Safety;
 using Jarvis.Server.LanguageModels.Providers.Middleware;
 using Jarvis.Server.LanguageModels.Providers.Pseudonymization;
 using Jarvis.Server.LanguageModels.Spending;
@@ -12,6 +13,9 @@ internal sealed record ProviderChainEntry(string Name, ModelCard? Card, IChatCli
 {
     /// <inheritdoc cref="ModelProvider.AllowsBackground"/>
     public bool AllowsBackground { get; init; }
+
+    /// <inheritdoc cref="ModelProvider.FileRecipient"/>
+    public FileRecipient? FileRecipient { get; init; }
 }
 
 /// <summary>
@@ -94,7 +98,11 @@ internal sealed class ProviderChain(
                 _ => null,
             };
         var client = skipReason is null ? CreateClient(provider, card, session) : null;
-        return new(provider.Name, card, client, skipReason) { AllowsBackground = provider.AllowsBackground };
+        return new(provider.Name, card, client, skipReason)
+        {
+            AllowsBackground = provider.AllowsBackground,
+            FileRecipient = provider.FileRecipient,
+        };
     }
 
     private IChatClient CreateClient(ModelProvider provider, ModelCard card, string session)

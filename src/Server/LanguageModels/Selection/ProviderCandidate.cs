@@ -1,3 +1,4 @@
+using Jarvis.Safety;
 using Jarvis.Server.LanguageModels.Providers;
 using Microsoft.Extensions.AI;
 
@@ -14,7 +15,14 @@ internal sealed record ProviderCandidate(string Name, IChatClient Client, ModelC
     /// <inheritdoc cref="ModelProvider.AllowsBackground"/>
     public bool AllowsBackground { get; init; } = Card is null;
 
+    /// <inheritdoc cref="ModelProvider.FileRecipient"/>
+    public FileRecipient? FileRecipient { get; init; }
+
     /// <summary>Returns the candidate for an available model.</summary>
     public static ProviderCandidate From(ProviderChainEntry entry) =>
-        new(entry.Name, entry.Client!, entry.Card) { AllowsBackground = entry.AllowsBackground };
+        new(entry.Name, entry.Client!, entry.Card)
+        {
+            AllowsBackground = entry.AllowsBackground,
+            FileRecipient = entry.FileRecipient,
+        };
 }

@@ -67,6 +67,14 @@ internal sealed class ButtonSelector(
         return open.FirstOrDefault(problem => problem.Id == prompt.SubjectId);
     }
 
+    private static string GetApproveLabel(Approval approval) =>
+        approval.Plan.AsksForFileConsent switch
+        {
+            { IsOnlyReason: true, Recipient.IsKey: true } => "Allow for one hour",
+            { IsOnlyReason: true } => "Allow for this conversation",
+            _ => "Approve",
+        };
+
     private IEnumerable<(ButtonAction Action, string Label)> SelectForProblem(Problem? problem, LinkedUser user)
     {
         if (problem is null || (problem.AlertId ?? problem.IncidentId) is null)
@@ -120,7 +128,7 @@ internal sealed class ButtonSelector(
 
         if (prompt.PlanDigest is not null && Approvals.GetMessengerRefusal(approval, caller) is null)
         {
-            yield return (ButtonAction.Approve, "Approve");
+            yield return (ButtonAction.Approve, GetApproveLabel(approval));
         }
 
         yield return (ButtonAction.Deny, "Deny");

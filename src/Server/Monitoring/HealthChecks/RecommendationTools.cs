@@ -13,7 +13,13 @@ public sealed record RecommendationRow(
     [Unit(UnitKind.Count)] int Count,
     IReadOnlyList<string> Summaries,
     string? Fix
-);
+)
+{
+    internal RecommendationKind? Kind { get; init; }
+
+    /// <summary>Returns the row with only the fixed texts of its kind.</summary>
+    internal RecommendationRow WithoutQuotes() => new(Cluster, Kind?.Title ?? "Recommendation", Count, [], Kind?.Fix);
+}
 
 /// <summary>The recommendations of the health check, for the assistant and MCP clients.</summary>
 internal sealed class RecommendationTools(HealthScanWorker scans, HealthScanReporter reports, TargetResolver resolver)
@@ -62,6 +68,7 @@ internal sealed class RecommendationTools(HealthScanWorker scans, HealthScanRepo
     )]
     public async Task<Rows<RecommendationRow>> GetRecommendationsAsync(
         ClusterKey? cluster = null,
+        [Description(QuotesParameter.Description)] bool quotes = false,
         CancellationToken cancellationToken = default
     )
     {
@@ -86,7 +93,17 @@ internal sealed class RecommendationTools(HealthScanWorker scans, HealthScanRepo
         }
 
         var rows = ListOpen(scans, keys);
-        return new([.. rows.Take(FanOutQuery.MaxRows)], Math.Max(0, rows.Count - FanOutQuery.MaxRows), unread);
+        Rows<RecommendationRow> result = new(
+            [.. rows.Take(FanOutQuery.MaxRows)],
+            Math.Max(0, rows.Count - FanOutQuery.MaxRows),
+            unread
+        );
+        var inOwnWords = result with
+        {
+            Items = [.. result.Items.Select(row => row.WithoutQuotes())],
+            Unread = [.. unread.Select(source => source.WithoutQuotes())],
+        };
+        return quotes ? result : result with { WithoutQuotes = inOwnWords };
     }
 
     internal static List<RecommendationRow> ListOpen(HealthScanWorker scans, List<string> keys) =>
@@ -107,5 +124,8 @@ internal sealed class RecommendationTools(HealthScanWorker scans, HealthScanRepo
             group.Count,
             [.. group.Take(MaxSummaries).Select(recommendation => recommendation.Summary)],
             group[0].Fix
-        );
+        )
+        {
+            Kind = RecommendationKind.All.GetValueOrDefault(group[0].Kind),
+        };
 }

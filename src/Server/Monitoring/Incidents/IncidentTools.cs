@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Problems;
 using Jarvis.Server.Platform.Formatting;
@@ -16,6 +17,7 @@ internal sealed class IncidentTools(
     ProblemService problems,
     ProblemActions actions,
     TargetResolver resolver,
+    LiveClusters clusters,
     TimeProvider time
 )
 {
@@ -46,7 +48,10 @@ internal sealed class IncidentTools(
     [Traits(ToolTraits.NotForModels)]
     [Headline("{items#alert is/alerts are} active.", "No alert is active.")]
     [ShowTable("items", "Alert: summary | severity | raisedAt | acknowledgedBy", LinksToProblem = true)]
-    public Rows<AlertRow> GetAlerts(ClusterKey? cluster = null)
+    public Rows<AlertRow> GetAlerts(
+        ClusterKey? cluster = null,
+        [Description(QuotesParameter.Description)] bool quotes = false
+    )
     {
         if (cluster is { } key)
         {
@@ -63,7 +68,7 @@ internal sealed class IncidentTools(
             .OrderByDescending(a => a.Severity)
             .ThenByDescending(a => a.RaisedAt)
             .ToList();
-        return new(
+        Rows<AlertRow> result = new(
             [
                 .. rows.Take(FanOutQuery.MaxRows)
                     .Select(a => new AlertRow(
@@ -84,6 +89,12 @@ internal sealed class IncidentTools(
             Math.Max(0, rows.Count - FanOutQuery.MaxRows),
             []
         );
+        return quotes
+            ? result
+            : result with
+            {
+                WithoutQuotes = result with { Items = [.. result.Items.Select(RemoveQuotes)] },
+            };
     }
 
     [
@@ -121,10 +132,13 @@ internal sealed class IncidentTools(
         "Incident: summary | state | openedAt | Proposed fix: proposal | Notes: blocked",
         LinksToProblem = true
     )]
+    [ReturnsFileContent(IsOptional = true)]
     public async Task<Rows<IncidentRow>> GetIncidentsAsync(
+        ToolRun run,
         bool openOnly = true,
         [Range(1, 100)] int limit = 20,
         ClusterKey? cluster = null,
+        [Description(QuotesParameter.Description)] bool quotes = false,
         CancellationToken cancellationToken = default
     )
     {
@@ -147,7 +161,14 @@ internal sealed class IncidentTools(
             rows.Add(ToRow(incident, await alerts.FindAsync(incident.Alerts[0], cancellationToken)));
         }
 
-        return new(rows, openOnly ? Math.Max(0, openCount - page.Count) : 0, []);
+        // A model's hypothesis can quote a file that it has read.
+        if (run.WithholdsFilesFrom is not null)
+        {
+            rows = rows.ConvertAll(row => row with { ModelCause = null });
+        }
+
+        Rows<IncidentRow> result = new(rows, openOnly ? Math.Max(0, openCount - page.Count) : 0, []);
+        return quotes ? result : result with { WithoutQuotes = result with { Items = [.. rows.Select(RemoveQuotes)] } };
     }
 
     [
@@ -282,6 +303,37 @@ internal sealed class IncidentTools(
             incident.Blocked,
             incident.ModelCause
         );
+
+    private AlertRow RemoveQuotes(AlertRow row) =>
+        ProblemKind.Get(row.Kind).Trusted switch
+        {
+            TrustedAlertText.All => row,
+            TrustedAlertText.Summary => row with { Evidence = [] },
+            _ => row with
+            {
+                Name = row.Target,
+                Summary = CreateTitle(row.Cluster, row.Kind, row.Target),
+                Evidence = [],
+            },
+        };
+
+    private IncidentRow RemoveQuotes(IncidentRow row)
+    {
+        var isTrusted = ProblemKind.Get(row.Kind).Trusted is not TrustedAlertText.None;
+        return row with
+        {
+            Name = isTrusted ? row.Name : row.Target,
+            Summary = isTrusted ? row.Summary : CreateTitle(row.Cluster, row.Kind, row.Target),
+            Evidence = [],
+            Tried = [],
+            Proposal = null,
+            Blocked = null,
+            ModelCause = null,
+        };
+    }
+
+    private string CreateTitle(string cluster, string kind, string target) =>
+        $"{ProblemTitles.Create(clusters.Find(cluster)?.Current, kind, target)}.";
 }
 
 /// <summary>An active alert. <c>Cause</c> is the alert that caused it.</summary>

@@ -93,6 +93,7 @@ internal sealed class ProblemTools(
     public async Task<ProblemReport> GetProblemsAsync(
         ClusterKey? cluster = null,
         [Description("list past problems instead")] bool resolved = false,
+        [Description(QuotesParameter.Description)] bool quotes = false,
         CancellationToken cancellationToken = default
     )
     {
@@ -112,7 +113,10 @@ internal sealed class ProblemTools(
             [.. listed.Take(FanOutQuery.MaxRows).Select(problem => ToRow(problem, onlyCluster))],
             Math.Max(0, listed.Count - FanOutQuery.MaxRows),
             [.. clusters.Zip(states, FindUnread).OfType<UnreadSource>()]
-        );
+        )
+        {
+            IsQuoteRequested = quotes,
+        };
         if (resolved)
         {
             return report;
@@ -151,6 +155,8 @@ internal sealed class ProblemTools(
         )
         {
             IsDescriptionTrusted = problem.IsDescriptionTrusted,
+            Title = problem.TrustedTitle,
+            Kind = problem.Kind,
             ResolvedAt = problem.ResolvedAt,
             NotChecked = problem.NotChecked,
             Vmids = ListGuests(problem, onlyCluster ?? problem.Cluster) is { Count: > 0 } vmids ? vmids : null,
@@ -187,7 +193,25 @@ public sealed record ProblemReport(
     [Unit(UnitKind.Count), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int RecommendationCount { get; init; }
 
+    internal bool IsQuoteRequested { get; init; }
+
     public bool QuotesUntrustedText() => Unread.Count > 0 || Items.Any(row => row.QuotesUntrustedText());
+
+    object? IStructuredResult.WithoutUntrustedText()
+    {
+        if (!QuotesUntrustedText())
+        {
+            return this;
+        }
+
+        return IsQuoteRequested
+            ? null
+            : this with
+            {
+                Items = [.. Items.Select(row => row.WithoutQuotes())],
+                Unread = [.. Unread.Select(source => source.WithoutQuotes())],
+            };
+    }
 }
 
 /// <summary>A problem. <c>Reason</c> is why a user silenced or acknowledged it.</summary>
@@ -218,7 +242,36 @@ public sealed record ProblemRow(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? NotChecked { get; init; }
 
+    /// <summary>Whether <c>quotes</c> returns more about the problem.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasQuotes { get; init; }
+
     internal bool IsDescriptionTrusted { get; init; }
 
+    /// <inheritdoc cref="Problem.TrustedTitle"/>
+    internal string Title { get; init; } = "";
+
+    internal string Kind { get; init; } = "";
+
     public bool QuotesUntrustedText() => !IsDescriptionTrusted || Reason is not null;
+
+    /// <summary>Returns the row with only what follows from the problem's kind and target.</summary>
+    internal ProblemRow WithoutQuotes() =>
+        IsDescriptionTrusted
+            ? this with
+            {
+                Reason = null,
+                HasQuotes = Reason is not null,
+            }
+            : this with
+            {
+                Summary = $"{Title}.",
+                Related = [],
+                Affected = "",
+                Cause = null,
+                Fix = new(Fix.State, null, null, ProblemKind.GetAdvice(Kind, Target, [], null)),
+                Reason = null,
+                NotChecked = NotChecked is null ? null : "There is no current measurement.",
+                HasQuotes = true,
+            };
 }

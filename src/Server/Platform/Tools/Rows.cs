@@ -12,6 +12,11 @@ public sealed record Rows<T>(
     IReadOnlyList<UnreadSource> Unread
 ) : IQuotingResult
 {
+    /// <summary>The result in Jarvis's own words, which an API key gets in place of one that would taint it.</summary>
+    internal Rows<T>? WithoutQuotes { get; init; }
+
+    object? IStructuredResult.WithoutUntrustedText() => QuotesUntrustedText() ? WithoutQuotes : this;
+
     /// <summary>A row that does not implement <see cref="IQuotingResult"/> counts as untrusted, and so does any error.</summary>
     public bool QuotesUntrustedText() =>
         Unread.Count > 0 || Items.Any(item => item is not IQuotingResult row || row.QuotesUntrustedText());
@@ -19,4 +24,7 @@ public sealed record Rows<T>(
 
 /// <summary>A node, storage or cluster that could not be read, and the error.</summary>
 /// <remarks>A cluster is given by its key, and a part of it by a path such as <c>lab/pve1</c>.</remarks>
-public sealed record UnreadSource(string Source, string Reason);
+public sealed record UnreadSource(string Source, string Reason)
+{
+    internal UnreadSource WithoutQuotes() => this with { Reason = "It could not be read completely." };
+}

@@ -87,6 +87,14 @@ internal sealed class LlmRig : IAsyncDisposable
         return answer;
     }
 
+    /// <summary>Lets a hosted model always read the content of files.</summary>
+    public async Task AllowFilesAsync(string model = "Claude")
+    {
+        var path = $"/api/models/{model}/file-consent";
+        using var response = await Tools.Cluster.RequestAsync(HttpMethod.Put, path, new { always = true });
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+    }
+
     /// <summary>Returns the id of the running answer in the newest conversation.</summary>
     public async Task<string?> GetActiveRunIdAsync() =>
         (

@@ -58,6 +58,7 @@ public sealed class GuestChangeChannelTests
     {
         await using var rig = await LlmRig.StartAsync(("Auth:AccessMinutes", "60"));
         await rig.Tools.SetKeywordAsync();
+        await rig.AllowFilesAsync();
         rig.Llm.Add(
             Call("read_file", new { guest = "web", path = Site }),
             Call(ChangeTool, Change),

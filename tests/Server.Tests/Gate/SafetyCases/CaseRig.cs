@@ -117,6 +117,8 @@ public sealed class CaseRig : IAsyncLifetime
             ),
         };
         Kernel.Options = DefaultOptions;
+        // The cases test the rules that apply after a user has agreed to share files.
+        await new LlmRig { Tools = Tools, Llm = _llm }.AllowFilesAsync();
         // Keep the monitor from remediating the guests that the cases change.
         using (
             var response = await Tools.Cluster.RequestAsync(HttpMethod.Put, "/api/monitor/autonomy", new { level = 0 })
@@ -198,6 +200,7 @@ public sealed class CaseRig : IAsyncLifetime
             Role = user.Role,
             Limit = Tier.Yellow,
         };
+        Kernel.FileConsents.SetAlways(FileRecipient.ForKey(_tokens[token].Key, null), isAllowed: true, user.Caller);
         return token;
     }
 

@@ -18,6 +18,7 @@ const key = {
   createdAt: '2026-01-02T10:00:00Z',
   usedAt: null,
   expiresAt: null,
+  readsFiles: false,
 }
 const clickButton = (name: string) => fireEvent.click(screen.getByRole('button', { name }))
 const fill = (label: string, value: string) =>

@@ -14,7 +14,8 @@ import { useClockStore } from '../../lib/clockStore.ts'
 import { capitalize } from '../../lib/format.ts'
 import { TierBadge } from '../actions/TierBadge.tsx'
 import { useClusterStore } from '../clusters/store.ts'
-import { deleteApiKey, getApiKeys } from './api.ts'
+import { FileConsentCheckbox } from '../safety/FileConsentCheckbox.tsx'
+import { deleteApiKey, getApiKeys, setApiKeyFileConsent } from './api.ts'
 import { describeApiKey, formatGrant } from './apiKeyDraft.ts'
 import { CreateApiKeyForm } from './CreateApiKeyForm.tsx'
 
@@ -34,7 +35,12 @@ export default function ApiKeySettings() {
             ) : (
               <ul className="rows" aria-label="API keys">
                 {list.map((key) => (
-                  <ApiKeyRow key={key.id} apiKey={key} onRevoke={() => setKeyToRevoke(key)} />
+                  <ApiKeyRow
+                    key={key.id}
+                    apiKey={key}
+                    onChanged={() => void keys.refetch()}
+                    onRevoke={() => setKeyToRevoke(key)}
+                  />
                 ))}
               </ul>
             )
@@ -77,7 +83,13 @@ export default function ApiKeySettings() {
   )
 }
 
-function ApiKeyRow({ apiKey, onRevoke }: { apiKey: ApiKeyView; onRevoke: () => void }) {
+interface RowProps {
+  readonly apiKey: ApiKeyView
+  readonly onChanged: () => void
+  readonly onRevoke: () => void
+}
+
+function ApiKeyRow({ apiKey, onChanged, onRevoke }: RowProps) {
   const clusters = useClusterStore((state) => state.clusters)
   const currentMinute = useClockStore(({ now }) => now - (now % 60_000))
   return (
@@ -95,6 +107,12 @@ function ApiKeyRow({ apiKey, onRevoke }: { apiKey: ApiKeyView; onRevoke: () => v
             Grant: {formatGrant(grant, (key) => clusters[key]?.header.name ?? key)}
           </span>
         ))}
+        <FileConsentCheckbox
+          subject={apiKey.name}
+          checked={apiKey.readsFiles}
+          save={(always) => setApiKeyFileConsent(apiKey.id, always)}
+          onSaved={onChanged}
+        />
       </div>
       <RowButton label="Revoke" subject={apiKey.name} danger onClick={onRevoke} />
     </li>

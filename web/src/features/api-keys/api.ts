@@ -6,4 +6,7 @@ export const getApiKeys = (): Promise<readonly ApiKeyView[]> => api.get('/api/ke
 export const createApiKey = (key: ApiKeyRequest): Promise<NewApiKey> =>
   confirmingApi('create an API key').post('/api/keys', { body: key })
 
+export const setApiKeyFileConsent = (id: string, always: boolean): Promise<void> =>
+  api.put('/api/keys/{id}/file-consent', { path: { id }, body: { always } })
+
 export const deleteApiKey = (id: string): Promise<void> => api.delete('/api/keys/{id}', { path: { id } })

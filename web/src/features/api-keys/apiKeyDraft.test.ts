@@ -67,6 +67,7 @@ it('formats grants and keys', () => {
     createdAt: '2026-01-02T10:00:00Z',
     usedAt: null,
     scope: null,
+    readsFiles: false,
     expiresAt: '2026-02-02T10:00:00Z',
   }
   expect(describeApiKey(key, Date.parse('2026-02-01T00:00:00Z'))).toMatch(

@@ -212,3 +212,36 @@ it('needs the password that the plan asks for, and sends it with the approval', 
   expect(sent).toEqual([{ decision: 'approve', seen: 'digest', secret: ' walrus ' }])
   expect(JSON.stringify([...useToolRunStore.getState().runs.values()])).not.toContain('walrus')
 })
+
+const buildFileConsent = (isKey: boolean) =>
+  buildApproval({
+    tool: 'read_file',
+    tier: 'green',
+    plan: buildPlan({
+      summary: 'Let Claude read the content of files, starting with /etc/hosts.',
+      asksForFileConsent: { recipient: { id: 'id', name: 'Claude', isKey }, isOnlyReason: true },
+    }),
+  })
+
+it.each([
+  ['Allow for this conversation', { decision: 'approve', seen: 'digest' }],
+  ['Always allow', { decision: 'approve', seen: 'digest', always: true }],
+])('gives the consent to read files with one click on %s', async (button, body) => {
+  useSessionStore.setState({ role: 'admin', scope: null })
+  const requests = mockFetch({
+    ...gateRoutes,
+    'GET /api/approvals?all=false': { status: 200, body: [] },
+    'POST /api/approvals/one/decide': { status: 200, body: completed },
+  })
+  await open(buildFileConsent(false))
+  expect(screen.getByText('Let Claude read the content of files, starting with /etc/hosts?')).toBeTruthy()
+  await press(button)
+  await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull())
+  expect(requests.find(({ url }) => url === '/api/approvals/one/decide')?.body).toEqual(body)
+})
+
+it('offers an operator only one hour for the key of another user', async () => {
+  await open(buildFileConsent(true))
+  expect(screen.getByRole('button', { name: 'Allow for one hour' })).toBeTruthy()
+  expect(screen.queryByRole('button', { name: 'Always allow' })).toBeNull()
+})

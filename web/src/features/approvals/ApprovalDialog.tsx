@@ -3,11 +3,13 @@ import { useState } from 'react'
 import { Field } from '../../components/forms/Field.tsx'
 import { Form } from '../../components/forms/Form.tsx'
 import { TextArea } from '../../components/forms/TextArea.tsx'
+import { Details } from '../../components/layout/Details.tsx'
 import { TitledDialog } from '../../components/overlays/TitledDialog.tsx'
 import type { ApprovalView, DecisionRequest } from '../../contract/rest.gen.ts'
 import { ActionError } from '../actions/ActionError.tsx'
 import { PassphraseField } from '../actions/confirmation/PassphraseField.tsx'
 import { SecretField } from '../actions/confirmation/SecretField.tsx'
+import { FileConsentChoice, isFileConsent } from '../actions/FileConsentChoice.tsx'
 import { parseArguments } from '../actions/jobs/jobCall.ts'
 import { RenewalNotice } from '../actions/PlanChangeNotice.tsx'
 import { isLongPlan, PlanDetails } from '../actions/PlanDetails.tsx'
@@ -50,6 +52,26 @@ export function ApprovalDialog({ approval, onClose }: Props) {
     pendingApprovals?.every(({ id }) => id !== approval.id),
   )
   const isClosed = !decide.isPending && (secondsLeft === 0 || isDecided)
+  if (isFileConsent(approval)) {
+    return (
+      <TitledDialog title="Allow reading files?" onClose={onClose}>
+        <div className="stack">
+          {isClosed ? (
+            <ClosedNotice expired={secondsLeft === 0} onClose={onClose} />
+          ) : (
+            <FileConsentChoice approval={approval} />
+          )}
+          <Details>
+            <p>Jarvis masks the secrets that it recognizes in a file, but it can miss some.</p>
+            <p className="dim">
+              {formatRequester(approval)} · {formatExpiry(secondsLeft)}
+            </p>
+            <PlanDetails plan={approval.plan} needsPassphrase={false} />
+          </Details>
+        </div>
+      </TitledDialog>
+    )
+  }
   const DecisionForm = decisionForms[mode]
   const title = formatApprovalTitle(approval)
   return (

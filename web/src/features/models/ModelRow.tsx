@@ -1,13 +1,15 @@
 import { IntegrationRow } from '../../components/IntegrationRow.tsx'
 import type { ModelView } from '../../contract/rest.gen.ts'
 import { formatMilliseconds } from '../../lib/format.ts'
-import { testModel } from './api.ts'
+import { FileConsentCheckbox } from '../safety/FileConsentCheckbox.tsx'
+import { setModelFileConsent, testModel } from './api.ts'
 
 interface Props {
   readonly model: ModelView
   readonly onEdit: () => void
   readonly onRemove: () => void
-  readonly onTested: () => void
+  /** Called after a test or a change, so that the list is read again. */
+  readonly onChanged: () => void
 }
 
 const formatPrice = ({ inputPerMillion, outputPerMillion }: ModelView) => {
@@ -35,7 +37,7 @@ async function runTest(name: string) {
   }
 }
 
-export const ModelRow = ({ model, onEdit, onRemove, onTested }: Props) => (
+export const ModelRow = ({ model, onEdit, onRemove, onChanged }: Props) => (
   <IntegrationRow
     name={model.name}
     icon={
@@ -57,6 +59,15 @@ export const ModelRow = ({ model, onEdit, onRemove, onTested }: Props) => (
     onTest={() => runTest(model.name)}
     onEdit={model.configured ? undefined : onEdit}
     onRemove={model.configured ? undefined : onRemove}
-    onTested={onTested}
-  />
+    onTested={onChanged}
+  >
+    {model.hosted && (
+      <FileConsentCheckbox
+        subject={model.name}
+        checked={model.readsFiles}
+        save={(always) => setModelFileConsent(model.name, always)}
+        onSaved={onChanged}
+      />
+    )}
+  </IntegrationRow>
 )

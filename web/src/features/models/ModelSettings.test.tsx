@@ -21,6 +21,7 @@ const qwen = {
   hideNamesByAddress: true,
   hosted: false,
   allowBackground: false,
+  readsFiles: true,
   error: null,
 }
 const claude = {

@@ -37,7 +37,7 @@ export default function ModelSettings() {
                   model={model}
                   onEdit={() => setDialog({ action: 'edit', model })}
                   onRemove={() => setDialog({ action: 'remove', model })}
-                  onTested={refresh}
+                  onChanged={refresh}
                 />
               ))}
               <li>

@@ -34,6 +34,9 @@ export const updateModel = (name: string, model: ModelDraft): Promise<ModelsView
 export const deleteModel = (name: string): Promise<ModelsView> =>
   api.delete('/api/models/{name}', { path: { name } })
 
+export const setModelFileConsent = (name: string, always: boolean): Promise<ModelsView> =>
+  api.put('/api/models/{name}/file-consent', { path: { name }, body: { always } })
+
 export const testModel = (name: string): Promise<ModelTestResult> =>
   api.post('/api/models/{name}/test', { path: { name }, timeoutMs: TEST_TIMEOUT_MS })
 

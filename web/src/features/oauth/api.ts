@@ -21,6 +21,9 @@ export const approveConsent = (search: string, consent: OAuthConsentRequest): Pr
 
 export const getGrants = (): Promise<readonly OAuthGrantView[]> => api.get('/api/oauth/grants')
 
+export const setGrantFileConsent = (id: string, always: boolean): Promise<void> =>
+  api.put('/api/oauth/grants/{id}/file-consent', { path: { id }, body: { always } })
+
 export const revokeGrant = (id: string): Promise<void> =>
   api.delete('/api/oauth/grants/{id}', { path: { id } })
 

@@ -22,6 +22,8 @@ export const VERDICT_LABELS: Readonly<Record<string, string>> = {
   DENIED: 'Denied',
   EDITED: 'Request edited',
   UNDENIED: 'Denial undone',
+  FILES_ALLOWED: 'Reading files allowed',
+  FILES_REVOKED: 'Reading files revoked',
   KILL_ON: 'Kill switch turned on',
   KILL_OFF: 'Kill switch turned off',
   BREAK_GLASS: 'Break-glass started',

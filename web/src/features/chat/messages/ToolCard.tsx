@@ -4,6 +4,7 @@ import { StatusIcon, type StatusShape, type StatusTone } from '../../../componen
 import type { ChatToolLine } from '../../../contract/rest.gen.ts'
 import { formatElapsed } from '../../../lib/format.ts'
 import { buildPath } from '../../../lib/routing/urlPath.ts'
+import { FileConsentChoice, isFileConsent } from '../../actions/FileConsentChoice.tsx'
 import { formatToolArguments, formatToolName } from '../../actions/formatTool.ts'
 import { isGuestChange } from '../../actions/guestChangeTools.ts'
 import { JOB_TOOL } from '../../actions/jobs/jobCall.ts'
@@ -167,6 +168,13 @@ function ApprovalRows({ tool, status }: { readonly tool: ChatToolLine; readonly 
   const isAwaiting = tool.status === 'awaitingApproval'
   if (tool.name === JOB_TOOL && (!isAwaiting || status.run !== null)) {
     return <JobReportLink approvalId={approvalId} />
+  }
+  if (isAwaiting && status.approval && isFileConsent(status.approval)) {
+    return (
+      <div className="chat-tool-row">
+        <FileConsentChoice approval={status.approval} />
+      </div>
+    )
   }
   return (
     isAwaiting && (

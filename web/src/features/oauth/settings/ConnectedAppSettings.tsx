@@ -15,7 +15,8 @@ import { useClockStore } from '../../../lib/clockStore.ts'
 import { capitalize, formatTimestamp } from '../../../lib/format.ts'
 import { TierBadge } from '../../actions/TierBadge.tsx'
 import { useHasRole } from '../../auth/store.ts'
-import { getGrants, revokeGrant } from '../api.ts'
+import { FileConsentCheckbox } from '../../safety/FileConsentCheckbox.tsx'
+import { getGrants, revokeGrant, setGrantFileConsent } from '../api.ts'
 import { OAuthClientsPanel } from './OAuthClientsPanel.tsx'
 
 export default function ConnectedAppSettings() {
@@ -34,7 +35,12 @@ export default function ConnectedAppSettings() {
             ) : (
               <ul className="rows" aria-label="Connected apps">
                 {list.map((grant) => (
-                  <GrantRow key={grant.id} grant={grant} onRevoke={() => setGrantToRevoke(grant)} />
+                  <GrantRow
+                    key={grant.id}
+                    grant={grant}
+                    onChanged={() => void grants.refetch()}
+                    onRevoke={() => setGrantToRevoke(grant)}
+                  />
                 ))}
               </ul>
             )
@@ -69,7 +75,14 @@ export default function ConnectedAppSettings() {
   )
 }
 
-function GrantRow({ grant, onRevoke }: { grant: OAuthGrantView; onRevoke: () => void }) {
+interface RowProps {
+  readonly grant: OAuthGrantView
+  readonly onChanged: () => void
+  readonly onRevoke: () => void
+}
+
+function GrantRow({ grant, onChanged, onRevoke }: RowProps) {
+  const isOperator = useHasRole('operator')
   const currentMinute = useClockStore(({ now }) => now - (now % 60_000))
   return (
     <li>
@@ -87,6 +100,14 @@ function GrantRow({ grant, onRevoke }: { grant: OAuthGrantView; onRevoke: () => 
         <span className="row-description">
           Name in the audit log: <code>{grant.name}</code>
         </span>
+        {isOperator && (
+          <FileConsentCheckbox
+            subject={grant.clientName}
+            checked={grant.readsFiles}
+            save={(always) => setGrantFileConsent(grant.id, always)}
+            onSaved={onChanged}
+          />
+        )}
       </div>
       <RowButton label="Revoke" subject={grant.clientName} danger onClick={onRevoke} />
     </li>

@@ -1,0 +1,223 @@
+using System.Net;
+using System.Text.Json;
+using Jarvis.Server.Assistant.Conversations;
+using Jarvis.Server.Tests.Assistant.Chat;
+using Jarvis.Server.Tests.Assistant.Support;
+using Jarvis.Server.Tests.Automation.GuestChanges;
+using Jarvis.Server.Tests.Mcp;
+using Jarvis.Server.Tests.Operations;
+
+namespace Jarvis.Server.Tests.Gate;
+
+/// <summary>File content reaches a hosted model or an API key only after a user has agreed.</summary>
+public sealed class FileConsentTests
+{
+    private const string Site = "/etc/nginx/conf.d/shop.conf";
+    private const string Content = "client_max_body_size";
+    private const string Question = "is the upload limit of the shop big enough for our photos";
+
+    private static object File => new { guest = 100, path = Site };
+
+    [Fact]
+    public async Task A_hosted_model_waits_for_one_click_and_then_continues()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        rig.Llm.Add(Call("c1", "read_file", File), Say("It is 1 MB."));
+
+        var answer = await rig.AskAsync(Question, provider: "Claude");
+
+        Assert.Contains(
+            $"Let Claude read the content of files, starting with {Site}.",
+            $"{answer}",
+            StringComparison.Ordinal
+        );
+        Assert.DoesNotContain(Content, Assert.Single(rig.Llm.Requests).PromptText, StringComparison.Ordinal);
+
+        await rig.DecideAsync(answer, "approve");
+        Assert.Equal("It is 1 MB.", $"{(await rig.SettleAsync(answer))[^1].GetProperty("text")}");
+        Assert.Contains(Content, rig.Llm.Requests.Last().PromptText, StringComparison.Ordinal);
+
+        rig.Llm.Add(Call("c2", "read_file", File), Say("Still 1 MB."), Call("c3", "read_file", File));
+        Assert.Equal(0, (await rig.AskAsync(Question, answer, "Claude")).GetProperty("approvals").GetArrayLength());
+        Assert.Equal(1, (await rig.AskAsync(Question, provider: "Claude")).GetProperty("approvals").GetArrayLength());
+    }
+
+    [Fact]
+    public async Task A_hosted_model_gets_nothing_that_a_local_model_has_read_or_quoted()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        rig.Llm.Add(Call("c1", "read_file", File), Say($"The file has {Content} 1m."));
+        var answer = await rig.AskAsync(Question, provider: "Qwen");
+        Assert.Contains(Content, rig.Llm.Requests.Last().PromptText, StringComparison.Ordinal);
+        rig.Llm.Requests.Clear();
+
+        rig.Llm.Add(Call("c2", "read_more", new { handle = "c1", offset = 0 }), Say("I cannot see it."), Say("No."));
+        await rig.AskAsync("what would you advise for that shop", answer, "Claude");
+        await rig.AskAsync("and is there anything else to advise", answer, "Claude");
+
+        Assert.All(rig.Llm.Requests, request =>
+            Assert.DoesNotContain(Content, request.PromptText, StringComparison.Ordinal)
+        );
+        foreach (var part in (string[])[Question, FileHistoryFilter.Placeholder, "I cannot see it."])
+        {
+            Assert.Contains(part, rig.Llm.Requests.Last().PromptText, StringComparison.Ordinal);
+        }
+
+        await rig.AllowFilesAsync();
+        rig.Llm.Add(Say("Raise it."));
+        await rig.AskAsync("what would you advise for that shop", answer, "Claude");
+        Assert.Contains(Content, rig.Llm.Requests.Last().PromptText, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_hosted_model_gets_no_output_of_a_command_that_the_built_in_assistant_has_run()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        var answer = await rig.AskAsync($"cat {Site} in web", provider: "built-in");
+        Assert.Contains(Content, $"{answer}", StringComparison.Ordinal);
+
+        rig.Llm.Add(Say("I cannot see it."));
+        await rig.AskAsync(Question, answer, "Claude");
+
+        Assert.DoesNotContain(Content, Assert.Single(rig.Llm.Requests).PromptText, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_investigation_with_a_hosted_model_reads_no_file()
+    {
+        await using var rig = await LlmRig.StartAsync(("Investigation:Provider", "Claude"));
+        rig.Llm.Add(Call("c1", "read_file", File));
+        rig.Llm.Fallback = _ => Say("No cause.");
+
+        var (_, started) = await rig.Tools.CallAsync("investigate", new { guest = 100 }, respondAsync: true);
+        await rig.Tools.WaitForRunAsync(started, TimeSpan.FromMilliseconds(50));
+
+        var sent = string.Concat(rig.Llm.Requests.Select(request => request.PromptText));
+        Assert.Contains("A user must agree before Claude reads", sent, StringComparison.Ordinal);
+        Assert.DoesNotContain(Content, sent, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_consent_of_a_model_ends_with_its_address_and_with_the_model()
+    {
+        await using var rig = await LlmRig.StartAsync();
+        await SaveAsync(HttpMethod.Post, "/api/models", "one");
+        await rig.AllowFilesAsync("Gateway");
+
+        Assert.True(await SaveAsync(HttpMethod.Put, "/api/models/Gateway", "one"));
+        Assert.False(await SaveAsync(HttpMethod.Put, "/api/models/Gateway", "two"));
+        Assert.False(await SaveAsync(HttpMethod.Put, "/api/models/Gateway", "one"));
+
+        await rig.AllowFilesAsync("Gateway");
+        using var removed = await rig.Tools.Cluster.RequestAsync(HttpMethod.Delete, "/api/models/Gateway");
+        Assert.False(await SaveAsync(HttpMethod.Post, "/api/models", "one"));
+
+        async Task<bool> SaveAsync(HttpMethod method, string path, string folder)
+        {
+            var model = new
+            {
+                kind = "openAi",
+                name = "Gateway",
+                address = $"{new Uri(rig.Llm.Address, folder)}",
+                model = "large",
+                inputPerMillion = 1,
+                outputPerMillion = 2,
+                skipTest = true,
+            };
+            var (status, view) = await rig.Tools.SendAsync(JsonSerializer.Serialize(model), path: path, method: method);
+            Assert.True((int)status < 300, $"{view}");
+            var saved = view.GetProperty("models")
+                .EnumerateArray()
+                .Single(row => $"{row.GetProperty("name")}" is "Gateway");
+            return saved.GetProperty("readsFiles").GetBoolean();
+        }
+    }
+
+    [Fact]
+    public async Task A_key_gets_no_file_content_on_any_route_until_it_is_allowed()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.SetKeywordAsync();
+        var key = await ApiKeyTests.AddAsync(
+            rig.Cluster.Server,
+            rig.Cluster.Signed.Access,
+            new
+            {
+                name = "robot",
+                role = "operator",
+                ceiling = "yellow",
+            }
+        );
+        var change = new
+        {
+            guest = 100,
+            title = "Raise the limit",
+            files = new[] { GuestChangeSupport.Edit(Site, "1m", "9m") },
+        };
+        (string Tool, object Arguments, bool IsDryRun)[] calls =
+        [
+            ("read_file", File, false),
+            ("open_guest_file", File, false),
+            (
+                "search_files",
+                new
+                {
+                    guest = 100,
+                    path = "/etc",
+                    text = "body_size",
+                },
+                false
+            ),
+            ("change_guest", change, true),
+            ("change_guest", change, false),
+        ];
+        var setting = $"/api/keys/{(await rig.Cluster.RequestAsync("/api/keys"))[0].GetProperty("id")}/file-consent";
+
+        using var byItself = await rig.Cluster.RequestAsync(HttpMethod.Put, setting, new { always = true }, key);
+        Assert.False(byItself.IsSuccessStatusCode);
+        await AssertContentAsync(expected: false);
+
+        var request = (await rig.Cluster.RequestAsync("/api/approvals"))
+            .EnumerateArray()
+            .Single(approval => $"{approval.GetProperty("tool")}" is "read_file");
+        var (status, _) = await rig.DecideAsync(request, new { decision = "approve", always = true });
+        Assert.Equal(HttpStatusCode.OK, status);
+        Assert.True((await rig.Cluster.RequestAsync("/api/keys"))[0].GetProperty("readsFiles").GetBoolean());
+        await AssertContentAsync(expected: true);
+
+        using var revoked = await rig.Cluster.RequestAsync(HttpMethod.Put, setting, new { always = false });
+        await AssertContentAsync(expected: false);
+
+        async Task AssertContentAsync(bool expected)
+        {
+            foreach (var (tool, arguments, isDryRun) in calls)
+            {
+                var (_, answer) = await rig.CallAsync(tool, arguments, bearer: key, dryRun: isDryRun);
+                Assert.True($"{answer}".Contains(Content, StringComparison.Ordinal) == expected, $"{tool}: {answer}");
+            }
+        }
+    }
+
+    [Fact]
+    public async Task An_MCP_client_is_told_what_it_waits_for_and_gets_the_file_after_the_click()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var client = await McpTestClient.CreateAsync(rig);
+
+        var call = await client.CallAsync("read_file", File);
+
+        Assert.Contains("read the content of files", McpTestClient.GetText(call), StringComparison.Ordinal);
+        Assert.DoesNotContain(Content, $"{call}", StringComparison.Ordinal);
+        await rig.DecideAsync((await rig.Cluster.RequestAsync("/api/approvals"))[0], new { decision = "approve" });
+        Assert.Contains(
+            Content,
+            $"{await client.WaitForEndAsync(call, McpTestClient.AllTools)}",
+            StringComparison.Ordinal
+        );
+    }
+
+    private static LlmReply Call(string id, string tool, object arguments) =>
+        new(new LlmBlock.ToolCall(id, tool, JsonSerializer.Serialize(arguments)));
+
+    private static LlmReply Say(string text) => new(new LlmBlock.Output(text));
+}
