@@ -99,7 +99,12 @@ public sealed class InvestigationAccessTests
         }
 
         await rig.Tools.CallAsync("remember", new { text = Memory });
-        await rig.SendAsync(HttpMethod.Put, "/api/models/Claude/file-consent", new { always = true }, HttpStatusCode.OK);
+        await rig.SendAsync(
+            HttpMethod.Put,
+            "/api/models/Claude/file-consent",
+            new { always = true },
+            HttpStatusCode.OK
+        );
         await rig.FaultAsync("guest-crash", "102");
         var incident = await rig.WaitForIncidentAsync("guest/102", i => i.Blocked is not null);
         var path = $"/api/incidents/{incident.Id}/investigation";
