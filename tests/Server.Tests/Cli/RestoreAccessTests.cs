@@ -70,6 +70,31 @@ public sealed class RestoreAccessTests : IDisposable
     }
 
     [Fact]
+    public async Task A_revoked_consent_to_read_files_stays_revoked()
+    {
+        await using var server = await StartAsync();
+        var consents = server.Services.GetRequiredService<Jarvis.Safety.SafetyKernel>().FileConsents;
+        var admin = new Jarvis.Safety.Caller.Operator
+        {
+            User = "admin",
+            Session = "",
+            Role = Jarvis.Safety.Role.Admin,
+        };
+        var kept = Jarvis.Safety.FileRecipient.ForKey("kept", Guid.NewGuid());
+        var revoked = Jarvis.Safety.FileRecipient.ForKey("revoked", Guid.NewGuid());
+        consents.SetAlways(kept, isAllowed: true, admin);
+        consents.SetAlways(revoked, isAllowed: true, admin);
+        var backup = await BackUpAsync(server);
+        consents.SetAlways(revoked, isAllowed: false, admin);
+        await server.DisposeAsync();
+
+        await RestoreAsync(backup);
+
+        using var database = RawDatabase.OpenReadOnly(Path.Combine(Data, DataFiles.Safety));
+        Assert.Equal(kept.Id, Assert.Single(database.ReadTable("file_consents")).GetText("recipient"));
+    }
+
+    [Fact]
     public async Task A_key_that_was_not_revoked_works_with_its_current_rights()
     {
         await using var server = await StartAsync();

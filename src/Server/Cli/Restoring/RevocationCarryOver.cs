@@ -129,6 +129,7 @@ internal sealed class RevocationCarryOver(DataFolder data, IConfiguration config
 
         new SignInRevocations(database, replaced, Reencrypt, _changes).Apply();
         TryCarryOver("approval passphrase", () => KeepCurrentPassphrase(restored, replaced.Folder));
+        TryCarryOver("consents to read files", () => EndFileConsents(restored, replaced.Folder));
         TryCarryOver("emergency sign-in", () => KeepSignInFiles(restored, replaced.Folder));
 
         string Reencrypt(string purpose, string secret)
@@ -187,6 +188,26 @@ internal sealed class RevocationCarryOver(DataFolder data, IConfiguration config
         {
             database.Copy(table, passphrase);
             _changes.Add("Kept the current approval passphrase.");
+        }
+    }
+
+    private void EndFileConsents(DataFolder restored, DataFolder replaced)
+    {
+        const string table = "file_consents";
+        using var current = RawDatabase.OpenReadOnly(replaced.File(DataFiles.Safety));
+        using var database = RawDatabase.OpenWritable(restored.File(DataFiles.Safety));
+        var kept = current.ReadTable(table);
+        foreach (var consent in database.ReadTable(table))
+        {
+            if (!kept.Exists(other => other.Matches(consent, "recipient", "conversation", "until")))
+            {
+                database.Run(
+                    $"DELETE FROM {table} WHERE recipient = $0 AND conversation = $1",
+                    consent["recipient"],
+                    consent["conversation"]
+                );
+                _changes.Add("Ended the revoked consents to read files.");
+            }
         }
     }
 
