@@ -94,6 +94,9 @@ public sealed class SafetyKernel : IDisposable
     /// <summary>Returns the text with known and suspected secrets redacted.</summary>
     public string Redacted(string text) => _context.Rules.Output.Redact(text);
 
+    /// <inheritdoc cref="SecretRedactor.RedactFile"/>
+    public string RedactFile(string path, string text) => _context.Rules.Output.RedactFile(path, text);
+
     internal Action<FaultPoint> InjectFault
     {
         set => _context.InjectFault = value;

@@ -37,7 +37,7 @@ public sealed record PlanBlock(string Title, PlanBlockKind Kind, IReadOnlyList<s
                 + $"{MaxLength} characters. Split it into smaller changes.";
         }
 
-        return blocks.FirstOrDefault(block => SecretArguments.HasSecret(block.GetNewText(), output)) is { } secret
+        return blocks.FirstOrDefault(block => output.ContainsSecret(block.GetNewText())) is { } secret
             ? $"“{PlainText.Shown(output.RedactWords(secret.Title), 200)}” adds text that looks like a secret. "
                 + "Write {{generate:NAME}} for a new password, or refer to a variable, such as ${NAME}."
             : null;

@@ -37,6 +37,14 @@ internal static class ArgumentBinder
             var values = (object?[])objectType.Read(ref reader, "");
             while (reader.Read()) { }
 
+            if (!values.Any(value => value is GuestRef))
+            {
+                foreach (var path in values.OfType<RemotePath>())
+                {
+                    path.RequireReadableOnNode();
+                }
+            }
+
             return values;
         }
         catch (JsonException)

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace Jarvis.Safety;
 
-/// <summary>Finds the secrets in a call that a job or a schedule would store, or a plan would show.</summary>
+/// <summary>Finds the secrets in a call that a job or a schedule would store.</summary>
 internal static partial class SecretArguments
 {
     private const string ReferenceForms =
@@ -41,13 +41,6 @@ internal static partial class SecretArguments
                 .Where(argument => !JsonNode.DeepEquals(argument.Value, redacted[argument.Key]))
                 .Select(argument => argument.Key)
                 .FirstOrDefault();
-    }
-
-    /// <summary>Returns whether a script, or the new text of a file, holds a secret.</summary>
-    public static bool HasSecret(string text, OutputPolicy output)
-    {
-        var rest = Reference.Replace(text, SecretRedactor.Blank);
-        return output.RedactWords(rest) != rest;
     }
 
     private static JsonNode? BlankReferences(JsonNode? node) =>

@@ -53,9 +53,11 @@ internal sealed class OutputPolicy(int maxBytes, SecretRedactor redactor, ToolOu
     public ToolOutput CreateOutput(object? result, string actor)
     {
         var isJson = result is not string;
+        var fileTexts = (result as IRedactedFileResult)?.ListRedactedTexts();
         var text = result is string plainText
             ? Clean(plainText)
-            : redactor.Redact(result as JsonNode ?? Serialize(result), PlainText.Stripped)?.ToJsonString() ?? "null";
+            : redactor.Redact(result as JsonNode ?? Serialize(result), PlainText.Stripped, fileTexts)?.ToJsonString()
+                ?? "null";
         var bytes = Encoding.UTF8.GetByteCount(text);
         if (bytes <= maxBytes)
         {
@@ -66,6 +68,10 @@ internal sealed class OutputPolicy(int maxBytes, SecretRedactor redactor, ToolOu
     }
 
     public string Redact(string text) => redactor.Redact(text);
+
+    public string RedactFile(string path, string text) => redactor.RedactFile(path, text);
+
+    public bool ContainsSecret(string text) => redactor.ContainsSecret(text);
 
     /// <summary>Redacts the text of a plan, which must show the approver everything that will run.</summary>
     public string RedactWords(string text) => redactor.RedactWords(text);

@@ -195,6 +195,9 @@ public sealed class ToolRun
     /// <summary>Redacts secrets in text that the tool stores itself. The gate redacts the result and the progress.</summary>
     public string Redact(string text) => Rules!.Output.Redact(text);
 
+    /// <inheritdoc cref="SecretRedactor.RedactFile"/>
+    public string RedactFile(string path, string text) => Rules!.Output.RedactFile(path, text);
+
     /// <summary>Records a read-back that the tool has made itself while it waited for the change.</summary>
     public void Report(Verification result) => Report(null, result);
 

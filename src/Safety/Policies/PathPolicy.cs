@@ -66,6 +66,9 @@ public sealed class PathPolicy(IReadOnlyList<string> roots, IReadOnlyList<string
         .. PseudoFileSystems,
     ];
 
+    /// <summary>In a guest, these files are read with their secrets masked. A node's files can also be exported as they are.</summary>
+    private static readonly string[] EnvironmentNames = [".env*", "*.env"];
+
     /// <summary>Name patterns of files and directories that contain secrets, in any location.</summary>
     private static readonly string[] SecretNames =
     [
@@ -75,8 +78,6 @@ public sealed class PathPolicy(IReadOnlyList<string> roots, IReadOnlyList<string
         ".docker",
         ".kube",
         "config.v2.json",
-        ".env*",
-        "*.env",
         "*.pem",
         "*.key",
         "*_key",
@@ -104,6 +105,28 @@ public sealed class PathPolicy(IReadOnlyList<string> roots, IReadOnlyList<string
         "token",
     ];
 
+    /// <summary>A container's label names the folder of its project, and an image can set that label.</summary>
+    private static readonly string[] SystemFolders =
+    [
+        "/bin",
+        "/sbin",
+        "/lib",
+        "/lib32",
+        "/lib64",
+        "/usr",
+        "/snap",
+        "/var/backups",
+        "/var/cache",
+        "/var/crash",
+        "/var/db",
+        "/var/lock",
+        "/var/mail",
+        "/var/run",
+        "/var/snap",
+        "/var/spool",
+        "/var/tmp",
+    ];
+
     /// <summary>
     /// Name patterns that are never written: hidden files, which accounts read as configuration or execute, and guest
     /// disks.
@@ -119,7 +142,6 @@ public sealed class PathPolicy(IReadOnlyList<string> roots, IReadOnlyList<string
     ];
 
     private readonly string[] _readable = [.. DefaultReadableRoots, .. roots];
-    private readonly string[] _readableInGuests = [.. DefaultReadableRoots, .. GuestRoots, .. roots];
     private readonly string[] _writable = [.. DefaultWritableRoots, .. roots];
 
     /// <summary>The default policy.</summary>
@@ -140,19 +162,44 @@ public sealed class PathPolicy(IReadOnlyList<string> roots, IReadOnlyList<string
         "/var/lib/pve-cluster/config.db",
     ];
 
+    private string[] ProjectFolders { get; init; } = [];
+
+    private string[] ReadableInGuest => [.. DefaultReadableRoots, .. GuestRoots, .. roots, .. ProjectFolders];
+
+    /// <summary>
+    /// Returns the policy of a guest with Compose projects in these folders. They open no blocked path, and no folder of
+    /// the system.
+    /// </summary>
+    public PathPolicy WithProjectFolders(IEnumerable<string> folders) =>
+        new(roots, closed)
+        {
+            ProjectFolders =
+            [
+                .. folders
+                    .Where(folder => FindSyntaxError(folder) is null)
+                    .Select(folder => Normalize(folder, "read"))
+                    .Where(folder => folder is not "/" && !IsSecret(folder) && !CoversInGuest(folder))
+                    .Where(folder => !SystemFolders.Any(system => IsWithin(folder, system) || IsWithin(system, folder)))
+                    .Distinct(StringComparer.Ordinal),
+            ],
+        };
+
+    /// <summary>Whether the normalized path is under a folder that is readable in the guest. It can still be blocked.</summary>
+    public bool CoversInGuest(string plain) => ReadableInGuest.Any(root => IsWithin(plain, root));
+
     /// <summary>Validates a path for reading and returns it normalized.</summary>
     /// <exception cref="PathRefusedException">The path cannot be read. The message gives the reason.</exception>
-    public string ToRead(string path) => NormalizeAndValidate(path, "read", _readable);
+    public string ToRead(string path) => NormalizeAndValidate(path, "read", _readable, IsSecret);
 
     /// <summary>Like <see cref="ToRead"/>, for a guest. It allows every path that a node allows.</summary>
     /// <exception cref="PathRefusedException">The path cannot be read. The message gives the reason.</exception>
-    public string ToReadInGuest(string path) => NormalizeAndValidate(path, "read", _readableInGuests);
+    public string ToReadInGuest(string path) => NormalizeAndValidate(path, "read", ReadableInGuest, IsSecretInGuest);
 
     /// <summary>Validates the path of a new file and returns it normalized.</summary>
     /// <exception cref="PathRefusedException">The path cannot be written. The message gives the reason.</exception>
     public string ToWrite(string path)
     {
-        var plain = NormalizeAndValidate(path, "written", _writable);
+        var plain = NormalizeAndValidate(path, "written", _writable, IsSecret);
         if (_writable.Contains(plain))
         {
             throw CreateRefusal(path, "written", "it is a system directory");
@@ -192,34 +239,46 @@ public sealed class PathPolicy(IReadOnlyList<string> roots, IReadOnlyList<string
     public bool IsClosed(string plain) => closed.Any(folder => IsWithin(plain, folder));
 
     /// <summary>Whether the normalized path contains secrets or belongs to a pseudo file system.</summary>
-    public static bool IsSecret(string plain) =>
-        BlockedPaths.Any(root => IsWithin(plain, root)) || MatchesName(plain, SecretNames);
+    public static bool IsSecret(string plain) => IsSecretInGuest(plain) || MatchesName(plain, EnvironmentNames);
 
-    private static string Normalize(string path, string operation)
+    /// <summary>Like <see cref="IsSecret"/>, but false for a file such as <c>.env</c>.</summary>
+    public static bool IsSecretInGuest(string plain) =>
+        BlockedPaths.Any(root => IsWithin(plain, root))
+        || MatchesName(plain, SecretNames)
+        || MatchesName(plain[..(plain.LastIndexOf('/') + 1)], EnvironmentNames);
+
+    /// <summary>Validates what holds for every guest, whatever projects it has, and returns the path normalized.</summary>
+    internal string ToReadInAnyGuest(string path) => NormalizeAndValidate(path, "read", null, IsSecretInGuest);
+
+    private static string? FindSyntaxError(string path)
     {
         if (path.Length is 0 or > 4096 || path[0] != '/')
         {
-            throw CreateRefusal(path, operation, "the path must start with / and be at most 4096 characters long");
+            return "the path must start with / and be at most 4096 characters long";
         }
 
         if (path.Any(char.IsControl))
         {
-            throw CreateRefusal(path, operation, "the path must not contain control characters");
+            return "the path must not contain control characters";
         }
 
-        var parts = path.Split('/', StringSplitOptions.RemoveEmptyEntries).Where(p => p != ".").ToList();
-        if (parts.Contains(".."))
-        {
-            throw CreateRefusal(path, operation, "the path must not contain '..'");
-        }
-
-        return "/" + string.Join('/', parts);
+        return path.Split('/').Contains("..") ? "the path must not contain '..'" : null;
     }
 
-    private string NormalizeAndValidate(string path, string operation, string[] allowedRoots)
+    private static string Normalize(string path, string operation) =>
+        FindSyntaxError(path) is { } error
+            ? throw CreateRefusal(path, operation, error)
+            : "/" + string.Join('/', path.Split('/', StringSplitOptions.RemoveEmptyEntries).Where(p => p != "."));
+
+    private string NormalizeAndValidate(
+        string path,
+        string operation,
+        string[]? allowedRoots,
+        Predicate<string> isSecret
+    )
     {
         var plain = Normalize(path, operation);
-        if (IsSecret(plain))
+        if (isSecret(plain))
         {
             throw CreateRefusal(path, operation, DescribeSecret(plain));
         }
@@ -229,7 +288,7 @@ public sealed class PathPolicy(IReadOnlyList<string> roots, IReadOnlyList<string
             throw CreateRefusal(path, operation, ClosedReason);
         }
 
-        return allowedRoots.Any(root => IsWithin(plain, root))
+        return allowedRoots is null || allowedRoots.Any(root => IsWithin(plain, root))
             ? plain
             : throw CreateRefusal(
                 path,
@@ -247,7 +306,7 @@ public sealed class PathPolicy(IReadOnlyList<string> roots, IReadOnlyList<string
             return $"a path under {pseudo} often contains secrets or is not a regular file, so Jarvis blocks all of them";
         }
 
-        var rule = Array.Find(SecretNames, name => MatchesName(plain, [name])) is { } pattern
+        var rule = Array.Find([.. SecretNames, .. EnvironmentNames], name => MatchesName(plain, [name])) is { } pattern
             ? $"named {pattern}"
             : $"at or under {Array.Find(BlockedPaths, root => IsWithin(plain, root))}";
         return $"a path {rule} often contains secrets, so Jarvis blocks it without checking whether it exists";

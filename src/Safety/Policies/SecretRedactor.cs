@@ -32,9 +32,19 @@ public sealed partial class SecretRedactor(IReadOnlyList<string> known)
     private const string ReasonAfterName =
         $@"(?<=(?<![\w.\-])[a-z0-9][a-z0-9.\-]{{0,62}}(?:token|secret):) (?:{SentenceStarts}) \w";
 
+    /// <summary>Follows a name whose value only says where the secret comes from, or is a pattern of sed.</summary>
+    private const string ReferenceAfterName =
+        """[ \t]{0,3}["']?(?:!secret \w|\.\*/|(?:\$\{\w+\}|\$http_\w+|\{\{generate:\w+\}\}/?)(?![^\s"',;]))""";
+
+    private const string KeyLabel = "(?:[A-Z ]{0,40}PRIVATE KEY(?: BLOCK)?|OpenVPN Static key V1)";
+
+    private const string HarmlessNames = @"pub(?:lic)?[_\-]?key|(?:proxy|fastcgi|uwsgi|grpc)_pass";
+
     // Configuration files store notes with their colons percent-encoded. ConfigSecret handles an arrow before a quote.
     private const string NameEnd =
-        """(?:["'`]|\*{1,2})?\s{0,3}(?:=(?!>[ \t]{0,40}["'])|:|%3A)(?>(?:\*{1,2}(?=\s))?)""" + $"(?!{ReasonAfterName})";
+        $"(?<!{HarmlessNames})"
+        + """(?:["'`]|\*{1,2})?\s{0,3}(?:=(?!>[ \t]{0,40}["'])|:|%3A)(?>(?:\*{1,2}(?=\s))?)"""
+        + $"(?!{ReasonAfterName}|{ReferenceAfterName})";
 
     private static readonly SearchValues<char> ShellOperators = SearchValues.Create("|&;`(<>");
 
@@ -58,6 +68,27 @@ public sealed partial class SecretRedactor(IReadOnlyList<string> known)
         text = ProseMasks.MaskInText(SettingMasks.MaskInText(text));
         return RedactWords(SecretPhrase().Replace(text, Hide), Hide);
     }
+
+    /// <summary>Redacts the text of a file by its format, and keeps its lines. The path tells formats apart.</summary>
+    public string RedactFile(string path, string text)
+    {
+        text = KnownTokenFormat().Replace(FileRedactor.Redact(path, RedactOwnSecrets(text)), Blank);
+        if (FileRedactor.IsLog(path))
+        {
+            return string.Join('\n', text.Split('\n').Select(Redact));
+        }
+
+        // The files of Proxmox can hold a guest's variables, command lines and notes.
+        var isProxmoxFile = path.StartsWith("/etc/pve/", StringComparison.Ordinal);
+        text = SettingMasks.MaskInText(text);
+        return isProxmoxFile ? ProseMasks.MaskInText(text) : text;
+    }
+
+    public static bool IsLogFile(string path) => FileRedactor.IsLog(path);
+
+    /// <summary>Whether a script, or the new text of a file, holds a secret that its name or format reveals.</summary>
+    internal bool ContainsSecret(string text) =>
+        RedactKnown(text) != text || KnownTokenFormat().IsMatch(text) || FileRedactor.ContainsSecret(text);
 
     /// <summary>Redacts notes and comments, in which users also give a secret in a sentence.</summary>
     public string RedactNotes(string notes) => Redact(ProseMasks.MaskInNotes(RedactKnown(notes)));
@@ -126,17 +157,19 @@ public sealed partial class SecretRedactor(IReadOnlyList<string> known)
         return KnownTokenFormat().Replace(text, Blank);
     }
 
-    /// <summary>Like <see cref="Redact(JsonNode, Func{string, string})"/>, but with <see cref="RedactWords(string)"/>.</summary>
+    /// <summary>Like <see cref="Redact(JsonNode, Func{string, string}, IEnumerable{string})"/>, but with <see cref="RedactWords(string)"/>.</summary>
     internal JsonNode? RedactWords(JsonNode? node) => RedactNode(node, RedactWords);
 
-    private string RedactKnown(string text)
+    private string RedactKnown(string text) => PrivateKey().Replace(RedactOwnSecrets(text), Blank);
+
+    private string RedactOwnSecrets(string text)
     {
         foreach (var secret in _knownSecrets)
         {
             text = text.Replace(secret, Blank, StringComparison.Ordinal);
         }
 
-        return PrivateKey().Replace(text, Blank);
+        return text;
     }
 
     /// <summary>Proxmox returns a container's raw LXC settings as a JSON list of key and value pairs.</summary>
@@ -166,12 +199,12 @@ public sealed partial class SecretRedactor(IReadOnlyList<string> known)
 
     /// <summary>
     /// Applies <paramref name="clean"/> to every string and redacts it. Values of properties with secret names are
-    /// redacted entirely.
+    /// redacted entirely. The strings in <paramref name="alreadyRedacted"/> stay as they are.
     /// </summary>
-    public JsonNode? Redact(JsonNode? node, Func<string, string> clean)
+    public JsonNode? Redact(JsonNode? node, Func<string, string> clean, IEnumerable<string>? alreadyRedacted = null)
     {
         // The rows of a list repeat all their keys and most of their values.
-        Dictionary<string, string> seen = new(StringComparer.Ordinal);
+        var seen = (alreadyRedacted ?? []).Distinct().ToDictionary(text => text, StringComparer.Ordinal);
         return RedactNode(node, text =>
             seen.TryGetValue(text, out var redacted) ? redacted : seen[text] = Redact(clean(text))
         );
@@ -267,7 +300,9 @@ public sealed partial class SecretRedactor(IReadOnlyList<string> known)
 
     [GeneratedRegex(
         @"(?i)(?<name>\b(?:authorization|proxy-authorization)["":=\s]{1,4}(?:(?:bearer|basic|digest)\s+)?"
-            + @"|\bbearer\s+|PVEAPIToken=|PVEAuthCookie=)(?!\[redacted\]|(?:bearer|basic|digest)\s)[^\s""',;]{4,}"
+            + @"|\bbearer\s+|PVEAPIToken=|PVEAuthCookie=)(?!\[redacted\]|(?:bearer|basic|digest)\s|"
+            + ReferenceAfterName
+            + @")[^\s""',;]{4,}"
     )]
     private static partial Regex Authorization();
 
@@ -281,7 +316,7 @@ public sealed partial class SecretRedactor(IReadOnlyList<string> known)
     [GeneratedRegex(@"[\r\n]|\S=\s")]
     private static partial Regex EndOfCommandPrefix();
 
-    [GeneratedRegex(@"-----BEGIN [A-Z ]{0,40}PRIVATE KEY-----[\s\S]*?(?:-----END [A-Z ]{0,40}PRIVATE KEY-----|\z)")]
+    [GeneratedRegex($@"-----BEGIN {KeyLabel}-----[\s\S]*?(?:-----END {KeyLabel}-----|\z)")]
     private static partial Regex PrivateKey();
 
     [GeneratedRegex(

@@ -7,6 +7,7 @@ using Jarvis.Server.Apps.Storage;
 using Jarvis.Server.Apps.Suggestions;
 using Jarvis.Server.Clusters.Dependencies;
 using Jarvis.Server.Clusters.Queries;
+using Jarvis.Server.Hosts.Guests;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Workers;
 using Jarvis.Server.Search;
@@ -24,6 +25,7 @@ internal static class AppsSetup
             .AddClusterData<AppInventory>()
             .AddGuestData<AppInventory>()
             .AddSingleton<GuestInspector>()
+            .AddSingleton<IProjectFolderSource, ProjectFolderSource>()
             .AddSingleton<GuestFactsReader>()
             .AddSingleton<AppRefresher>()
             .AddSingleton<RefreshLimiter>()

@@ -178,6 +178,9 @@ internal sealed record AppSpec
     /// <summary>The Compose project.</summary>
     public string? Project { get; set; }
 
+    /// <summary>The folder that holds the folder of the Compose project.</summary>
+    public string ProjectRoot { get; set; } = "/opt";
+
     /// <summary>The Compose service, if it differs from the name.</summary>
     public string? Service { get; set; }
 

@@ -23,7 +23,10 @@ public sealed record OpenedGuestFile(
     string Version,
     [Unit(UnitKind.Identifier)] IReadOnlyList<int> LockedLines,
     IReadOnlyList<ReloadChoice> Reloads
-);
+) : IRedactedFileResult
+{
+    public IEnumerable<string> ListRedactedTexts() => [Text];
+}
 
 /// <summary>Supplies the dashboard's editor.</summary>
 internal sealed class GuestEditorTools(TargetResolver resolver, FileWritePlanner files, GuestInspector inspector)
@@ -99,12 +102,23 @@ internal sealed class GuestEditorTools(TargetResolver resolver, FileWritePlanner
         };
     }
 
-    /// <summary>A restart would not apply a changed Compose file.</summary>
+    private static bool IsProjectFile(ComposeLabels compose, string path)
+    {
+        var isEnvironmentFile =
+            compose.EnvironmentFiles.Contains(path)
+            || (
+                path.EndsWith(".env", StringComparison.Ordinal)
+                && Path.GetDirectoryName(path) == compose.WorkingDirectory
+            );
+        return compose.ConfigFiles.Contains(path) || (isEnvironmentFile && compose.ConfigFiles.Count > 0);
+    }
+
+    /// <summary>A restart would not apply a changed Compose file or <c>.env</c>.</summary>
     private static ReloadChoice CreateChoice(GuestContainer container, string path, string? owner)
     {
         var engine = container.Kind is AppKind.Podman ? "podman" : "docker";
         var check = new GuestCheck(GuestCheckKind.Container, container.Name);
-        if (container.Compose is { } compose && compose.ConfigFiles.Contains(path))
+        if (container.Compose is { } compose && IsProjectFile(compose, path))
         {
             string[] words =
             [

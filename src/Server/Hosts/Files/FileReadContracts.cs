@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Jarvis.Safety;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Hosts.Files;
@@ -23,7 +24,10 @@ public sealed record FolderListing(
     [Unit(UnitKind.Count)] int LeftOut,
     bool ThereIsMore,
     string? NotRead
-) : FileResult;
+) : FileResult, IRedactedFileResult
+{
+    public IEnumerable<string> ListRedactedTexts() => Entries.SelectMany(entry => entry.Lines ?? []);
+}
 
 public sealed record FolderEntry(string Name, string Kind, [Unit(UnitKind.Bytes)] long Size, DateTimeOffset ChangedAt)
 {
@@ -53,4 +57,7 @@ public sealed record FileText(
     [Unit(UnitKind.Identifier)] long From,
     [Unit(UnitKind.Identifier)] long? Next,
     string Text
-) : FileResult;
+) : FileResult, IRedactedFileResult
+{
+    public IEnumerable<string> ListRedactedTexts() => [Text];
+}

@@ -17,7 +17,7 @@ internal sealed record GuestFile(string Path, RemoteFileInfo? Info, byte[] Bytes
 }
 
 /// <summary>Reads files in Linux guests. A policy judges the requested path and the real path before anything is returned.</summary>
-internal sealed class GuestFileReader(GuestScriptRunner scripts, PathPolicy policy)
+internal sealed class GuestFileReader(GuestScriptRunner scripts, GuestPathPolicies policies)
 {
     private const int MaxHeaderBytes = 8 * 1024;
 
@@ -49,11 +49,12 @@ internal sealed class GuestFileReader(GuestScriptRunner scripts, PathPolicy poli
         CancellationToken cancellationToken
     )
     {
+        var policy = await policies.GetAsync(handle, path, cancellationToken);
         var file = await ReadCoreAsync(handle, path, offset, maxBytes, policy.ToReadInGuest, cancellationToken);
         return new(RequireExisting(handle, file), file.Bytes);
     }
 
-    /// <summary>Reads the start of several files with one command, and leaves out those that the read policy refuses.</summary>
+    /// <summary>Reads the start of one or more files with one command, and leaves out those that the read policy refuses.</summary>
     public async Task<IReadOnlyList<FilePart>> ReadManyAsync(
         GuestHandle handle,
         IReadOnlyList<string> paths,
@@ -62,6 +63,7 @@ internal sealed class GuestFileReader(GuestScriptRunner scripts, PathPolicy poli
         CancellationToken cancellationToken
     )
     {
+        var policy = await policies.GetAsync(handle, paths[0], cancellationToken);
         var script = CreateReadScript(paths, 0, maxBytes) with
         {
             MaxOutputBytes = 2 * (maxTotalBytes + GuestScript.MaxDataBytes + MaxHeaderBytes),
@@ -94,6 +96,7 @@ internal sealed class GuestFileReader(GuestScriptRunner scripts, PathPolicy poli
         CancellationToken cancellationToken
     )
     {
+        var policy = await policies.GetAsync(handle, path, cancellationToken);
         var script = new GuestScript(
             Script,
             "list",

@@ -28,7 +28,7 @@ internal sealed class GuestTextSearch(GuestFileReader files, PathPolicy policy)
         GuestHandle handle,
         RemoteFolderListing listing,
         string text,
-        Func<string, string> redact,
+        Func<string, string, string> redactFile,
         CancellationToken cancellationToken
     )
     {
@@ -49,7 +49,8 @@ internal sealed class GuestTextSearch(GuestFileReader files, PathPolicy policy)
         foreach (var part in texts)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            if (FindLines(Encoding.UTF8.GetString(part.Bytes.Span), text, redact) is [_, ..] lines)
+            var content = Encoding.UTF8.GetString(part.Bytes.Span);
+            if (FindLines(content, text, source => redactFile(part.File.Path, source)) is [_, ..] lines)
             {
                 matches[part.File.Path[prefix.Length..]] = lines;
             }
@@ -84,7 +85,7 @@ internal sealed class GuestTextSearch(GuestFileReader files, PathPolicy policy)
         var pathBytes = 0;
         var readable = entries.Where(entry =>
             entry.Size <= MaxFileBytes
-            && !PathPolicy.IsSecret(prefix + entry.Name)
+            && !PathPolicy.IsSecretInGuest(prefix + entry.Name)
             && !policy.IsClosed(prefix + entry.Name)
         );
         foreach (var entry in readable.OrderBy(entry => entry.Size).Take(MaxFiles))

@@ -112,7 +112,7 @@ internal sealed class FileReadTools(
 
     [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope)]
     [Description(
-        "Reads a text file on a node or in a Linux guest, or part of a long one. Refuses files that hold secrets."
+        "Reads a text file on a node or in a Linux guest, or part of a long one. Masks secrets, and refuses key files."
     )]
     [Examples(
         "show /etc/app/app.ini in {guest}",
@@ -179,7 +179,9 @@ internal sealed class FileReadTools(
         }
 
         var next = from + bytes.Length;
-        var text = ChunkRedaction.Redact(window, lead, bytes.Length, part => VisibleText.Create(part, run.Redact));
+        var text = ChunkRedaction.Redact(window, lead, bytes.Length, part =>
+            VisibleText.Create(part, source => run.RedactFile(file.Path, source))
+        );
         return new(location.Cluster, location.Node, file.Path, file.Size, from, next < file.Size ? next : null, text)
         {
             Vmid = location.Guest?.Vmid,
@@ -250,7 +252,7 @@ internal sealed class FileReadTools(
             location.Guest!,
             listing,
             text,
-            run.Redact,
+            run.RedactFile,
             cancellationToken
         );
         var matches = listing

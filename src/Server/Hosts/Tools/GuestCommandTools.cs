@@ -57,6 +57,7 @@ internal sealed class GuestCommandTools(
     public async Task<CommandOutput> InspectGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
         ReadCommand command,
+        ToolRun run,
         [Description("seconds"), Range(1, 120)] int timeoutS = 15,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
@@ -64,7 +65,9 @@ internal sealed class GuestCommandTools(
     {
         var handle = resolver.GetGuest(guest, cluster);
         await CheckPathsAsync(handle, command, cancellationToken);
-        return await commands.RunAsync(handle, command.Arguments, TimeSpan.FromSeconds(timeoutS), cancellationToken);
+        var arguments = FileCommandOutput.GetArguments(command);
+        var output = await commands.RunAsync(handle, arguments, TimeSpan.FromSeconds(timeoutS), cancellationToken);
+        return output with { Output = FileCommandOutput.Redact(command, output.Output, run.RedactFile) };
     }
 
     [Tool(
@@ -105,7 +108,8 @@ internal sealed class GuestCommandTools(
             : ["sh", "-c", command];
         var handle = resolver.GetGuest(guest, cluster);
         await commands.WaitForAgentAsync(handle, cancellationToken);
-        return await commands.RunAsync(handle, arguments, TimeSpan.FromSeconds(timeoutS), cancellationToken);
+        var output = await commands.RunAsync(handle, arguments, TimeSpan.FromSeconds(timeoutS), cancellationToken);
+        return output with { Output = FileCommandOutput.RedactShell(command, output.Output, run.RedactFile) };
     }
 
     private static Raised? RaiseExecuteInGuest(string command) => ShellTools.RaiseExecuteCommand(command);

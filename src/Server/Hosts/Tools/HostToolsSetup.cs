@@ -13,6 +13,7 @@ internal static class HostToolsSetup
             .Services.AddSingleton<GuestCommandRunner>()
             .AddSingleton<GuestShellService>()
             .AddSingleton<GuestScriptRunner>()
+            .AddSingleton<GuestPathPolicies>()
             .AddSingleton<GuestFileReader>()
             .AddSingleton<GuestTextSearch>()
             .AddSingleton<GuestPortProber>();

@@ -39,6 +39,7 @@ internal sealed class ShellTools(NodeShellService shellService, PathPolicy pathP
     public async Task<CommandOutput> ExecuteSshAsync(
         [Target(Kind.Node, Effect = Effect.Reads)] NodeName node,
         ReadCommand command,
+        ToolRun run,
         [Description("seconds"), Range(1, 120)] int timeoutS = 15,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
@@ -49,10 +50,15 @@ internal sealed class ShellTools(NodeShellService shellService, PathPolicy pathP
         await CheckPathsAsync(shell, command, cancellationToken);
         var result = await shellService.RunAsync(
             shell,
-            new(command.Arguments) { AsRoot = command.AsRoot, Timeout = TimeSpan.FromSeconds(timeoutS) },
+            new(FileCommandOutput.GetArguments(command))
+            {
+                AsRoot = command.AsRoot,
+                Timeout = TimeSpan.FromSeconds(timeoutS),
+            },
             cancellationToken
         );
-        return NodeShellService.ToOutput(shell, shell.Node, result);
+        var output = NodeShellService.ToOutput(shell, shell.Node, result);
+        return output with { Output = FileCommandOutput.Redact(command, output.Output, run.RedactFile) };
     }
 
     [Tool(
@@ -77,6 +83,7 @@ internal sealed class ShellTools(NodeShellService shellService, PathPolicy pathP
     public async Task<CommandOutput> ExecuteCommandAsync(
         [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
         [Length(1, 10_000)] string command,
+        ToolRun run,
         [Description("seconds"), Range(1, 600)] int timeoutS = 60,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
@@ -89,7 +96,8 @@ internal sealed class ShellTools(NodeShellService shellService, PathPolicy pathP
             cancellationToken
         );
         await shellService.RefreshAsync(shell);
-        return NodeShellService.ToOutput(shell, shell.Node, result);
+        var output = NodeShellService.ToOutput(shell, shell.Node, result);
+        return output with { Output = FileCommandOutput.RedactShell(command, output.Output, run.RedactFile) };
     }
 
     internal static Raised? RaiseExecuteCommand(string command) =>

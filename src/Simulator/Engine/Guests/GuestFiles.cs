@@ -91,13 +91,14 @@ internal sealed class GuestFiles(VirtualGuest guest)
         yield return ("/etc/hosts", $"127.0.0.1 localhost\n{guest.Ip ?? "127.0.1.1"} {guest.Name}\n");
         yield return ("/etc/os-release", $"PRETTY_NAME=\"{os.PrettyName}\"\nID={os.Id}\n");
         yield return ("/etc/shadow", "root:*:20000:0:99999:7:::\n");
-        foreach (var project in guest.Apps.Where(app => app.Project is not null).GroupBy(app => app.Project))
+        foreach (
+            var project in guest
+                .Apps.Where(app => app.Project is not null)
+                .GroupBy(app => $"{app.ProjectRoot}/{app.Project}")
+        )
         {
-            yield return (
-                $"/opt/{project.Key}/compose.yaml",
-                $"services:\n{string.Concat(project.Select(FormatService))}"
-            );
-            yield return ($"/opt/{project.Key}/.env", "DB_PASSWORD=simulated-database-password\n");
+            yield return ($"{project.Key}/compose.yaml", $"services:\n{string.Concat(project.Select(FormatService))}");
+            yield return ($"{project.Key}/.env", "DB_PASSWORD=simulated-database-password\n");
         }
 
         foreach (var file in guest.Apps.SelectMany(app => app.Files))

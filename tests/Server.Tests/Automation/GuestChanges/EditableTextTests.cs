@@ -75,8 +75,11 @@ public sealed class EditableTextTests
 
         var merged = file.Merge(file.Edit([new("limit = 2\nmöre = 3", "limit = 1")]), line => line);
 
-        Assert.Equal("# größe\npassword = [redacted]\n[redacted]\nlimit = 1\nlast", file.Text);
-        Assert.Equal([2, 3], file.LockedLines);
+        Assert.Equal(
+            $"# größe\npassword = [redacted]\n{PrivateKey.Replace(Secret, "[redacted]", StringComparison.Ordinal)}\nlimit = 1\nlast",
+            file.Text
+        );
+        Assert.Equal([2, 4, 6], file.LockedLines);
         Assert.Equal(Encode($"# größe\npassword = {Secret}\n{PrivateKey}\nlimit = 2\nmöre = 3\nlast"), merged);
 
         byte[] Encode(string text) =>
@@ -143,7 +146,7 @@ public sealed class EditableTextTests
                     var (shown, merged) = Apply(source, edit);
                     Assert.DoesNotContain(
                         "hunter",
-                        shown + VisibleText.Create(merged ?? "", Redact),
+                        shown + VisibleText.Create(merged ?? "", RedactFile),
                         StringComparison.Ordinal
                     );
                     Assert.Equal(
@@ -207,9 +210,11 @@ public sealed class EditableTextTests
 
     private static string Redact(string text) => SecretRedactor.Default.Redact(text);
 
+    private static string RedactFile(string text) => SecretRedactor.Default.RedactFile("/etc/app.conf", text);
+
     private static EditableText Open(string text) => Open(Encoding.UTF8.GetBytes(text));
 
-    private static EditableText Open(byte[] bytes) => new("app.conf", bytes, Redact);
+    private static EditableText Open(byte[] bytes) => new("app.conf", bytes, RedactFile);
 
     private static string[] Split(string text)
     {

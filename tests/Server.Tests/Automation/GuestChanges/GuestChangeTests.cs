@@ -358,7 +358,10 @@ public sealed class GuestChangeTests
 
         var undo = outcome.GetProperty("result").GetProperty("undo").GetProperty("args");
         var plan = (await rig.CallAsync(UndoTool, undo, dryRun: true)).Answer.GetProperty("plan");
-        Assert.Equal(["Delete /opt/wiki/.env", "@ The content is not shown"], plan.ListBlockLines());
+        Assert.Equal(
+            ["Delete /opt/wiki/.env", "-DB_PASSWORD=[redacted]", "-URL=postgres://wiki:[redacted]@db"],
+            plan.ListBlockLines()
+        );
         await rig.WaitForSuccessAsync(await rig.ApproveAsync(UndoTool, undo));
         Assert.Null(ReadFile(rig, "/opt/wiki/.env"));
     }
@@ -375,7 +378,7 @@ public sealed class GuestChangeTests
             (Script("#!/usr/bin/python3\nprint(1)"), "sh or bash"),
             (Script("true\rreboot"), "control characters"),
             (Script("rm -rf /"), "BLACK"),
-            (Files(new { path = "/opt/shop/.env", content = "A=1\n" }), "contains secrets"),
+            (Files(new { path = "/opt/shop/.env", content = "A=1\n" }), "line 1 has redacted"),
             (Files(new { path = "/proc/sys/a", content = "1" }), "not on a disk"),
             (Files(new { path = "/etc", content = "1" }), "is a folder"),
             (Files(Edit("/etc/missing", "a", "b")), "does not exist"),

@@ -187,7 +187,7 @@ public sealed class RealGuestChangeTests
         await guest.RunAsync(
             """
             cd /srv; printf 'a\0b' >binary; head -c 262145 /dev/zero | tr '\0' a >large; echo a >plain; echo a >hard; ln hard hard2
-            echo A=1 >.env; ln -s .env denied; ln -s plain foreign; chown -h www foreign; ln -s /proc/sys/kernel/hostname pseudo
+            echo A=1 >site.key; ln -s site.key denied; ln -s plain foreign; chown -h www foreign; ln -s /proc/sys/kernel/hostname pseudo
             """
         );
         (string Name, string Reason)[] cases =

@@ -46,7 +46,7 @@ public sealed class GuestRedactionPropertyTests
                         var bytes = Encoding.UTF8.GetBytes(Fill(template, secret));
                         var start = (int)(position * bytes.Length);
                         return ChunkRedaction.Redact(bytes, start, Math.Min(length, bytes.Length - start), text =>
-                            VisibleText.Create(text, SecretRedactor.Default.Redact)
+                            VisibleText.Create(text, Redact)
                         );
                     }
                 },
@@ -65,7 +65,7 @@ public sealed class GuestRedactionPropertyTests
                     Assert.Equal(Search(first), Search(second));
 
                     IReadOnlyList<string> Search(string secret) =>
-                        GuestTextSearch.FindLines(Fill(template, secret), guess, SecretRedactor.Default.Redact);
+                        GuestTextSearch.FindLines(Fill(template, secret), guess, Redact);
                 },
                 iter: 1000
             );
@@ -77,6 +77,8 @@ public sealed class GuestRedactionPropertyTests
 
         Assert.Equal(["10: Host(a)", "(6 more lines not shown)"], lines.Skip(9));
     }
+
+    private static string Redact(string text) => SecretRedactor.Default.RedactFile("/etc/app.conf", text);
 
     private static string Fill(string template, string secret) =>
         template.Replace("§", secret, StringComparison.Ordinal);

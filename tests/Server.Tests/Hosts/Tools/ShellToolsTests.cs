@@ -32,6 +32,31 @@ public sealed class ShellToolsTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_command_that_prints_a_file_redacts_it_by_its_format()
+    {
+        await using var rig = await HostRig.StartAsync();
+        var file = Path.Combine(rig.Host.StubFolder, "app.yaml");
+        await File.WriteAllTextAsync(file, "network_key:\n  - 201\n  - 17\nport: 1\n", ToolRig.Cancellation);
+
+        Assert.Equal("  - [redacted]\nport: 1\n", await RunAsync($"tail -n 2 {file}"));
+        Assert.Equal(
+            $"==> {file} <==\nport: 1\n\n==> {file} <==\nport: 1\n",
+            await RunAsync($"tail -n 1 {file} {file}")
+        );
+        Assert.Equal(
+            "     1\tnetwork_key:\n     2\t  - [redacted]\n     3\t  - [redacted]\n     4\tport: 1\n",
+            await RunAsync($"cat -n {file}")
+        );
+
+        async Task<string> RunAsync(string command)
+        {
+            var answer = await rig.RunAsync("execute_ssh", new { node = "pve1", command });
+            return $"{answer.GetProperty("result").GetProperty("output")}";
+        }
+    }
+
+    [Fact]
     public async Task Without_SSH_the_error_explains_the_setup()
     {
         await using var rig = await ToolRig.StartAsync();

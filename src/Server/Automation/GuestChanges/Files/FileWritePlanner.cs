@@ -61,9 +61,15 @@ internal sealed record FileBackup(string RealPath, byte[]? Content, string Mode,
 
 /// <summary>Reads the files of a change, and computes their new or earlier contents. Changes nothing.</summary>
 /// <param name="reader">Reads the files.</param>
-/// <param name="policy">Judges their paths.</param>
+/// <param name="policy">Judges the paths to write.</param>
+/// <param name="readPolicies">Judges the paths of existing files, whose text a plan shows.</param>
 /// <param name="getKernel">Redacts their text. Resolved on use, so that a tool can use this class.</param>
-internal sealed class FileWritePlanner(GuestFileReader reader, PathPolicy policy, Func<SafetyKernel> getKernel)
+internal sealed class FileWritePlanner(
+    GuestFileReader reader,
+    PathPolicy policy,
+    GuestPathPolicies readPolicies,
+    Func<SafetyKernel> getKernel
+)
 {
     private const string Root = "root:root";
 
@@ -88,7 +94,8 @@ internal sealed class FileWritePlanner(GuestFileReader reader, PathPolicy policy
                 throw Refuse(handle, change.Path, "it is a link to another file of this change");
             }
 
-            writes.Add(Plan(handle, change, file, passwords));
+            var text = await OpenAsync(handle, change.Path, file, cancellationToken);
+            writes.Add(Plan(handle, change, file, text, passwords));
         }
 
         return writes.FindAll(planned => planned.Write.ChangesFile);
@@ -122,11 +129,10 @@ internal sealed class FileWritePlanner(GuestFileReader reader, PathPolicy policy
                 );
             }
 
+            var readPolicy = await readPolicies.GetAsync(handle, file.Path, cancellationToken);
+            var before = TryShow(readPolicy, file.Path, write.Before);
             writes.Add(
-                new(
-                    write,
-                    PlanBlocks.ForRestore(write, TryShow(file.Path, write.Before), TryShow(file.Path, write.After))
-                )
+                new(write, PlanBlocks.ForRestore(write, before, TryShow(readPolicy, file.Path, write.After)))
                 {
                     NeedsCopy = !isKnown && write.Before is not null,
                 }
@@ -152,7 +158,7 @@ internal sealed class FileWritePlanner(GuestFileReader reader, PathPolicy policy
     /// <exception cref="WrongStateException">The file does not exist, or cannot be edited.</exception>
     public async Task<EditableText> OpenAsync(GuestHandle handle, string path, CancellationToken cancellationToken) =>
         await ReadAsync(handle, path, cancellationToken) is { Info: not null } file
-            ? Open(handle, path, file)
+            ? await OpenAsync(handle, path, file, cancellationToken)
             : throw Refuse(handle, path, "it does not exist");
 
     private static byte[]? GetContent(GuestFile file) => file.Info is null ? null : file.Bytes;
@@ -194,14 +200,19 @@ internal sealed class FileWritePlanner(GuestFileReader reader, PathPolicy policy
     private static WrongStateException Refuse(GuestHandle handle, string path, string reason) =>
         new($"Cannot edit {Describe(handle, path)}: {reason}.", "files");
 
-    private PlannedWrite Plan(GuestHandle handle, FileChange change, GuestFile file, GeneratedPasswords passwords)
+    private PlannedWrite Plan(
+        GuestHandle handle,
+        FileChange change,
+        GuestFile file,
+        EditableText text,
+        GeneratedPasswords passwords
+    )
     {
         if (file.Info is null && change.Content is null)
         {
             throw Refuse(handle, change.Path, "it does not exist. Specify its content to create it");
         }
 
-        var text = Open(handle, change.Path, file);
         if (change.Version is not null && change.Version != text.Version)
         {
             throw Refuse(handle, change.Path, "it has changed since it was opened. Open it again");
@@ -233,23 +244,31 @@ internal sealed class FileWritePlanner(GuestFileReader reader, PathPolicy policy
         return new(write, PlanBlocks.ForWrite(write, text.Text, newText));
     }
 
-    private EditableText Open(GuestHandle handle, string path, GuestFile file)
+    private async Task<EditableText> OpenAsync(
+        GuestHandle handle,
+        string path,
+        GuestFile file,
+        CancellationToken cancellationToken
+    )
     {
         if (file.Info is not null)
         {
-            policy.ToReadInGuest(path);
-            policy.ToReadInGuest(file.Path);
+            var readPolicy = await readPolicies.GetAsync(handle, path, cancellationToken);
+            readPolicy.ToReadInGuest(path);
+            readPolicy.ToReadInGuest(file.Path);
         }
 
-        return new(Describe(handle, path), file.Bytes, getKernel().Redacted);
+        return new(Describe(handle, path), file.Bytes, text => getKernel().RedactFile(file.Path, text));
     }
 
     /// <summary>Returns null for a file that no reader may see.</summary>
-    private string? TryShow(string path, byte[]? content)
+    private string? TryShow(PathPolicy readPolicy, string path, byte[]? content)
     {
         try
         {
-            return new EditableText(policy.ToReadInGuest(path), content ?? [], getKernel().Redacted).Text;
+            return new EditableText(readPolicy.ToReadInGuest(path), content ?? [], text =>
+                getKernel().RedactFile(path, text)
+            ).Text;
         }
         catch (Exception e) when (e is PathRefusedException or WrongStateException)
         {
