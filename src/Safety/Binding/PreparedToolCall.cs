@@ -35,6 +35,8 @@ internal sealed record PreparedToolCall
 
     public string? StateErrorObstacle { get; init; }
 
+    public Target? StateErrorBlocker { get; init; }
+
     public IReadOnlyList<string>? StateErrorCommands { get; init; }
 
     /// <summary>The name of a secret argument that has a value, or null.</summary>

@@ -187,6 +187,7 @@ internal sealed class ToolCallPreparer(
             StateErrorCause = stateError?.Cause,
             StateErrorKind = GetKind(stateError),
             StateErrorObstacle = stateError?.Obstacle,
+            StateErrorBlocker = stateError?.GetBlocker(),
             StateErrorCommands = stateError?.GetFixCommands(),
         };
     }

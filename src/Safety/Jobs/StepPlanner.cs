@@ -232,9 +232,10 @@ internal sealed class StepPlanner(
             .. leftOut,
             .. sharing.SelectMany(earlier => earlier.NamedGuests),
         ];
+        var hasChangedBlocker = call.StateErrorBlocker is { } blocker && _changed.Contains(blocker);
         List<TargetState> states = [.. call.Targets.Select(touched => touched.State), .. candidates];
         var hasChangedTarget = states.Exists(IsChanged);
-        var isDependent = hasChangedTarget || sharing.Count > 0 || followsGeneralChange;
+        var isDependent = hasChangedTarget || hasChangedBlocker || sharing.Count > 0 || followsGeneralChange;
         var isOutdated = leftOut.Count + sharing.Count > 0 || states.Exists(s => s.IsPlanned && s != step.NewGuest);
         isOutdated |= hasChangedTarget && call.Tool.GetOutline(call.Values) is { Blocks.Count: > 0 };
         var isDeferred = call.StateErrorKind switch

@@ -72,6 +72,6 @@ internal sealed record AddressConflicts(IReadOnlyList<AddressConflict> Items, IR
         throw new WrongStateException(
             $"{conflict.Ownership}. {advice}{alternative}.",
             conflict.Wanted.IsMac ? "mac_address" : argument
-        );
+        ).WithBlocker(conflict.Owner.Target);
     }
 }

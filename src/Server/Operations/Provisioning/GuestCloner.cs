@@ -97,7 +97,7 @@ internal static class GuestCloner
             throw new WrongStateException(
                 $"{namesake.DisplayName} already has this name. Choose another name for the clone.",
                 "name"
-            );
+            ).WithBlocker(new(handle.Cluster.Key, Kind.Guest, PlanText.FormatNumber(namesake.Vmid)));
         }
 
         var isFullClone = IsFullClone(handle, full);

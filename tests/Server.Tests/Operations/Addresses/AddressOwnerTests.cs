@@ -171,6 +171,24 @@ public sealed class AddressOwnerTests
     }
 
     [Fact]
+    public async Task A_job_hands_an_address_over_only_if_an_earlier_step_frees_it()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await SetInProxmoxAsync(rig, "pve1/lxc/101", "ip=10.0.0.53/24");
+        var takeOver = (SetInterface, Parse("'guest':103,'device':'net0','ip_address':'10.0.0.53/24'"));
+
+        await rig.AssertRefusedAsync(
+            JobTestSupport.Tool,
+            JobTestSupport.Job(("start_container", new { guest = 106 }), takeOver),
+            "Step 2: The IP address 10.0.0.53 belongs to dns (101)"
+        );
+        await rig.CompleteJobAsync(JobTestSupport.Job(("shutdown_container", new { guest = 101 }), takeOver));
+
+        var config = await rig.GetFromProxmoxAsync("/nodes/pve2/lxc/103/config");
+        Assert.Contains("ip=10.0.0.53/24", config.GetProperty("net0").GetString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task An_owner_outside_the_scope_is_found_but_not_named()
     {
         await using var rig = await ToolRig.StartAsync();
