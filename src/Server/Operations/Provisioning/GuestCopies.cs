@@ -1,5 +1,6 @@
 using Jarvis.Proxmox;
 using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Addresses;
