@@ -35,13 +35,13 @@ public sealed class RollbackDecisionTests
 
         AssertResult(update, GuestUpdateState.Failed, "because it provides the storage nfs", "Updates → History");
         Assert.Equal(0, await CountRollbacksAsync(rig, "pve3"));
-        var undo = rig.Cluster.Server.Services.GetRequiredService<IUndoSnapshotSource>();
-        Assert.Equal([(104, update.Snapshot!)], await undo.ListUndoSnapshotsAsync("lab1", ToolRig.Cancellation));
+        var undo = rig.Cluster.Server.Services.GetRequiredService<ManagedSnapshotStore>();
+        Assert.Equal([(104, update.Snapshot!)], await undo.ListNeededAsync("lab1", ToolRig.Cancellation));
 
         await rig.RunAsync("rollback_snapshot", new { guest = 104, name = update.Snapshot }, confirmed: true);
 
         AssertResult(await WaitForEndAsync(rig, 104), GuestUpdateState.RolledBack, "on request");
-        Assert.Empty(await undo.ListUndoSnapshotsAsync("lab1", ToolRig.Cancellation));
+        Assert.Empty(await undo.ListNeededAsync("lab1", ToolRig.Cancellation));
     }
 
     [Fact]
