@@ -137,7 +137,7 @@ public sealed class TelegramLinkTests
             {
                 await rig.Lab.AdvanceAsync(TimeSpan.FromSeconds(1));
                 var hash = (await accounts.FindAccountAsync("olga", Cancellation))!.PasswordHash;
-                await accounts.UpdateAsync("olga", null, (hash, rig.Lab.Now), Cancellation);
+                await accounts.UpdateAsync("olga", null, (hash, rig.Lab.Now), scope: null, Cancellation);
             },
             async () =>
             {
