@@ -266,7 +266,7 @@ internal sealed class StepPlanner(
             HasChangedBinds =
                 sharing.Count > 0
                 || (hasChangedTarget && (hasOwnTarget || call.Plan is null))
-                || (followsGeneralChange && call.Plan is null),
+                || ((followsGeneralChange || hasChangedBlocker) && call.Plan is null),
         };
     }
 
