@@ -33,7 +33,7 @@ public sealed class OwnNodeRebootTests
             Nodes = 1,
             Guests = 3,
         };
-        await using var rig = await StartAsync(100, scenario);
+        await using var rig = await StartAsync(100, scenario, withMonitor: true);
         rig.InstallKernel("node001");
         var before = await rig.GetGuestStatesAsync();
         var args = new Dictionary<string, object> { ["node"] = "node001", ["include_protected"] = Include(100) };
@@ -48,6 +48,8 @@ public sealed class OwnNodeRebootTests
         await AssertVerifiedOnceAsync(rig, run);
         Assert.Contains(ActionTestSupport.NewKernel, run.GetProperty("result").ToString(), StringComparison.Ordinal);
         Assert.Equal(before, await rig.GetGuestStatesAsync());
+        await rig.Cluster.Server.Time.RunForAsync(TimeSpan.FromMinutes(3), Step);
+        Assert.DoesNotMatch("crash|reboot|offline", (await rig.Cluster.RequestAsync("/api/problems")).ToString());
     }
 
     [Fact]
@@ -187,14 +189,18 @@ public sealed class OwnNodeRebootTests
         return (await events.ReadAsync(new() { Type = type }, ToolRig.Cancellation)).Items;
     }
 
-    private async Task<ToolRig> StartAsync(int vmid, SimulatorOptions? scenario = null)
+    private async Task<ToolRig> StartAsync(int vmid, SimulatorOptions? scenario = null, bool withMonitor = false)
     {
         var cluster = await ClusterRig.StartAsync(
             [1],
             [("Auth:AccessMinutes", "60"), ("Safety:PlanSeconds", "40")],
             builder =>
             {
-                TestServices.RemoveMonitor(builder);
+                if (!withMonitor)
+                {
+                    TestServices.RemoveMonitor(builder);
+                }
+
                 builder.Services.AddSingleton<IHaManagerCommand>(_command);
                 builder.Services.AddSingleton(new LocalMachine([], [OwnMac], null, GuestType.Container));
             },
@@ -202,13 +208,22 @@ public sealed class OwnNodeRebootTests
         );
         _command.Simulator = cluster.Simulators[0];
         var rig = new ToolRig { Cluster = cluster };
+        if (!SimulatedState.IsRunning(cluster.Simulators[0], vmid))
+        {
+            await rig.RunInProxmoxAsync(
+                $"/nodes/{cluster.Clusters.Only!.Current.Guest(vmid)!.Node}/lxc/{vmid}/status/start"
+            );
+            await rig.AdvanceOneMinuteAsync();
+        }
+
         await cluster.RestartAsync(() =>
         {
             rig.ConfigureAsRoot(vmid, ("net7", $"name=eth7,bridge=vmbr0,hwaddr={OwnMac}"), ("onboot", "1"));
             return Task.CompletedTask;
         });
         var kernel = cluster.Server.Services.GetRequiredService<SafetyKernel>();
-        await cluster.Server.Time.RunUntilAsync(() => kernel.Own.Count > 0, Step);
+        await cluster.Server.Time.RunForAsync(TimeSpan.FromSeconds(30), Step);
+        Assert.Equal($"{vmid}", Assert.Single(kernel.Own).Id);
         await rig.SetKeywordAsync();
         return rig;
     }
