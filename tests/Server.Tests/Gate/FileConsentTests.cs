@@ -31,11 +31,11 @@ public sealed class FileConsentTests
             $"{answer}",
             StringComparison.Ordinal
         );
-        Assert.DoesNotContain(Content, Assert.Single(rig.Llm.Requests).PromptText, StringComparison.Ordinal);
+        Assert.DoesNotContain(Content, Assert.Single(rig.Llm.Requests).Text, StringComparison.Ordinal);
 
         await rig.DecideAsync(answer, "approve");
         Assert.Equal("It is 1 MB.", $"{(await rig.SettleAsync(answer))[^1].GetProperty("text")}");
-        Assert.Contains(Content, rig.Llm.Requests.Last().PromptText, StringComparison.Ordinal);
+        Assert.Contains(Content, rig.Llm.Requests.Last().Text, StringComparison.Ordinal);
 
         rig.Llm.Add(Call("c2", "read_file", File), Say("Still 1 MB."), Call("c3", "read_file", File));
         Assert.Equal(0, (await rig.AskAsync(Question, answer, "Claude")).GetProperty("approvals").GetArrayLength());
@@ -48,25 +48,23 @@ public sealed class FileConsentTests
         await using var rig = await LlmRig.StartAsync();
         rig.Llm.Add(Call("c1", "read_file", File), Say($"The file has {Content} 1m."));
         var answer = await rig.AskAsync(Question, provider: "Qwen");
-        Assert.Contains(Content, rig.Llm.Requests.Last().PromptText, StringComparison.Ordinal);
+        Assert.Contains(Content, rig.Llm.Requests.Last().Text, StringComparison.Ordinal);
         rig.Llm.Requests.Clear();
 
         rig.Llm.Add(Call("c2", "read_more", new { handle = "c1", offset = 0 }), Say("I cannot see it."), Say("No."));
         await rig.AskAsync("what would you advise for that shop", answer, "Claude");
         await rig.AskAsync("and is there anything else to advise", answer, "Claude");
 
-        Assert.All(rig.Llm.Requests, request =>
-            Assert.DoesNotContain(Content, request.PromptText, StringComparison.Ordinal)
-        );
+        Assert.All(rig.Llm.Requests, request => Assert.DoesNotContain(Content, request.Text, StringComparison.Ordinal));
         foreach (var part in (string[])[Question, FileHistoryFilter.Placeholder, "I cannot see it."])
         {
-            Assert.Contains(part, rig.Llm.Requests.Last().PromptText, StringComparison.Ordinal);
+            Assert.Contains(part, rig.Llm.Requests.Last().Text, StringComparison.Ordinal);
         }
 
         await rig.AllowFilesAsync();
         rig.Llm.Add(Say("Raise it."));
         await rig.AskAsync("what would you advise for that shop", answer, "Claude");
-        Assert.Contains(Content, rig.Llm.Requests.Last().PromptText, StringComparison.Ordinal);
+        Assert.Contains(Content, rig.Llm.Requests.Last().Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -79,7 +77,7 @@ public sealed class FileConsentTests
         rig.Llm.Add(Say("I cannot see it."));
         await rig.AskAsync(Question, answer, "Claude");
 
-        Assert.DoesNotContain(Content, Assert.Single(rig.Llm.Requests).PromptText, StringComparison.Ordinal);
+        Assert.DoesNotContain(Content, Assert.Single(rig.Llm.Requests).Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -92,7 +90,7 @@ public sealed class FileConsentTests
         var (_, started) = await rig.Tools.CallAsync("investigate", new { guest = 100 }, respondAsync: true);
         await rig.Tools.WaitForRunAsync(started, TimeSpan.FromMilliseconds(50));
 
-        var sent = string.Concat(rig.Llm.Requests.Select(request => request.PromptText));
+        var sent = string.Concat(rig.Llm.Requests.Select(request => request.Text));
         Assert.Contains("A user must agree before Claude reads", sent, StringComparison.Ordinal);
         Assert.DoesNotContain(Content, sent, StringComparison.Ordinal);
     }
