@@ -61,6 +61,11 @@ internal sealed class InterruptedInstallation : IAsyncDisposable
     /// <summary>Waits until the API returns what the release returned after its own restart.</summary>
     public async Task VerifyRecoveryAsync()
     {
+        if ((int)_expected["format"]! == 5)
+        {
+            ExpectStoppedJob();
+        }
+
         await AdvanceUntilFoundAsync([.. _expected["reads"]!.AsArray().Select(r => ($"{r!["path"]}", r["expected"]))]);
 
         // Nothing that was interrupted or queued may continue unasked.
@@ -76,6 +81,7 @@ internal sealed class InterruptedInstallation : IAsyncDisposable
             }
             else
             {
+                Assert.Contains("Jarvis was updated", report.ToJsonString(), StringComparison.Ordinal);
                 Assert.NotNull(report["undo"]);
             }
         }
@@ -110,6 +116,19 @@ internal sealed class InterruptedInstallation : IAsyncDisposable
         {
             await cluster.DisposeAsync();
         }
+    }
+
+    /// <summary>The release resumed its job. An approval does not outlast a change of the tools, so the job now stops.</summary>
+    private void ExpectStoppedJob()
+    {
+        JsonNode GetRead(string path) =>
+            _expected["reads"]!.AsArray().Single(r => $"{r!["path"]}" == path)!["expected"]!;
+
+        GetRead($"/api/tools/runs/{_expected["job"]}")["outcome"] = "failed";
+        var report = GetRead($"/api/jobs/{_expected["job"]}")["report"]!;
+        report["status"] = "stopped";
+        report["steps"]![1]!["state"] = "refused";
+        report["steps"]![2]!["state"] = "pending";
     }
 
     private async Task StartProgramsAsync(string dataFolder, string simulatorFolder)

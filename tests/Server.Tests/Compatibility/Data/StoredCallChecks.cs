@@ -89,11 +89,10 @@ internal static class StoredCallChecks
                 TimeSpan.FromSeconds(0.5)
             );
 
-            // This server has no SSH, which only the update of a container needs.
-            var verdict = $"{preview.Verdict}";
+            // This server has no SSH, which the updates of a container and of a node need.
             Assert.True(
-                preview.Verdict.Allows || verdict.Contains("Cannot update cache (103)", StringComparison.Ordinal),
-                $"{schedule.Tool}: {verdict}"
+                preview.Verdict.Allows || preview.Verdict.Cause is CauseCode.SshNotSetUp,
+                $"{schedule.Tool}: {preview.Verdict}"
             );
         }
     }

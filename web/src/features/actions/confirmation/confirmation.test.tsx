@@ -1,5 +1,6 @@
 import { act, fireEvent, screen, waitFor } from '@testing-library/react'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { buildClusterView, buildNode } from '../../../../tests/support/clusterFixtures.ts'
 import { mockFetch, problemResponse } from '../../../../tests/support/mockFetch.ts'
 import { renderWithProviders } from '../../../../tests/support/render.tsx'
 import { buildApproval, buildPlan } from '../../../../tests/support/toolFixtures.ts'
@@ -8,6 +9,8 @@ import '../../../app/shell/DialogSwitch.tsx'
 import type { ApprovalView } from '../../../contract/rest.gen.ts'
 import { useConnectionStore } from '../../../lib/api/connectionStore.ts'
 import { useSessionStore } from '../../auth/store.ts'
+import { clusterFromView } from '../../clusters/clusterState.ts'
+import { setCluster } from '../../clusters/store.ts'
 import { openActionDialog } from '../dialogStore.ts'
 import { runTool } from '../runs/runTool.ts'
 import { useToolRunStore } from '../store.ts'
@@ -196,20 +199,22 @@ it('lets an administrator set a missing passphrase, and keeps the form’s value
 
 it('checks a missing privilege again, and keeps the form’s values', async () => {
   const denial = {
-    tool: 'maintain_node',
+    tool: 'evacuate_node',
     missing: [],
     reason: 'It lacks VM.Migrate.',
     commands: ['pveum acl'],
   }
-  await open(async () => openActionDialog({ kind: 'maintenance', cluster: 'lab', node: 'pve1' }), {
+  const nodes = ['pve1', 'pve2', 'pve3'].map((name) => buildNode(name))
+  setCluster(clusterFromView(buildClusterView('lab', [], { nodes }), 1))
+  await open(async () => openActionDialog({ kind: 'evacuate', cluster: 'lab', node: 'pve1' }), {
     'GET /api/clusters/lab/nodes/pve1/denied-actions': [ok({ actions: [denial] }), ok({ actions: [] })],
     [EXECUTE]: planned({ verdict: 'NEEDS_HUMAN' }),
   })
   expect((await screen.findByRole('alert')).textContent).toMatch(/lacks VM\.Migrate.*pveum acl/)
-  fireEvent.click(screen.getByLabelText('Update packages'))
+  fireEvent.click(screen.getByLabelText(/^pve2/))
   await press('Check again')
-  await waitFor(() => expect(button('Reboot pve1').disabled).toBe(false))
-  expect(screen.getByLabelText('Update packages')).toHaveProperty('checked', false)
+  await waitFor(() => expect(button('Migrate guests').disabled).toBe(false))
+  expect(screen.getByLabelText(/^pve2/)).toHaveProperty('checked', false)
 })
 
 it('opens a confirmation again with what has changed and the new plan', async () => {

@@ -16,9 +16,9 @@ it('offers common actions first, and each power action once', () => {
   expect(getActionOptions(tools, undefined).map(({ group, label }) => `${group}: ${label}`)).toEqual([
     'Common actions: Back up guest',
     'Common actions: Start guest',
+    'More actions: Change guest settings',
     'More actions: Create VM',
     'More actions: Pause VM',
-    'More actions: Update guest',
   ])
 })
 
@@ -26,8 +26,8 @@ it('offers only the actions that fit the selected guest', () => {
   expect(getActionOptions(tools, container).map(({ value }) => value)).toEqual([
     'backup_guest',
     'start_container',
-    'create_vm',
     'update_guest',
+    'create_vm',
   ])
 })
 
