@@ -30,7 +30,7 @@ internal static partial class RandomStringRule
 
         foreach (var word in StrongPassword().EnumerateMatches(text))
         {
-            if (!document.IsPublic(word.Index))
+            if (!document.IsPublic(word.Index) && !document.IsHidden(word.Index))
             {
                 document.Judge(word.Index, word.Length, Secrecy.Possible);
             }

@@ -72,6 +72,7 @@ public sealed class FileRedactionTests
     [InlineData("password: |\n  one\n  two\nport: 1", "password: |\n  [redacted]\n  [redacted]\nport: 1")]
     [InlineData("""{"user":"a","token":"b c d","port":1}""", """{"user":"a","token":"[redacted]","port":1}""")]
     [InlineData("login jvp_ABCDEFGHJKLMNPQRSTUVWXYZabcd", "login [redacted]")]
+    [InlineData("URL=postgres://wiki:Tulip7field@db", "URL=postgres://wiki:[redacted]@db")]
     [InlineData("note: known-to-jarvis", "note: [redacted]")]
     public void Only_the_value_is_replaced(string text, string expected) =>
         Assert.Equal(expected, new SecretRedactor(["known-to-jarvis"]).RedactFile("/etc/app.conf", text));
