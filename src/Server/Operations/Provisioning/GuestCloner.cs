@@ -220,6 +220,7 @@ internal static class GuestCloner
             WarningDetails =
             [
                 .. copy.Warnings,
+                .. GuestIdentityRules.WarnOfEarlierBackups(handle.Cluster, newVmid),
                 .. newVmid is null
                     ? (PlanWarning[])
                         [PlanWarning.Note("The VMID may differ: the next free one is used when cloning starts.")]

@@ -28,6 +28,20 @@ internal static partial class GuestIdentityRules
             !guest.Missing && guest.Name.Equals(name, StringComparison.OrdinalIgnoreCase)
         );
 
+    /// <summary>A job for all guests or for a pool prunes a new guest's VMID without any further plan.</summary>
+    public static IReadOnlyList<PlanWarning> WarnOfEarlierBackups(LiveCluster cluster, VmId? vmid)
+    {
+        if (vmid is not { } id || !cluster.Ledger.MayHaveBackups(id.Value))
+        {
+            return [];
+        }
+
+        var text =
+            $"An earlier guest had the ID {PlanText.FormatNumber(id.Value)}. Backups of the new guest can prune that "
+            + "guest's backups, including its last one. Protect that backup first, or choose another VMID.";
+        return [new PlanWarning(text)];
+    }
+
     /// <exception cref="WrongStateException">The VMID is in use.</exception>
     public static void RequireFreeVmid(LiveCluster cluster, VmId? vmid)
     {

@@ -42,6 +42,7 @@ internal static class NewGuestPlanner
         List<PlanWarning> warnings = spec.NewVmid is null
             ? [PlanWarning.Note("The VMID may differ: the next free one is used when the guest is created.")]
             : [];
+        warnings.AddRange(GuestIdentityRules.WarnOfEarlierBackups(cluster, spec.NewVmid));
         var nodes = new NodeFactsReader(cluster, client);
         warnings.AddRange(await network.ValidateAsync(nodes, node.Value, cancellationToken));
         warnings.AddRange(await nodes.WarnOfMaintenanceAsync(node.Value, cancellationToken));

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Jarvis.Server.Tests.Automation.Jobs;
 using Jarvis.Server.Tests.Clusters.Identity;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Server.Tests.Operations.Settings;
@@ -179,6 +180,39 @@ public sealed class PruningPlanTests
         var plan = await rig.PreviewPlanAsync("add_to_backup_job", new { job = Nightly, guests = (int[])[103] });
 
         Assert.Equal("dataLoss", plan.GetSeverity("Could not check which backups this job deletes"));
+    }
+
+    [Fact]
+    public async Task A_new_guest_that_takes_a_VMID_with_backups_says_that_they_can_be_pruned()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.AdvanceOneMinuteAsync();
+        await rig.BackUpAsync(Vm);
+        await rig.DestroyAsync(Vm);
+        await rig.AdvanceOneMinuteAsync();
+
+        var clone = await rig.PreviewPlanAsync(
+            "clone_guest",
+            new
+            {
+                guest = 106,
+                name = "later",
+                new_vmid = Vm,
+            }
+        );
+        var created = await rig.PreviewPlanAsync(
+            "create_container",
+            new
+            {
+                node = "pve2",
+                name = "later",
+                template = JobTestSupport.Template,
+                new_vmid = Vm,
+            }
+        );
+
+        Assert.Equal("warning", clone.GetSeverity("An earlier guest had the ID 105."));
+        Assert.Equal("warning", created.GetSeverity("An earlier guest had the ID 105."));
     }
 
     private static object CreateJob(string? retention, params int[] guests) =>
