@@ -177,13 +177,16 @@ internal sealed class BackupStatusReader(
     private HashSet<string> GetInputs(LiveCluster cluster)
     {
         var view = cluster.Current.View;
+        var storages = view.Storages.Where(s => s.Content.Contains("backup")).ToList();
         return
         [
             .. history.GetRuns(cluster).Select(run => run.Task.Upid),
             .. view
                 .Tasks.Where(t => t is { Type: "imgdel" or "unknownimgdel", State: not TaskState.Running })
                 .Select(t => t.Upid),
-            .. view.Storages.Where(s => s.Content.Contains("backup")).Select(s => $"{s.Id} {s.Status} {s.Missing}"),
+            .. storages.Select(s => $"{s.Id} {s.Status} {s.Missing}"),
+            // A storage that was removed or disabled has no state of its own anymore.
+            string.Join(',', storages.Select(s => s.Id).Order(StringComparer.Ordinal)),
         ];
     }
 

@@ -1,6 +1,10 @@
 using Jarvis.Proxmox.Wire;
+using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.Polling;
+using Jarvis.Server.Tests.Clusters.Identity;
 using Jarvis.Server.Tests.Monitoring;
+using Jarvis.Server.Tests.Operations;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Jarvis.Server.Tests.Clusters.Polling;
@@ -25,6 +29,24 @@ public sealed class RemovedStorageTests
 
         await lab.Tools.PutToProxmoxAsync("/storage/nfs", ("disable", "0"));
         Assert.Contains((await lab.AdvanceAsync(CheckHarness.ListCycle)).Storages, storage => storage.Id == "nfs");
+    }
+
+    [Fact]
+    public async Task The_backups_on_a_forgotten_storage_no_longer_count()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var reader = rig.Cluster.Server.Services.GetRequiredService<BackupStatusReader>();
+        var cluster = rig.Cluster.Clusters.Only!;
+        await rig.BackUpAsync(ReuseRig.Vm);
+        await rig.AdvanceOneMinuteAsync();
+        var before = await reader.GetAsync(cluster, TimeSpan.FromHours(1), TestContext.Current.CancellationToken);
+
+        await rig.PutToProxmoxAsync("/storage/nfs", ("disable", "1"));
+        await rig.Cluster.WaitForViewAsync(cluster, view => view.Storages.All(storage => storage.Name != "nfs"));
+        var after = await reader.GetAsync(cluster, TimeSpan.FromHours(1), TestContext.Current.CancellationToken);
+
+        Assert.Contains(before.Inventory.Files, file => file.Storage == "nfs");
+        Assert.DoesNotContain(after.Inventory.Files, file => file.Storage == "nfs");
     }
 
     [Fact]
