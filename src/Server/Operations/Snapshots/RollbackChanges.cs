@@ -44,10 +44,15 @@ internal sealed record RollbackChanges(IReadOnlyList<Change> Rows, IReadOnlyList
             snapshot,
             cancellationToken
         );
+        return Create(current, saved);
+    }
+
+    public static RollbackChanges Create(GuestConfig current, GuestConfig saved)
+    {
         var rows =
             from key in current.Settings.Keys.Union(saved.Settings.Keys).Order(StringComparer.Ordinal)
             where !IgnoredKeys.Contains(key) && !key.StartsWith("unused", StringComparison.Ordinal)
-            where current[key] != saved[key]
+            where current[key] != saved[key] && IsComparable(key, current[key], saved[key])
             select CreateRow(key, current[key], saved[key]);
         return new([.. rows], [.. WarnOfDisks(current, saved)])
         {
@@ -55,6 +60,15 @@ internal sealed record RollbackChanges(IReadOnlyList<Change> Rows, IReadOnlyList
             SavedNics = GuestNic.From(saved.Settings),
         };
     }
+
+    /// <summary>Proxmox masks the password only in the current configuration, and can omit a snapshot's raw LXC settings.</summary>
+    private static bool IsComparable(string key, string? current, string? saved) =>
+        key switch
+        {
+            "cipassword" => current is null || saved is null,
+            "lxc" => saved is not null,
+            _ => true,
+        };
 
     private static Change CreateRow(string key, string? before, string? after)
     {
