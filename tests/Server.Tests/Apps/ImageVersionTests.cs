@@ -2,6 +2,7 @@ using System.Text.Json;
 using Jarvis.Server.Apps;
 using Jarvis.Server.Apps.Images;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
 using static Jarvis.Server.Tests.Apps.FakeRegistry;
 
 namespace Jarvis.Server.Tests.Apps;
@@ -22,6 +23,7 @@ public sealed class ImageVersionTests
     [InlineData("2025.11.3", "2025.10.9 2025.11 2025.12.0b1", "UpToDate")]
     [InlineData("latest-pg16", "latest-pg17", "UpToDate")]
     [InlineData("1.2-bullseye", "1.3 1.3-bookworm", "Pinned")]
+    [InlineData("16-bullseye", "17 17-bookworm", "Pinned")]
     [InlineData("v1.2.3", "2.0", "Pinned")]
     [InlineData("2.0.0-rc2", "2.0.0-rc1 2.0.0", "Pinned")]
     public void Only_a_tag_of_the_same_shape_is_a_newer_version(string tag, string others, string expected)
@@ -83,6 +85,34 @@ public sealed class ImageVersionTests
         Assert.Equal(Pinned, await registry.CheckAsync(Serve(registry, "1.2")));
         Assert.Equal(Pinned, await registry.CheckAsync(Serve(registry, "sha-3f6c1a7")));
         Assert.Equal(ImageChecker.MaxTagPages, registry.Requests.Count(request => request == $"GET {Tags}"));
+    }
+
+    [Theory]
+    [InlineData("16-alpine", AppUpdateStatus.UpToDate)]
+    [InlineData("v3", AppUpdateStatus.UpToDate)]
+    [InlineData("16.4-alpine", AppUpdateStatus.Pinned)]
+    [InlineData("2025.11.3", AppUpdateStatus.Pinned)]
+    [InlineData("20240101", AppUpdateStatus.Pinned)]
+    [InlineData("9-rc1", AppUpdateStatus.Pinned)]
+    public async Task Without_a_list_of_tags_only_a_major_version_is_up_to_date(string tag, AppUpdateStatus expected)
+    {
+        await using var registry = await StartAsync();
+        registry.Handle(Tags, http => Respond(http, 404));
+
+        Assert.Equal(expected, (await registry.CheckAsync(Serve(registry, tag))).Status);
+    }
+
+    [Fact]
+    public async Task An_image_that_is_pinned_to_a_digest_is_unknown_with_that_reason()
+    {
+        await using var server = await TestServer.StartAsync([]);
+        var container = CreateContainer($"postgres:16-alpine@{Digest('a')}", $"postgres@{Digest('a')}");
+
+        var update = server
+            .Services.GetRequiredService<ImageUpdateSource>()
+            .GetUpdate("lab1", new(AppKind.Docker, "db") { Container = container });
+
+        Assert.Equal(new AppUpdate(AppUpdateStatus.Unknown, ImageNotes.Pinned), update);
     }
 
     private static PulledImage Serve(FakeRegistry registry, string tag)

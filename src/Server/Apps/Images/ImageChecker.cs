@@ -42,6 +42,10 @@ internal sealed class ImageChecker(RegistryClient client, TimeProvider time)
             _ when !ImageVersion.IsFixed(tag.Name) => new(AppUpdateStatus.UpToDate, ImageNotes.UpToDate),
             { Newer: { } newer } => new(AppUpdateStatus.NewerVersion, ImageNotes.NewerVersion, newer),
             { IsNewest: true } => new(AppUpdateStatus.UpToDate, ImageNotes.Newest),
+            { IsComplete: false } when ImageVersion.IsMajorOnly(tag.Name) => new(
+                AppUpdateStatus.UpToDate,
+                ImageNotes.UpToDate
+            ),
             _ => new(AppUpdateStatus.Pinned, ImageNotes.FixedVersion),
         };
 

@@ -1,4 +1,3 @@
-using Jarvis.Server.Apps.Discovery;
 using Jarvis.Server.Apps.Storage;
 using Jarvis.Server.Demo;
 using Jarvis.Server.Hosts.Ssh;
@@ -28,10 +27,7 @@ internal sealed class ImageUpdateSource(
         var (image, reason) = PulledImage.FromContainer(container);
         if (image is null)
         {
-            return new(
-                ImageReference.Parse(container.Image).Digest is null ? AppUpdateStatus.Unknown : AppUpdateStatus.Pinned,
-                reason
-            );
+            return new(AppUpdateStatus.Unknown, reason);
         }
 
         if (simulated.IsSimulated(cluster) && demo.GetImageDigest(container.Image) is { } digest)

@@ -2,10 +2,11 @@ using System.Text.RegularExpressions;
 
 namespace Jarvis.Server.Apps.Images;
 
-/// <summary>What a registry's tags say about a fixed version. Both are unset if they cannot tell.</summary>
+/// <summary>What a registry's tags say about a fixed version.</summary>
 /// <param name="Newer">The highest tag of the same shape, if it is higher than the image's.</param>
 /// <param name="IsNewest">Whether all tags were read, and none suggests a later version.</param>
-internal readonly record struct VersionComparison(string? Newer, bool IsNewest);
+/// <param name="IsComplete">Whether all tags were read.</param>
+internal readonly record struct VersionComparison(string? Newer, bool IsNewest, bool IsComplete);
 
 /// <summary>
 /// Compares tags that name a version. Only tags of one shape have an order, that is, tags that differ only in their numbers:
@@ -25,6 +26,12 @@ internal static partial class ImageVersion
     [GeneratedRegex(@"\Av?(?<release>[0-9]+(?:\.[0-9]+)*)(?<variant>.*)\z")]
     private static partial Regex Release { get; }
 
+    [GeneratedRegex(@"\Av?[0-9]{1,2}(?:-[a-z]+)*\z")]
+    private static partial Regex MajorOnly { get; }
+
+    /// <summary>Whether the tag moves with every release of one major version, as <c>16-alpine</c> does.</summary>
+    public static bool IsMajorOnly(string tag) => MajorOnly.IsMatch(tag);
+
     /// <summary>Whether the tag stays with one version or one series of versions, unlike <c>latest</c>.</summary>
     public static bool IsFixed(string tag) => Number.IsMatch(tag) && !Channel.IsMatch(tag);
 
@@ -36,7 +43,7 @@ internal static partial class ImageVersion
         var shape = GetShape(tag);
         var newer = tags.Where(other => GetShape(other) == shape && Follows(other, tag))
             .Aggregate((string?)null, (best, other) => best is null || CompareNumbers(other, best) > 0 ? other : best);
-        return new(newer, newer is null && isComplete && tags.Contains(tag) && IsLastRelease(tag, tags));
+        return new(newer, newer is null && isComplete && tags.Contains(tag) && IsLastRelease(tag, tags), isComplete);
     }
 
     /// <summary>A project can rename a variant or change its scheme, and a release candidate ends its own series.</summary>
