@@ -151,7 +151,8 @@ internal sealed class BackupTools(
         }
 
         var changes = run.Plan?.Changes ?? [];
-        GuestCopies.AddRestoreSettings(changes, isVm: backup.Type is not GuestType.Container, settings);
+        var saved = await TryReadBackupConfigAsync(client, node, volume, cancellationToken);
+        GuestCopies.AddRestoreSettings(changes, saved, isVm: backup.Type is not GuestType.Container, settings);
         var type = backup.Type is GuestType.Container ? Jarvis.Proxmox.GuestType.Lxc : Jarvis.Proxmox.GuestType.Qemu;
         var report = await taskRunner.RunAsync(
             liveCluster,
@@ -318,12 +319,7 @@ internal sealed class BackupTools(
         }
 
         GuestIdentityRules.RequireFreeVmid(liveCluster, newVmid);
-        var (config, _) = await OptionalPlanRead.TryAsync(
-            token => client.GetBackupConfigAsync(node.Value, volume.Value, token),
-            OptionalPlanRead.Timeout,
-            client.TimeoutClock,
-            cancellationToken
-        );
+        var config = await TryReadBackupConfigAsync(client, node, volume, cancellationToken);
         if (start && config is { Template: true })
         {
             throw new WrongStateException("The backup is of a template, which cannot be started.", "start");
@@ -359,6 +355,7 @@ internal sealed class BackupTools(
         }
 
         var original = FindCopiedGuest(liveCluster, backup, config?.Name);
+        var continuesOwnBackups = backup.Vmid == vmid && !backup.IsOfEarlierGuest;
         var copy = await GuestCopies.PlanRestoreAsync(
             owners,
             new(liveCluster, node.Value, vmid, IsVm: backup.Type is not GuestType.Container, config)
@@ -386,6 +383,7 @@ internal sealed class BackupTools(
             WarningDetails =
             [
                 .. copy.Warnings,
+                .. continuesOwnBackups ? [] : GuestIdentityRules.WarnOfEarlierBackups(liveCluster, newVmid),
                 .. newVmid is null
                     ? (PlanWarning[])
                         [PlanWarning.Note("The VMID may differ: the next free one is used when the restore starts.")]
@@ -402,6 +400,22 @@ internal sealed class BackupTools(
             ],
             Undo = "delete the new guest",
         };
+    }
+
+    private static async Task<GuestConfig?> TryReadBackupConfigAsync(
+        ProxmoxClient client,
+        NodeName node,
+        VolumeId volume,
+        CancellationToken cancellationToken
+    )
+    {
+        var (config, _) = await OptionalPlanRead.TryAsync(
+            token => client.GetBackupConfigAsync(node.Value, volume.Value, token),
+            OptionalPlanRead.Timeout,
+            client.TimeoutClock,
+            cancellationToken
+        );
+        return config;
     }
 
     /// <summary>The original can have another VMID after an earlier restore.</summary>

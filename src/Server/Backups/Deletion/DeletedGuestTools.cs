@@ -319,7 +319,7 @@ internal sealed class DeletedGuestTools(
             },
             cancellationToken
         );
-        GuestCopies.AddRestoreSettings(copy.Changes, isVm: !isContainer, restore.Settings);
+        GuestCopies.AddRestoreSettings(copy.Changes, config, isVm: !isContainer, restore.Settings);
         restore.Changes.AddRange(copy.Changes);
         restore.Warnings.InsertRange(0, copy.Warnings);
         await ReturnToPoolAsync(restore, client, cancellationToken);

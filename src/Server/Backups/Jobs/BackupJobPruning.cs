@@ -12,7 +12,7 @@ internal static class BackupJobPruning
     public const string ThisJob = "this job";
 
     /// <summary>For a new or edited job.</summary>
-    /// <exception cref="WrongStateException">The job would gain a guest, and delete the history that another job keeps of it.</exception>
+    /// <exception cref="WrongStateException">The job would gain a guest or be enabled, and delete the history that another job keeps of it.</exception>
     public static async Task<Plan> AddToChangeAsync(
         Plan plan,
         BackupJobChange change,
@@ -28,7 +28,7 @@ internal static class BackupJobPruning
         }
 
         var pruner = after.ToPruner(change.JobId, view) with { Name = ThisJob };
-        var known = before["storage"] == after["storage"] ? before.SelectGuests(view) : [];
+        var known = before.Enabled && before["storage"] == after["storage"] ? before.SelectGuests(view) : [];
         var added = pruner.Guests.ExceptBy(known.Select(guest => guest.Vmid), guest => guest.Vmid).ToList();
         var forecast = await new PruningPredictor(cluster, client).PredictAsync(
             change.OnlyAddsGuests ? pruner with { Guests = added } : pruner,

@@ -1,6 +1,7 @@
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.Rules;
@@ -72,11 +73,33 @@ internal sealed class AddressOwnerFinder(LiveClusters clusters, ClusterClients c
         CancellationToken cancellationToken
     )
     {
-        var networks = GuestNic
-            .From(handle.Cluster.Configs.FindLast(handle.Vmid)?.Settings)
-            .Where(network => network is { IsConnected: true, Addresses.Count: > 0 });
-        var conflicts = await FindForChangeAsync(handle, [], [.. networks], cancellationToken);
+        var settings = handle.Cluster.Configs.FindLast(handle.Vmid)?.Settings;
+        var conflicts = await FindForStartAsync(handle, settings, cancellationToken);
         return new AddressConflicts([.. conflicts.Items.Where(item => !item.Owner.IsStopped)], []).Warnings;
+    }
+
+    /// <summary>For a start whose warnings no user reads, such as that of a copy whose run was interrupted.</summary>
+    /// <exception cref="WrongStateException">A node or a running guest has a static address of the guest.</exception>
+    public async Task RequireFreeForStartAsync(GuestHandle handle, CancellationToken cancellationToken)
+    {
+        var (config, _) = await OptionalPlanRead.TryAsync(
+            token => handle.ReadConfigAsync(token),
+            OptionalPlanRead.Timeout,
+            handle.Client.TimeoutClock,
+            cancellationToken
+        );
+        var settings = config?.Settings ?? handle.Cluster.Configs.FindLast(handle.Vmid)?.Settings;
+        var conflicts = await FindForStartAsync(handle, settings, cancellationToken);
+        foreach (var conflict in conflicts.Items.Where(item => item.IsCertain && item.Wanted.IsConnected))
+        {
+            if (await IsOnlineAsync(handle, conflict.Owner, cancellationToken))
+            {
+                var online = conflict with { Owner = conflict.Owner with { IsStopped = false } };
+                throw new WrongStateException(
+                    $"Cannot start {handle.Guest.DisplayName}. {online.Ownership}. Change the address, or disconnect {conflict.Wanted.Device}."
+                );
+            }
+        }
     }
 
     /// <summary>Checks the addresses that a guest gets back from a snapshot.</summary>
@@ -115,6 +138,48 @@ internal sealed class AddressOwnerFinder(LiveClusters clusters, ClusterClients c
             },
             cancellationToken
         );
+
+    private Task<AddressConflicts> FindForStartAsync(
+        GuestHandle handle,
+        IReadOnlyDictionary<string, string>? settings,
+        CancellationToken cancellationToken
+    )
+    {
+        var networks = GuestNic
+            .From(settings)
+            .FindAll(network => network is { IsConnected: true, Addresses.Count: > 0 });
+        return FindForChangeAsync(handle, [], networks, cancellationToken);
+    }
+
+    /// <summary>Asks the owner's node, because the same bulk action may have started the owner since the last poll.</summary>
+    private static async Task<bool> IsOnlineAsync(
+        GuestHandle handle,
+        AddressOwner owner,
+        CancellationToken cancellationToken
+    )
+    {
+        var guest = handle.Cluster.Unfiltered.View.Guests.FirstOrDefault(candidate =>
+            owner.Target == new Target(handle.Cluster.Key, Kind.Guest, PlanText.FormatNumber(candidate.Vmid))
+        );
+        if (guest is null)
+        {
+            return !owner.IsStopped;
+        }
+
+        var (status, _) = await OptionalPlanRead.TryAsync(
+            token =>
+                handle.Client.GetGuestStatusNowAsync(
+                    guest.Node,
+                    LookupService.GetApiGuestType(guest),
+                    guest.Vmid,
+                    token
+                ),
+            OptionalPlanRead.Timeout,
+            handle.Client.TimeoutClock,
+            cancellationToken
+        );
+        return status is null ? !owner.IsStopped : status.Status is not "stopped";
+    }
 
     private async Task<AddressConflicts> FindAsync(Request request, CancellationToken cancellationToken)
     {

@@ -1,24 +1,33 @@
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Operations.Addresses;
 
 namespace Jarvis.Server.Operations.Power;
 
 /// <summary>Changes the power state of one VM or container, waits for the task and reads the state back.</summary>
-internal sealed class GuestPowerService(ProxmoxTaskRunner taskRunner)
+internal sealed class GuestPowerService(ProxmoxTaskRunner taskRunner, AddressOwnerFinder owners)
 {
     /// <summary>How long a guest gets to shut down, unless the caller chooses another time.</summary>
     public const int ShutdownSeconds = 60;
 
     public static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(ShutdownSeconds);
 
-    public Task<TaskReport> StartAsync(GuestHandle handle, ToolRun run, CancellationToken cancellationToken) =>
-        taskRunner.RunAsync(
+    /// <exception cref="WrongStateException">The start is unattended, and the guest's address is in use.</exception>
+    public async Task<TaskReport> StartAsync(GuestHandle handle, ToolRun run, CancellationToken cancellationToken)
+    {
+        if (run.Caller is Caller.Schedule or Caller.Runbook && !run.IsApprovedByUser)
+        {
+            await owners.RequireFreeForStartAsync(handle, cancellationToken);
+        }
+
+        return await taskRunner.RunAsync(
             handle,
             $"Starting {handle.DisplayName}",
             token => handle.Client.StartGuestAsync(handle.Guest.Node, handle.Type, handle.Vmid, token),
             run,
             cancellationToken
         );
+    }
 
     public Task<TaskReport> ShutDownAsync(
         GuestHandle handle,

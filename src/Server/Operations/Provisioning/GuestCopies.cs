@@ -123,8 +123,17 @@ internal static class GuestCopies
         };
     }
 
-    /// <summary>Adds what a restore request can set. With new MAC addresses, it ignores a container's interfaces.</summary>
-    public static void AddRestoreSettings(IReadOnlyList<Change> changes, bool isVm, Dictionary<string, string> settings)
+    /// <summary>Adds what a restore request can set, so that it also holds if the run ends before the task.</summary>
+    /// <param name="changes">The rows of the plan.</param>
+    /// <param name="config">The configuration in the backup, or null if that could not be read.</param>
+    /// <param name="isVm">Whether the copy is a VM.</param>
+    /// <param name="settings">The parameters of the request.</param>
+    public static void AddRestoreSettings(
+        IReadOnlyList<Change> changes,
+        GuestConfig? config,
+        bool isVm,
+        Dictionary<string, string> settings
+    )
     {
         if (changes.Contains(MacAddressChange))
         {
@@ -139,6 +148,22 @@ internal static class GuestCopies
         if (FindNewName(changes) is { } name)
         {
             settings[isVm ? "name" : "hostname"] = name;
+        }
+
+        var keys = ListDisconnected(changes);
+        if (config is null || keys.Count == 0)
+        {
+            return;
+        }
+
+        // With "unique", Proxmox ignores a container's interfaces in the request. An interface without a MAC address
+        // gets a new one too.
+        var getsNewMacAddresses = isVm ? settings.ContainsKey("unique") : settings.Remove("unique");
+        var disconnected = Isolate(config, keys, stopsOnBoot: false);
+        foreach (var network in GuestNic.From(config.Settings))
+        {
+            var value = disconnected.GetValueOrDefault(network.Key) ?? config.Settings[network.Key];
+            settings[network.Key] = getsNewMacAddresses ? RemoveMacAddress(value, network.Mac) : value;
         }
     }
 
@@ -156,7 +181,7 @@ internal static class GuestCopies
         CancellationToken cancellationToken
     )
     {
-        var keys = changes.Where(change => change == Disconnect(change.What)).Select(change => change.What).ToList();
+        var keys = ListDisconnected(changes);
         var stopsOnBoot = changes.Contains(StartAtBootChange);
         if (keys.Count > 0 || stopsOnBoot)
         {
@@ -178,6 +203,16 @@ internal static class GuestCopies
     }
 
     private static Change Disconnect(string key) => new(key, "connected", "disconnected");
+
+    private static List<string> ListDisconnected(IReadOnlyList<Change> changes) =>
+        [.. changes.Where(change => change == Disconnect(change.What)).Select(change => change.What)];
+
+    /// <summary>A VM's MAC address is usually the value of its model, which must stay.</summary>
+    private static string RemoveMacAddress(string network, string? mac)
+    {
+        var text = PropertyText.With(PropertyText.With(network, "hwaddr", null), "macaddr", null);
+        return mac is null ? text : text.Replace($"={mac}", "", StringComparison.OrdinalIgnoreCase);
+    }
 
     private static string DescribeConnecting(IReadOnlyList<string> keys) =>
         "To connect it, change its address or shut down the other machine, then edit "

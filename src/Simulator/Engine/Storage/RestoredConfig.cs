@@ -33,9 +33,18 @@ internal static class RestoredConfig
             config[key] = GuestDisk.Parse(key, value) is { } disk ? WithRequestedSize(kind, disk) : value;
         }
 
+        foreach (var (key, value) in parameters.Where(p => GuestConfigService.IsNet(p.Key)))
+        {
+            config[key] = cluster.Configs.WithMac(kind, value);
+        }
+
         if (parameters.GetValueOrDefault("unique") is "1")
         {
-            foreach (var (key, value) in saved.Values.Where(v => GuestConfigService.IsNet(v.Key)))
+            // A VM's interface in the request wins, and a container's is ignored.
+            var renewed = saved.Values.Where(v =>
+                GuestConfigService.IsNet(v.Key) && (kind == GuestKind.Lxc || !parameters.ContainsKey(v.Key))
+            );
+            foreach (var (key, value) in renewed)
             {
                 config[key] = cluster.Configs.WithMac(kind, GuestLifecycleService.WithoutMac(kind, value));
             }

@@ -60,6 +60,41 @@ public sealed class PruningPlanTests
     }
 
     [Fact]
+    public async Task A_job_that_would_delete_a_longer_history_cannot_be_enabled_later()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.PutToProxmoxAsync(SettingRig.BackupJob, ("prune-backups", "keep-daily=30"));
+        await rig.FaultAsync("backups-stored", "nfs", ("vmid", "102"), ("ages", "2,3,4,5"));
+        var job = await CreateAsync(
+            rig,
+            new
+            {
+                storage = "nfs",
+                schedule = "12:00",
+                guests = (int[])[102],
+                retention = "keep-last=2",
+                enabled = false,
+            }
+        );
+
+        await rig.AssertRefusedAsync(
+            "update_backup_job",
+            new { job, enabled = true },
+            "would keep only the last 2 backups of db (102)"
+        );
+        await rig.RunAsync(
+            "update_backup_job",
+            new
+            {
+                job,
+                enabled = true,
+                retention = "keep-daily=30",
+            },
+            confirmed: true
+        );
+    }
+
+    [Fact]
     public async Task A_job_that_fills_the_retention_of_another_one_says_so()
     {
         await using var rig = await ToolRig.StartAsync();
@@ -213,6 +248,41 @@ public sealed class PruningPlanTests
 
         Assert.Equal("warning", clone.GetSeverity("An earlier guest had the ID 105."));
         Assert.Equal("warning", created.GetSeverity("An earlier guest had the ID 105."));
+    }
+
+    [Fact]
+    public async Task A_restore_warns_of_the_backups_of_its_VMID_unless_they_are_its_own()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.AdvanceOneMinuteAsync();
+        var own = await rig.BackUpAsync(Vm);
+        var other = await rig.BackUpAsync(ReuseRig.Container);
+        await rig.DestroyAsync(Vm);
+        await rig.AdvanceOneMinuteAsync();
+
+        var ofOther = await rig.PreviewPlanAsync(
+            "restore_backup",
+            new
+            {
+                volume = other,
+                node = "pve3",
+                new_vmid = Vm,
+            }
+        );
+        var ofOwn = await rig.PreviewPlanAsync(
+            "restore_backup",
+            new
+            {
+                volume = own,
+                node = "pve3",
+                new_vmid = Vm,
+            }
+        );
+
+        Assert.Equal("warning", ofOther.GetSeverity("An earlier guest had the ID 105."));
+        Assert.DoesNotContain(ofOwn.ListWarnings(), text =>
+            text.Contains("An earlier guest", StringComparison.Ordinal)
+        );
     }
 
     private static object CreateJob(string? retention, params int[] guests) =>

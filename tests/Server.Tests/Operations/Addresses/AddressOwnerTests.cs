@@ -4,6 +4,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Operations.Addresses;
 using Jarvis.Server.Tests.Automation.Jobs;
+using Jarvis.Server.Tests.Automation.Schedules;
 using Jarvis.Server.Tests.Backups.Deletion;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -156,6 +157,37 @@ public sealed class AddressOwnerTests
             new { guest = 106 },
             "The IP address 10.0.0.53 belongs to cache (103)."
         );
+    }
+
+    [Theory]
+    [InlineData("start_container", "'guest':106", false)]
+    [InlineData("bulk_guests", "'action':'start','selector':{'names':['dns','files']}", true)]
+    public async Task A_schedule_does_not_start_a_guest_whose_address_is_in_use_but_a_user_can(
+        string tool,
+        string arguments,
+        bool startsOwnerFirst
+    )
+    {
+        await using var rig = await ScheduleTestSupport.StartAsync();
+        await SetInProxmoxAsync(rig, "pve1/lxc/101", "ip=10.0.0.53/24");
+        await SetInProxmoxAsync(rig, "pve3/lxc/106", "ip=10.0.0.53/24");
+        if (startsOwnerFirst)
+        {
+            await rig.RunAsync("shutdown_container", new { guest = 101 }, confirmed: true);
+        }
+
+        await rig.ScheduleAsync(tool, Parse(arguments), rig.InSeconds(90));
+        var runs = await rig.FinishRunsAsync(1);
+
+        Assert.Contains(
+            "The IP address 10.0.0.53 belongs to dns (101).",
+            ScheduleTestSupport.Describe(runs),
+            StringComparison.Ordinal
+        );
+        var states = await rig.GetGuestStatesAsync();
+        Assert.StartsWith("pve1 running", states[101], StringComparison.Ordinal);
+        Assert.StartsWith("pve3 stopped", states[106], StringComparison.Ordinal);
+        await rig.RunAsync("start_container", new { guest = 106 }, confirmed: true);
     }
 
     [Fact]

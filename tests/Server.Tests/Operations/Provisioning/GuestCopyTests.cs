@@ -1,4 +1,7 @@
 using Jarvis.Proxmox;
+using Jarvis.Server.Backups.Actions;
+using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Operations.Provisioning;
 using Jarvis.Server.Tests.Backups.Deletion;
 
 namespace Jarvis.Server.Tests.Operations.Provisioning;
@@ -152,6 +155,43 @@ public sealed class GuestCopyTests
         Assert.Empty(copy.Tags);
         Assert.StartsWith("pve1 running", (await rig.GetGuestStatesAsync())[140], StringComparison.Ordinal);
         Assert.Equal(original.Settings, (await ReadConfigAsync(rig, $"pve1/{type}/{vmid}")).Settings);
+    }
+
+    [Theory]
+    [InlineData("lxc", 101, "name=eth0,bridge=vmbr0,ip=10.0.0.53/24", false)]
+    [InlineData("lxc", 101, "name=eth0,bridge=vmbr0,ip=10.0.0.53/24", true)]
+    [InlineData("qemu", 100, "virtio,bridge=vmbr0", false)]
+    public async Task The_restore_request_alone_disconnects_a_copy(
+        string type,
+        int vmid,
+        string network,
+        bool keepsMacAddresses
+    )
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.PutToProxmoxAsync($"/nodes/pve1/{type}/{vmid}/config", ("net0", network), ("onboot", "1"));
+        var original = await ReadConfigAsync(rig, $"pve1/{type}/{vmid}");
+        var isVm = type is "qemu";
+        var settings = BackupTools.CreateRestoreSettings((await BackUpAsync(rig, vmid))!, !isVm);
+        settings["vmid"] = "140";
+        settings["storage"] = "local-lvm";
+        if (!keepsMacAddresses)
+        {
+            settings["unique"] = "1";
+        }
+
+        var plan = GuestCopies.PlanBesideOriginal("original", original, isVm, keepsMacAddresses);
+        GuestCopies.AddRestoreSettings(plan.Changes, original, isVm, settings);
+        await rig.RunInProxmoxAsync(
+            $"/nodes/pve1/{type}",
+            [.. settings.Select(setting => (setting.Key, setting.Value))]
+        );
+
+        var copy = await ReadConfigAsync(rig, $"pve1/{type}/140");
+        var (before, after) = (GuestNic.From(original.Settings)[0], GuestNic.From(copy.Settings)[0]);
+        Assert.Equal((false, false, "vmbr0"), (after.IsConnected, copy.OnBoot, after.Bridge));
+        Assert.NotNull(after.Mac);
+        Assert.Equal(keepsMacAddresses, before.Mac == after.Mac);
     }
 
     [Theory]
