@@ -197,6 +197,38 @@ public sealed class FileConsentTests
     }
 
     [Fact]
+    public async Task The_events_give_a_key_no_output_of_a_failed_change()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.SetKeywordAsync();
+        var key = await ApiKeyTests.AddAsync(
+            rig.Cluster.Server,
+            rig.Cluster.Signed.Access,
+            new
+            {
+                name = "robot",
+                role = "operator",
+                ceiling = "yellow",
+            }
+        );
+        var change = new
+        {
+            guest = 100,
+            title = "Print the limit",
+            script = $"echo {Content}\nfalse",
+            snapshot = false,
+        };
+        var started = await rig.ApproveAsync(GuestChangeSupport.ChangeTool, change);
+        await rig.WaitForRunAsync(started, TimeSpan.FromSeconds(1));
+        await rig.AdvanceOneMinuteAsync();
+
+        Assert.Contains(Content, $"{await rig.ReadAsync("get_events")}", StringComparison.Ordinal);
+        var events = $"{await rig.ReadAsync("get_events", bearer: key)}";
+        Assert.Contains("can quote files", events, StringComparison.Ordinal);
+        Assert.DoesNotContain(Content, events, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task An_MCP_client_is_told_what_it_waits_for_and_gets_the_file_after_the_click()
     {
         await using var rig = await ToolRig.StartAsync();

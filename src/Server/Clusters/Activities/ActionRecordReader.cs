@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
@@ -52,6 +53,27 @@ internal sealed class ActionRecordReader(IServiceProvider services, RunTasks run
         // The row's own sentence has the headline.
         var headline = $"{outcome?.Summary?.Headline}. ";
         return error?.StartsWith(headline, StringComparison.Ordinal) is true ? error[headline.Length..] : error;
+    }
+
+    /// <summary>Whether the error of a run, or of a failed step of its job, can quote files. True if that is unknown.</summary>
+    public bool MayQuoteFiles(string auditId)
+    {
+        try
+        {
+            if (Kernel.Jobs.Read(auditId) is { } job)
+            {
+                return job.Steps.Any(step =>
+                    step.HasFailed && Kernel.FileConsents.MayReturnFiles(step.Tool, JsonElement.Parse(step.Arguments))
+                );
+            }
+
+            return Read(auditId) is not { } action
+                || Kernel.FileConsents.MayReturnFiles(action.Tool, JsonElement.Parse("{}"));
+        }
+        catch (StoreUnavailableException)
+        {
+            return true;
+        }
     }
 
     private ActionRecord Create(AuditRow intent, List<AuditRow> outcomes)

@@ -14,12 +14,14 @@ namespace Jarvis.Server.Clusters.Tools;
 internal sealed class EventTools(
     EventLog events,
     ActivityFeed feed,
+    ActionRecordReader actions,
     ClusterStateHistory stateHistory,
     TargetResolver resolver,
     TimeProvider clock
 )
 {
     private const int MaxActivities = 10;
+    private const string WithheldError = "The Activity page shows the error, which can quote files.";
 
     [
         Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope),
@@ -153,12 +155,7 @@ internal sealed class EventTools(
         var signIns = type is null ? rows.FindAll(IsSignIn) : [];
         rows = [.. rows.Except(signIns)];
         var activities = rows.Take(Math.Min(limit, MaxActivities))
-            .Select(row => new EventActivity(
-                row.At,
-                row.Text,
-                row.Severity > Severity.Info ? row.Note : null,
-                row.Cluster
-            ))
+            .Select(row => new EventActivity(row.At, row.Text, DescribeProblem(row, run.Caller), row.Cluster))
             .ToList();
         return new(
             [
@@ -182,6 +179,18 @@ internal sealed class EventTools(
         {
             SignedIn = [.. signIns.Select(row => row.User).OfType<string>().Distinct(StringComparer.Ordinal)],
         };
+    }
+
+    /// <summary>A local model gets no quoted files either, because its conversation can continue with a hosted one.</summary>
+    private string? DescribeProblem(ActivityRow row, Caller caller)
+    {
+        if (row.Severity <= Severity.Info || row.Note is null)
+        {
+            return null;
+        }
+
+        var isWithheld = caller is not Caller.Operator && row.AuditId is not null && actions.MayQuoteFiles(row.AuditId);
+        return isWithheld ? WithheldError : row.Note;
     }
 
     private static bool IsSignIn(ActivityRow row) =>
