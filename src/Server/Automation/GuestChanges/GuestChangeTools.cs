@@ -65,7 +65,7 @@ internal sealed class GuestChangeTools(
             + "and the script. Read a file before you edit it; redacted lines cannot change. Put configuration in files, not "
             + "in the script, which has no undo, and always add a check. To edit a file that a package creates, install "
             + "the package in an earlier step. {{generate:NAME}} in files and the script becomes a password that only the user "
-            + "can view, the same within one call. A .env file can only be created."
+            + "can view, the same within one call. A key file can only be created."
     )]
     [Examples(
         "edit a configuration file inside {guest} and reload the service",
