@@ -108,7 +108,7 @@ export interface Begun {
   readonly sessionId: string;
 }
 
-export type CauseCode = 'targetUnreadable' | 'storeUnavailable' | 'targetsChanged' | 'runInProgress' | 'guestLocked' | 'nodeOffline' | 'noQuorum' | 'storageUnavailable' | 'sideEffect' | 'unknownTool' | 'forbiddenTool' | 'sshNotSetUp' | 'sshUnreachable' | 'sshRejected' | 'snapshotsBlock' | 'cancelled' | 'interrupted' | 'dependents' | 'freeSpace' | 'missingPrivilege' | 'nothingToDo' | 'nodeInMaintenance' | 'powerState' | 'settingFamilyOff';
+export type CauseCode = 'targetUnreadable' | 'storeUnavailable' | 'targetsChanged' | 'runInProgress' | 'guestLocked' | 'nodeOffline' | 'noQuorum' | 'storageUnavailable' | 'sideEffect' | 'unknownTool' | 'forbiddenTool' | 'sshNotSetUp' | 'sshUnreachable' | 'sshRejected' | 'snapshotsBlock' | 'cancelled' | 'interrupted' | 'dependents' | 'freeSpace' | 'missingPrivilege' | 'nothingToDo' | 'nodeInMaintenance' | 'powerState' | 'settingFamilyOff' | 'fileConsent';
 
 export interface ChatChange {
   readonly kind: ChatChangeKind;

@@ -4841,6 +4841,46 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/api/keys/{id}/file-consent": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        /** Lets an API key always read the content of files, or revokes that. */
+        readonly put: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path: {
+                    readonly id: string;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody: {
+                readonly content: {
+                    readonly "application/json": components["schemas"]["FileConsentSetting"];
+                };
+            };
+            readonly responses: {
+                /** @description No Content */
+                readonly 204: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/api/keys/{id}": {
         readonly parameters: {
             readonly query?: never;
@@ -4966,6 +5006,46 @@ export interface paths {
             };
         };
         readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/oauth/grants/{id}/file-consent": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        /** Lets a connected app always read the content of files, or revokes that. */
+        readonly put: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path: {
+                    readonly id: string;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody: {
+                readonly content: {
+                    readonly "application/json": components["schemas"]["FileConsentSetting"];
+                };
+            };
+            readonly responses: {
+                /** @description No Content */
+                readonly 204: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
         readonly post?: never;
         readonly delete?: never;
         readonly options?: never;
@@ -6089,6 +6169,44 @@ export interface paths {
         readonly patch?: never;
         readonly trace?: never;
     };
+    readonly "/api/power/protected": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        /** Lists the protected nodes and guests that a shutdown or reboot can include. */
+        readonly get: {
+            readonly parameters: {
+                readonly query?: {
+                    readonly cluster?: string | null;
+                };
+                readonly header?: never;
+                readonly path?: never;
+                readonly cookie?: never;
+            };
+            readonly requestBody?: never;
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": readonly components["schemas"]["ProtectedResource"][];
+                    };
+                };
+            };
+        };
+        readonly put?: never;
+        readonly post?: never;
+        readonly delete?: never;
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
     readonly "/api/power/order": {
         readonly parameters: {
             readonly query?: never;
@@ -6819,6 +6937,48 @@ export interface paths {
                 };
             };
         };
+        readonly options?: never;
+        readonly head?: never;
+        readonly patch?: never;
+        readonly trace?: never;
+    };
+    readonly "/api/models/{name}/file-consent": {
+        readonly parameters: {
+            readonly query?: never;
+            readonly header?: never;
+            readonly path?: never;
+            readonly cookie?: never;
+        };
+        readonly get?: never;
+        /** Lets a hosted model always read the content of files, or revokes that. */
+        readonly put: {
+            readonly parameters: {
+                readonly query?: never;
+                readonly header?: never;
+                readonly path: {
+                    readonly name: string;
+                };
+                readonly cookie?: never;
+            };
+            readonly requestBody: {
+                readonly content: {
+                    readonly "application/json": components["schemas"]["FileConsentSetting"];
+                };
+            };
+            readonly responses: {
+                /** @description OK */
+                readonly 200: {
+                    headers: {
+                        readonly [name: string]: unknown;
+                    };
+                    content: {
+                        readonly "application/json": components["schemas"]["ModelsView"];
+                    };
+                };
+            };
+        };
+        readonly post?: never;
+        readonly delete?: never;
         readonly options?: never;
         readonly head?: never;
         readonly patch?: never;
@@ -12364,6 +12524,8 @@ export interface components {
             /** Format: date-time */
             readonly expiresAt: null | string;
             readonly scope: null | components["schemas"]["AccessScope"];
+            /** @description Whether the key reads file content without asking. */
+            readonly readsFiles: boolean;
         };
         readonly ApiPathUsage: {
             readonly method: string;
@@ -12449,6 +12611,8 @@ export interface components {
             readonly url: null | string;
             readonly update: components["schemas"]["AppUpdateStatus"];
             readonly updateNote: null | string;
+            /** @description The tag of the newest version, if the image has a fixed version that is older. */
+            readonly newerVersion: null | string;
             /** Format: date-time */
             readonly checkedAt: null | string;
         };
@@ -12478,7 +12642,7 @@ export interface components {
          */
         readonly AppState: "unknown" | "running" | "starting" | "restarting" | "paused" | "stopped" | "finished" | "failed";
         /** @enum {string} */
-        readonly AppUpdateStatus: "unknown" | "upToDate" | "available";
+        readonly AppUpdateStatus: "unknown" | "upToDate" | "available" | "newerVersion" | "pinned";
         /** @enum {string} */
         readonly ApprovalState: "requested" | "approved" | "denied" | "consumed" | "expired" | "unknown";
         /** @description A pending or past approval request. `Reason` is the reason why the call needs approval. */
@@ -13405,6 +13569,8 @@ export interface components {
             readonly passkey?: null | components["schemas"]["PasskeyResponse"];
             /** @description The value that the plan's `asksForSecret` asks for, such as a storage's password. It is not stored. */
             readonly secret?: null | string;
+            /** @description Whether the consent in the plan's `asksForFileConsent` applies always. */
+            readonly always?: null | boolean;
             readonly reason?: null | string;
             /** @description The digest of the plan that the user reviewed. */
             readonly seen?: null | string;
@@ -13739,6 +13905,25 @@ export interface components {
             /** @description The latest detections of unrecognized people. */
             readonly unknown: readonly components["schemas"]["DetectionView"][];
         };
+        /** @description The consent to read file content that approving a request gives. */
+        readonly FileConsentRequest: {
+            /** @description The model or key that would receive the content. */
+            readonly recipient: components["schemas"]["FileRecipient"];
+            /** @description Whether the call is a read that needs no approval otherwise. */
+            readonly isOnlyReason: boolean;
+        };
+        /** @description Whether a hosted model or an API key may always read file content. False also ends its shorter consents. */
+        readonly FileConsentSetting: {
+            readonly always: boolean;
+        };
+        /** @description A hosted model or an API key, which receives file content only with a user's consent. */
+        readonly FileRecipient: {
+            /** @description Never shared with another model or key, also not with a later one of the same name. */
+            readonly id: string;
+            /** @description The name in a sentence. */
+            readonly name: string;
+            readonly isKey: boolean;
+        };
         /** @description A command for the user to run as root. Only identifiers are inserted into it. */
         readonly FixCommand: {
             /** @description The machine, such as "pve1", "a node" or a guest's name. */
@@ -13852,7 +14037,7 @@ export interface components {
             readonly approvedBy: null | string;
             /** @description The paths of the files that it writes. */
             readonly files: readonly string[];
-            /** @description The snapshot that was taken first. It may have been deleted since. */
+            /** @description The snapshot that was taken first. Null if there was none, or if it has been deleted. */
             readonly snapshot: null | string;
             /**
              * Format: uuid
@@ -14012,7 +14197,7 @@ export interface components {
             readonly startedAt: string;
             readonly state: components["schemas"]["GuestUpdateState"];
             readonly step: null | components["schemas"]["GuestUpdateStep"];
-            /** @description The safety snapshot. Null if none was created, or if it was deleted after a verified update. */
+            /** @description The safety snapshot. Null if none was created, or if it has been deleted. */
             readonly snapshot: null | string;
             /** @description The volume ID of the backup that took the place of the snapshot. Null if there is none. */
             readonly backup: null | string;
@@ -14910,8 +15095,6 @@ export interface components {
             /** Format: double */
             readonly cpu: null | number;
             readonly warnings: readonly string[];
-            /** @description The snapshots of Jarvis whose deletion would make this node available. */
-            readonly blockingSnapshots: readonly string[];
             /** @description The node's storages that can be chosen for the guest's local disks. Empty if there is no such choice. */
             readonly storages: readonly components["schemas"]["StorageOption"][];
             /** @description A target storage that would make this node available, although it lacks a storage of the guest. */
@@ -15023,6 +15206,8 @@ export interface components {
             readonly hasCustomPrice: boolean;
             /** Format: double */
             readonly cacheReadPerMillion: null | number;
+            /** @description Whether the model reads file content without asking. A local model always does. */
+            readonly readsFiles: boolean;
         };
         /** @description The configured models in fallback order, and the spending caps. */
         readonly ModelsView: {
@@ -15408,6 +15593,8 @@ export interface components {
             readonly usedAt: null | string;
             /** Format: date-time */
             readonly expiresAt: null | string;
+            /** @description Whether the app reads file content without asking. */
+            readonly readsFiles: boolean;
         };
         /** @description The URL that returns the browser to the app with an authorization code. */
         readonly OAuthRedirect: {
@@ -16230,10 +16417,12 @@ export interface components {
             readonly arguments: string;
             readonly description: string;
         };
-        /** @description A protected node or guest that a shutdown affects. */
+        /** @description A protected node or guest that a shutdown or reboot affects. */
         readonly ProtectedResource: {
             /** @description The entry for `include_protected`, such as `guest/100`. */
             readonly id: string;
+            /** @description The node itself, or the guest's node. */
+            readonly node: string;
             /** @description A sentence that names the target. */
             readonly reason: string;
             /** @description False for a stopped guest, which does not have to be included now. */
@@ -16348,7 +16537,7 @@ export interface components {
             readonly id: null | string;
             /** @description Whether an administrator has confirmed that the key is stored. */
             readonly stored: boolean;
-            /** @description Whether the key is not stored although it exists or the daily backup is on. */
+            /** @description Whether the key exists but is not stored. */
             readonly needsReminder: boolean;
         };
         /** @description The recovery key with its ID. */
@@ -16523,7 +16712,6 @@ export interface components {
             readonly securityOnly: boolean;
             /** @default false */
             readonly skipFailedRepositories: boolean;
-            readonly deleteSnapshots: boolean;
         };
         /** @description Rolling updates, newest first. */
         readonly RollingUpdateList: {
@@ -17312,6 +17500,7 @@ export interface components {
             /** @description Why this plan has replaced the one that a user tried to approve. Null for a request's first plan. */
             readonly whatChanged?: null | readonly string[];
             readonly asksForSecret?: null | components["schemas"]["SecretRequest"];
+            readonly asksForFileConsent?: null | components["schemas"]["FileConsentRequest"];
         };
         /** @description A step of a job as it is shown to the approver. */
         readonly ShownStep: {
@@ -19145,6 +19334,9 @@ export type ExportRequest = components['schemas']['ExportRequest'];
 export type ExposedEntity = components['schemas']['ExposedEntity'];
 export type FaceView = components['schemas']['FaceView'];
 export type FacesView = components['schemas']['FacesView'];
+export type FileConsentRequest = components['schemas']['FileConsentRequest'];
+export type FileConsentSetting = components['schemas']['FileConsentSetting'];
+export type FileRecipient = components['schemas']['FileRecipient'];
 export type FixCommand = components['schemas']['FixCommand'];
 export type GeneratedPassword = components['schemas']['GeneratedPassword'];
 export type GeneratedPasswordList = components['schemas']['GeneratedPasswordList'];

@@ -12,7 +12,6 @@ export const toolTitles: Readonly<Record<string, string>> = {
   execute_command: "Run shell command on node",
   execute_in_guest: "Run shell command in guest",
   execute_ssh: "Run SSH command",
-  expire_safety_snapshots: "Delete old safety snapshots",
   fetch_webpage: "Web page",
   find_guest_placement: "Room for a guest",
   find_resource: "Search by name or IP address",
@@ -73,7 +72,6 @@ export const toolTitles: Readonly<Record<string, string>> = {
   update_backup_job: "Change backup job",
   update_disk: "Change disk options",
   update_guest: "Change guest settings",
-  upgrade_container: "Update container",
   upgrade_node: "Update node",
   whos_at_door: "Visitors at the door",
 };
