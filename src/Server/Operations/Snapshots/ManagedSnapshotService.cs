@@ -124,6 +124,12 @@ internal sealed class ManagedSnapshotService(
         CancellationToken cancellationToken
     )
     {
+        if (handle.Cluster.Ledger.IsChangingHands(handle.Vmid))
+        {
+            // It is not known yet which guest the records are of.
+            return [];
+        }
+
         var points = await records.ListRestorePointsAsync(handle.Cluster.Key, handle.Vmid, cancellationToken);
         var snapshots = points.Exists(point => !point.IsBackup)
             ? await handle.Client.GetSnapshotsAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken)

@@ -13,6 +13,8 @@ internal static class RestorePointBackups
     /// <summary>Marks the backups in Proxmox, including those of earlier releases, so it must not be reworded.</summary>
     public const string NotesPrefix = "Before an update of ";
 
+    private const long MaxUnixSeconds = 253_402_300_800;
+
     /// <summary>Returns null if the backup is gone, or if a user has made it their own by replacing its notes.</summary>
     /// <exception cref="WrongStateException">The backup may be on a storage that is unavailable.</exception>
     public static async Task<LocatedBackup?> FindAsync(
@@ -85,6 +87,16 @@ internal static class RestorePointBackups
     {
         var node = storage.Node ?? storage.QueryNode ?? handle.Guest.Node;
         var volumes = await handle.Client.GetGuestBackupsNowAsync(node, storage.Name, handle.Vmid, cancellationToken);
-        return [.. volumes.Select(volume => new LocatedBackup(node, storage.Name, volume.VolId, volume.Notes))];
+        return
+        [
+            .. volumes
+                .Where(volume => !IsOfEarlierGuest(handle, volume.CTime))
+                .Select(volume => new LocatedBackup(node, storage.Name, volume.VolId, volume.Notes)),
+        ];
     }
+
+    /// <summary>Proxmox lists backups by VMID, which an earlier guest may have had.</summary>
+    private static bool IsOfEarlierGuest(GuestHandle handle, long? createdAt) =>
+        createdAt is > 0 and < MaxUnixSeconds
+        && handle.Cluster.Ledger.IsOfEarlierGuest(handle.Vmid, DateTimeOffset.FromUnixTimeSeconds(createdAt.Value));
 }

@@ -3,6 +3,7 @@ using Jarvis.Server.Automation.GuestChanges.History;
 using Jarvis.Server.Automation.GuestUpdates;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Hosts.Tools;
+using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Tests.Automation.Jobs;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
@@ -98,6 +99,27 @@ public sealed class ReusedDuringRunTests
         await rig.Cluster.Simulators[0].RemoveFaultAsync(fault, ToolRig.Cancellation);
 
         AssertFailed(await rig.WaitForRunAsync(run, ClockStep), Replaced);
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_backup_of_the_earlier_guest_neither_expires_nor_counts_for_the_new_guest()
+    {
+        await using var rig = await StartAsync();
+        rig.AccessGuest(Ci, guest => guest.Config["scsi0"] = "nfs:104/vm-104-disk-0.raw,size=1G");
+        var backup = (await UpdateAsync(rig, new { guest = Ci })).Backup!;
+        var cluster = rig.Cluster.Clusters.Only!;
+        var resolver = rig.Cluster.Server.Services.GetRequiredService<TargetResolver>();
+        var handle = resolver.CreateHandle(cluster, cluster.Current.Guest(Ci)!);
+        Assert.NotNull(await rig.WithClockAsync(RestorePointBackups.FindAsync(handle, backup, ToolRig.Cancellation)));
+
+        Replace(rig);
+        await Assert.ThrowsAsync<GuestGoneException>(() =>
+            rig.WithClockAsync(handle.LocateAsync(ToolRig.Cancellation))
+        );
+
+        Assert.Null(await rig.WithClockAsync(RestorePointBackups.FindAsync(handle, backup, ToolRig.Cancellation)));
+        Assert.True(await rig.WithClockAsync(RestorePointBackups.IsLastAsync(handle, "nfs:new", ToolRig.Cancellation)));
     }
 
     [Fact]
