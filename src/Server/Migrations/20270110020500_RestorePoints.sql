@@ -12,6 +12,7 @@ ORDER BY started_at;
 -- Outcomes: 0 unresolved, 1 verified, 2 unchanged, 3 unverified. A snapshot without a history stays unresolved.
 UPDATE managed_snapshots
 SET outcome = CASE
+    WHEN history.document ->> '$.gap' LIKE '% be compared' THEN 3
     WHEN history.document ->> '$.gap' IS NOT NULL THEN 0
     WHEN history.state = 'updated' AND history.document ->> '$.restartPending' IS NOT 1 THEN 1
     WHEN history.state IN ('updated', 'notVerified') THEN 3

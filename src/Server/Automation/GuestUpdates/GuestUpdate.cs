@@ -53,6 +53,9 @@ public sealed record GuestUpdate : IRunRecord
     /// <summary>Whether the guest worked again after its rollback. Not stored.</summary>
     internal bool HasRecovered { get; init; }
 
+    /// <summary>Whether <see cref="Gap"/> names something that is stopped. Not stored.</summary>
+    internal bool HasStoppedItems { get; init; }
+
     internal bool IsUnfinished() => State is GuestUpdateState.Pending or GuestUpdateState.Running;
 
     internal bool NeedsAttention() =>

@@ -56,6 +56,7 @@ internal static class GuestUpdateResults
             ) with
             {
                 Gap = gap,
+                HasStoppedItems = verdict.Comparison.HasStoppedItems,
             },
             _ => Finish(
                 job,

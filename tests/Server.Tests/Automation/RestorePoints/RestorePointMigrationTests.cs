@@ -28,11 +28,13 @@ public sealed class RestorePointMigrationTests : IDisposable
             """
             INSERT INTO managed_snapshots (cluster, vmid, name, snap_time, schedule_id, created_at)
             SELECT 'lab', 1, column1, 1, column2, 1
-            FROM (VALUES ('a', NULL), ('b', NULL), ('c', NULL), ('d', NULL), ('e', NULL), ('f', NULL), ('g', 'nightly'));
+            FROM (VALUES ('a', NULL), ('b', NULL), ('c', NULL), ('d', NULL), ('e', NULL), ('f', NULL), ('g', 'nightly'),
+                ('h', NULL));
             INSERT INTO guest_updates (id, audit_id, cluster, started_at, document)
             SELECT randomblob(16), '', 'lab', 1, json_object('vmid', 1, 'state', column1, column2, column3, 'gap', column4)
             FROM (VALUES ('updated', 'snapshot', 'a', NULL), ('failed', 'snapshot', 'b', NULL), ('updated', 'snapshot', 'c', 'x'),
-                ('updated', 'backup', 'nfs:1', NULL), ('unknown', 'backup', 'nfs:2', NULL));
+                ('updated', 'backup', 'nfs:1', NULL), ('unknown', 'backup', 'nfs:2', NULL),
+                ('notVerified', 'snapshot', 'h', 'shop could not be compared'));
             INSERT INTO guest_changes (id, cluster, vmid, audit_id, started_at, document, blocks, output)
             SELECT randomblob(16), 'lab', 1, '', 1, json_object('state', 'notVerified', 'snapshot', column1),
                 json_array(json_object('title', column2)), ''
@@ -44,7 +46,7 @@ public sealed class RestorePointMigrationTests : IDisposable
             "SELECT group_concat(concat(name, '=', outcome, iif(expires_at > created_at, '+', '')), ' ' ORDER BY name) FROM managed_snapshots"
         );
 
-        Assert.Equal("a=1+ b=0 c=0 d=2+ e=3+ f=0 g=0 nfs:1=1+ nfs:2=0", points);
+        Assert.Equal("a=1+ b=0 c=0 d=2+ e=3+ f=0 g=0 h=3+ nfs:1=1+ nfs:2=0", points);
     }
 
     [Theory]

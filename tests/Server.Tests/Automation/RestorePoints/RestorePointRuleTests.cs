@@ -1,4 +1,6 @@
 using Jarvis.Safety;
+using Jarvis.Server.Automation.GuestUpdates;
+using Jarvis.Server.Automation.GuestUpdates.RestorePoints;
 using Jarvis.Server.Operations.Snapshots;
 
 namespace Jarvis.Server.Tests.Automation.RestorePoints;
@@ -34,6 +36,36 @@ public sealed class RestorePointRuleTests
     [InlineData("FV", 30)]
     public void The_first_restore_point_expires_after(string changes, int? days) =>
         Assert.Equal(days, (Play(changes)[0].ExpiresAt - Start)?.Days);
+
+    [Theory]
+    [InlineData(GuestUpdateState.Updated, null, false, 3)]
+    [InlineData(GuestUpdateState.Updated, "shop could not be compared", false, 14)]
+    [InlineData(GuestUpdateState.NotVerified, "shop could not be compared", false, 14)]
+    [InlineData(GuestUpdateState.NotVerified, "shop was running and is now stopped", true, null)]
+    public void The_restore_point_of_a_finished_update_expires_unless_something_is_stopped(
+        GuestUpdateState state,
+        string? gap,
+        bool hasStoppedItems,
+        int? days
+    )
+    {
+        var update = new GuestUpdate
+        {
+            Id = Guid.Empty,
+            AuditId = "",
+            Cluster = "lab",
+            Vmid = 100,
+            Name = "web",
+            StartedAt = Start,
+            State = state,
+            Gap = gap,
+            HasStoppedItems = hasStoppedItems,
+        };
+
+        var outcome = GuestUpdateRetention.GetOutcome(update, isRebootPending: false);
+
+        Assert.Equal(days, RestorePointRule.GetRetention(outcome)?.Days);
+    }
 
     [Theory]
     [InlineData("Install nginx", "jarvis-install-nginx-")]

@@ -17,7 +17,7 @@ internal sealed class GuestUpdateRetention(ManagedSnapshotService restorePoints,
             return result;
         }
 
-        var outcome = GetOutcome(job, result);
+        var outcome = GetOutcome(result, job.RebootPending);
         var hasReplaced = await restorePoints.SettleAsync(job.Cluster.Key, result.Vmid, name, outcome);
         string? replaced = null;
         if (hasReplaced && outcome is ChangeOutcome.Verified)
@@ -41,11 +41,11 @@ internal sealed class GuestUpdateRetention(ManagedSnapshotService restorePoints,
         return result with { Message = UpdateText.JoinSentences(result.Message, replaced, kept) };
     }
 
-    private static ChangeOutcome GetOutcome(GuestUpdateJob job, GuestUpdate result) =>
+    internal static ChangeOutcome GetOutcome(GuestUpdate result, bool isRebootPending) =>
         result.State switch
         {
-            _ when result.Gap is not null => ChangeOutcome.Unresolved,
-            GuestUpdateState.Updated when !job.RebootPending => ChangeOutcome.Verified,
+            _ when result.HasStoppedItems => ChangeOutcome.Unresolved,
+            GuestUpdateState.Updated when result.Gap is null && !isRebootPending => ChangeOutcome.Verified,
             GuestUpdateState.Updated or GuestUpdateState.NotVerified => ChangeOutcome.Unverified,
             GuestUpdateState.Blocked or GuestUpdateState.Skipped => ChangeOutcome.Unchanged,
             GuestUpdateState.RolledBack when result.HasRecovered => ChangeOutcome.Unchanged,
