@@ -9,7 +9,9 @@ FROM guest_updates
 WHERE CASE WHEN json_valid(document) THEN document ->> '$.backup' IS NOT NULL END
 ORDER BY started_at;
 
--- Outcomes: 0 unresolved, 1 verified, 2 unchanged, 3 unverified. A snapshot without a history stays unresolved.
+-- Outcomes: 0 unresolved, 1 verified, 2 unchanged, 3 unverified. upgrade_container verified nothing, and kept no history.
+UPDATE managed_snapshots SET outcome = 3 WHERE schedule_id IS NULL;
+
 UPDATE managed_snapshots
 SET outcome = CASE
     WHEN history.document ->> '$.gap' LIKE '% be compared' THEN 3

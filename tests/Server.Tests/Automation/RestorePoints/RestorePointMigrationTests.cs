@@ -46,7 +46,7 @@ public sealed class RestorePointMigrationTests : IDisposable
             "SELECT group_concat(concat(name, '=', outcome, iif(expires_at > created_at, '+', '')), ' ' ORDER BY name) FROM managed_snapshots"
         );
 
-        Assert.Equal("a=1+ b=0 c=0 d=2+ e=3+ f=0 g=0 h=3+ nfs:1=1+ nfs:2=0", points);
+        Assert.Equal("a=1+ b=0 c=0 d=2+ e=3+ f=3+ g=0 h=3+ nfs:1=1+ nfs:2=0", points);
     }
 
     [Theory]
