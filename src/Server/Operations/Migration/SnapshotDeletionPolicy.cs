@@ -21,11 +21,13 @@ internal sealed record SnapshotDeletion(GuestHandle Handle, ManagedSnapshotEntit
 }
 
 /// <summary>
-/// Decides which snapshots a migration may delete. Only restore points that no repair needs qualify: a plan lists them,
-/// and a run deletes only those that its plan lists.
+/// Decides which snapshots a migration may delete. Only restore points qualify, except those of running changes and
+/// unresolved failures. A plan lists them, and a run deletes only those that its plan lists.
 /// </summary>
 internal sealed class SnapshotDeletionPolicy
 {
+    private const int MaxListedNames = 5;
+
     private readonly ManagedSnapshotService _snapshots;
     private readonly ToolRun? _run;
 
@@ -50,6 +52,7 @@ internal sealed class SnapshotDeletionPolicy
                 Summary =
                     $"{plan.Summary} Delete {Plural.Format(deletions.Count, "restore point")} that would block migration.",
                 Changes = [.. deletions.Select(ToChange), .. plan.Changes],
+                WarningDetails = [.. plan.WarningDetails, .. WarnOfLostRollbacks(deletions)],
                 Binds = [.. plan.Binds, .. deletions.Select(d => d.Binding)],
             };
     }
@@ -69,12 +72,13 @@ internal sealed class SnapshotDeletionPolicy
             throw Refuse(obstacle, obstacle.Advice + DescribeOwners(obstacle, own));
         }
 
-        if (own.FindAll(RestorePointRule.IsNeeded) is { Count: > 0 } needed)
+        if (own.FindAll(RestorePointRule.BlocksMigration) is { Count: > 0 } needed)
         {
             throw Refuse(
                 obstacle,
-                $"Jarvis keeps the {ManagedSnapshotService.Describe(needed)} for a change that is running, has failed or "
-                    + $"is not verified. If the guest works, delete {(needed.Count == 1 ? "it" : "them")} first."
+                $"Jarvis keeps the {ManagedSnapshotService.Describe(needed)} for a change that is running or has failed. "
+                    + "Wait for a running change. After a failure, repair the guest or roll it back, and then delete "
+                    + $"{(needed.Count == 1 ? "the snapshot" : "the snapshots")} on its Snapshots tab."
             );
         }
 
@@ -85,6 +89,17 @@ internal sealed class SnapshotDeletionPolicy
                 obstacle,
                 "Jarvis deletes only the snapshots that the approved plan lists. Try again for a new plan."
             );
+    }
+
+    private static IEnumerable<PlanWarning> WarnOfLostRollbacks(List<SnapshotDeletion> deletions)
+    {
+        var needed = deletions.FindAll(deletion => RestorePointRule.IsNeeded(deletion.Snapshot));
+        if (needed.Count > 0)
+        {
+            var names = NameList.Format([.. needed.Select(deletion => deletion.DisplayName)], MaxListedNames);
+            yield return $"Deleting {names} removes the rollback of {Plural.Format(needed.Count, "change")} that failed "
+                + "or could not be verified. Check first that the apps work.";
+        }
     }
 
     private static WrongStateException Refuse(SnapshotObstacle obstacle, string advice) =>

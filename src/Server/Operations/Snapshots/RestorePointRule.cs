@@ -36,9 +36,13 @@ internal static class RestorePointRule
     [Limit("Minimum retention of the restore point of a failed change, which expires only after a verified change")]
     private static readonly TimeSpan UnresolvedRetention = TimeSpan.FromDays(30);
 
-    /// <summary>Whether a user may need the restore point for a repair, so that no migration may delete it.</summary>
+    /// <summary>Whether a user may need the restore point for a repair, so that no cleanup proposes to delete it.</summary>
     public static bool IsNeeded(ManagedSnapshotEntity point) =>
         point.Outcome is ChangeOutcome.Unresolved or ChangeOutcome.Unverified;
+
+    /// <summary>Whether the change is running, or has failed and nothing has superseded it, which would set an expiry.</summary>
+    public static bool BlocksMigration(ManagedSnapshotEntity point) =>
+        point.Outcome is ChangeOutcome.Unresolved && point.ExpiresAt is null;
 
     /// <summary>Returns how long a change's own restore point is kept, or null if it has no expiry.</summary>
     public static TimeSpan? GetRetention(ChangeOutcome outcome) =>

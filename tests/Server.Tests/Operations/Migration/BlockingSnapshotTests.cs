@@ -36,10 +36,31 @@ public sealed class BlockingSnapshotTests
         Assert.Empty(await records.ListAllAsync(cluster, ToolRig.Cancellation));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_drain_deletes_an_unverified_or_superseded_restore_point_with_a_warning(bool hasFailed)
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.CreateSafetySnapshotAsync(104, Own, hasFailed ? ChangeOutcome.Unresolved : ChangeOutcome.Unverified);
+        if (hasFailed)
+        {
+            await rig.CreateSafetySnapshotAsync(104, "jarvis-00000002", ChangeOutcome.Verified);
+        }
+
+        var plan = await rig.PlanTextAsync("evacuate_node", new { node = "pve3" });
+        await rig.RunAsync("migrate_guest", Migration, confirmed: true);
+
+        Assert.Contains($"Deleting {Own} of ci (104) removes the rollback of 1 change", plan, StringComparison.Ordinal);
+        Assert.Empty(await rig.GetSnapshotNamesAsync("/nodes/pve1/qemu/104/snapshot"));
+    }
+
     [Fact]
     public async Task The_restore_point_of_a_failed_change_is_named_as_the_cause()
     {
-        const string Cause = $"Jarvis keeps the snapshot {Own} for a change that is running, has failed";
+        const string Cause =
+            $"Jarvis keeps the snapshot {Own} for a change that is running or has failed. Wait for a running change. "
+            + "After a failure, repair the guest or roll it back, and then delete the snapshot on its Snapshots tab.";
         await using var rig = await ToolRig.StartAsync();
         await rig.CreateSafetySnapshotAsync(104, Own, ChangeOutcome.Unresolved);
         await rig.AssertRefusedAsync("migrate_guest", Migration, Cause);
