@@ -48,6 +48,14 @@ UPDATE managed_snapshots
 SET expires_at = (unixepoch() + 86400 * CASE outcome WHEN 3 THEN 14 ELSE 3 END) * 1000
 WHERE outcome <> 0;
 
+-- A later verified change supersedes a failure.
+UPDATE managed_snapshots AS failed
+SET expires_at = (unixepoch() + 86400 * 30) * 1000
+WHERE outcome = 0 AND schedule_id IS NULL AND EXISTS (
+    SELECT 1 FROM managed_snapshots AS later
+    WHERE later.cluster = failed.cluster AND later.vmid = failed.vmid AND later.outcome = 1
+        AND later.created_at > failed.created_at);
+
 -- Each stored call of a schedule: its own approval, the approvals of a job's steps, and the steps in the job's arguments.
 CREATE TEMP TABLE scheduled_calls AS
 SELECT id, 'schedule' AS part, 0 AS position, approval AS entry, tool, approval ->> '$.arguments' AS arguments
@@ -76,8 +84,9 @@ SET entry = json_set(entry, '$.binds', json((
     WHERE 'never roll back ' || listed.value NOT IN (SELECT value FROM json_each(entry, '$.binds') WHERE value NOT NULL))))
 WHERE tool = 'safe_update_guest' AND part <> 'step' AND json_type(arguments, '$.scheduled_rollback') = 'array';
 
+-- upgrade_container never rebooted, so its approver has not agreed to a reboot.
 UPDATE scheduled_calls
-SET tool = 'safe_update_guest', arguments = json_remove(arguments, '$.refresh')
+SET tool = 'safe_update_guest', arguments = json_set(json_remove(arguments, '$.refresh'), '$.reboot', json('false'))
 WHERE tool = 'upgrade_container';
 
 UPDATE scheduled_calls

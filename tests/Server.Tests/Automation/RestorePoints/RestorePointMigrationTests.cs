@@ -49,12 +49,28 @@ public sealed class RestorePointMigrationTests : IDisposable
         Assert.Equal("a=1+ b=0 c=0 d=2+ e=3+ f=3+ g=0 h=3+ nfs:1=1+ nfs:2=0", points);
     }
 
+    [Fact]
+    public void A_failure_before_a_verified_update_is_superseded()
+    {
+        _connection.Run(
+            """
+            INSERT INTO managed_snapshots (cluster, vmid, name, snap_time, created_at)
+            VALUES ('lab', 1, 'a', 1, 1), ('lab', 1, 'b', 2, 2), ('lab', 1, 'c', 3, 3);
+            INSERT INTO guest_updates (id, audit_id, cluster, started_at, document)
+            SELECT randomblob(16), '', 'lab', 1, json_object('vmid', 1, 'state', column1, 'snapshot', column2)
+            FROM (VALUES ('failed', 'a'), ('updated', 'b'), ('failed', 'c'))
+            """
+        );
+
+        Assert.Equal("c", Migrate("SELECT group_concat(name) FROM managed_snapshots WHERE expires_at IS NULL"));
+    }
+
     [Theory]
     [InlineData(
         "upgrade_container",
         """{"guest":101,"refresh":true,"replace_snapshots":true}""",
         "safe_update_guest",
-        """{"guest":101}"""
+        """{"guest":101,"reboot":false}"""
     )]
     [InlineData(
         "safe_update_guest",
