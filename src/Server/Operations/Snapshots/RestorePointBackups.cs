@@ -1,3 +1,4 @@
+using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
@@ -55,6 +56,7 @@ internal static class RestorePointBackups
         return true;
     }
 
+    /// <summary>Protects the backup again if the deletion fails, so that no backup job prunes it.</summary>
     public static async Task DeleteAsync(
         GuestHandle handle,
         LocatedBackup backup,
@@ -64,16 +66,37 @@ internal static class RestorePointBackups
     )
     {
         var (node, storage, volume, _) = backup;
-        await handle.Client.SetBackupProtectionAsync(node, storage, volume, false, cancellationToken);
-        await taskRunner.RunAsync(
-            handle.Cluster,
-            handle.Client,
-            $"Deleting backup {volume}",
-            token => handle.Client.DeleteVolumeAsync(node, storage, volume, token),
-            run,
-            cancellationToken
-        );
-        await run.RequireVolumeAsync(handle.Client, node, volume, "backup", exists: false);
+        try
+        {
+            await handle.Client.SetBackupProtectionAsync(node, storage, volume, false, cancellationToken);
+            await taskRunner.RunAsync(
+                handle.Cluster,
+                handle.Client,
+                $"Deleting backup {volume}",
+                token => handle.Client.DeleteVolumeAsync(node, storage, volume, token),
+                run,
+                cancellationToken
+            );
+            await run.RequireVolumeAsync(handle.Client, node, volume, "backup", exists: false);
+        }
+        catch
+        {
+            await TryProtectAsync(handle, backup);
+            throw;
+        }
+    }
+
+    private static async Task TryProtectAsync(GuestHandle handle, LocatedBackup backup)
+    {
+        try
+        {
+            var (node, storage, volume, _) = backup;
+            await handle.Client.SetBackupProtectionAsync(node, storage, volume, true, CancellationToken.None);
+        }
+        catch (Exception e) when (e is ProxmoxException or OutcomeUnknownException)
+        {
+            // The backup is gone or unreachable. The caller reports the error of the deletion.
+        }
     }
 
     private static bool IsReadable(StorageView storage) =>

@@ -119,6 +119,31 @@ public sealed class RestorePointExpiryTests
         Assert.Equal(second.Backup, $"{Assert.Single(backups.EnumerateArray()).GetProperty("volid")}");
     }
 
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_backup_that_cannot_be_deleted_stays_protected()
+    {
+        await using var rig = await StartAsync();
+        rig.AccessGuest(104, guest => guest.Config["scsi0"] = "nfs:104/vm-104-disk-0.raw,size=1G");
+        await UpdateAsync(rig, new { guest = 104 });
+        rig.AccessGuest(104, guest => guest.Packages = PackageState.Outdated);
+        await rig.ApproveAsync(Tool, new { guest = 104 });
+        var running = await WaitForAsync(rig, update => update.Step is GuestUpdateStep.Verify && update.IsUnfinished());
+
+        // The first request removes the protection, and the second one is the deletion.
+        foreach (var node in (string[])["pve1", "pve2", "pve3"])
+        {
+            var path = $"/nodes/{node}/storage/nfs/content/";
+            await rig.FaultAsync("errors", "*", ("path", path), ("status", "403"), ("nth", "2"));
+        }
+
+        var second = await WaitForAsync(rig, update => update.Id == running.Id && !update.IsUnfinished());
+
+        AssertResult(second, GuestUpdateState.Updated, "Could not delete the earlier restore points.");
+        var backups = await rig.GetFromProxmoxAsync("/nodes/pve3/storage/nfs/content?content=backup&vmid=104");
+        Assert.Equal(["1", "1"], backups.EnumerateArray().Select(backup => $"{backup.GetProperty("protected")}"));
+    }
+
     /// <summary>Jumps ahead, and then gives the expiry its next turn.</summary>
     internal static async Task PassAsync(ToolRig rig, TimeSpan duration)
     {
