@@ -140,7 +140,13 @@ public sealed class RealGuestChangeTests
     {
         await using var guest = await ShellGuest.StartAsync(system);
         await using var rig = await StartAsync(guest);
-        await guest.RunAsync("echo old >/srv/a");
+        await guest.RunAsync(
+            """
+            echo old >/srv/a; mkdir -p /var/backups; cd /var/backups
+            mkdir -p jarvis-replaced-old/etc jarvis-replaced-recent jarvis-own
+            touch -t 202001010000 jarvis-replaced-old jarvis-own
+            """
+        );
         var before = await guest.RunAsync(Describe);
         var files = new[]
         {
@@ -170,12 +176,16 @@ public sealed class RealGuestChangeTests
         AssertEnded(
             await rig.Tools.GetLatestChangeAsync(Vmid),
             GuestChangeState.Restored,
-            "kept in /var/backups/jarvis-"
+            "kept for 30 days in /var/backups/jarvis-replaced-"
         );
         Assert.Equal(before, await guest.RunAsync(Describe));
         Assert.Equal(
             "600 www\nnew\nedit\n600 root\n",
             await guest.RunAsync("cd /var/backups/jarvis-*/srv; cat /tmp/access a; stat -c '%a %U' a")
+        );
+        Assert.Equal(
+            "jarvis-own\njarvis-replaced-recent\n",
+            await guest.RunAsync("ls /var/backups | grep -E 'own|old|recent'")
         );
     }
 

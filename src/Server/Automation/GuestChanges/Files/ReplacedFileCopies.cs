@@ -2,7 +2,7 @@ namespace Jarvis.Server.Automation.GuestChanges.Files;
 
 /// <summary>
 /// The copies that a restore keeps of files that changed while a script ran, because a user may have edited them. Only root
-/// can read a copy, and no service loads it.
+/// can read a copy, and no service loads it. With each change, <c>guest-apply.sh</c> deletes the copies older than 30 days.
 /// </summary>
 internal static class ReplacedFileCopies
 {
@@ -21,8 +21,8 @@ internal static class ReplacedFileCopies
     /// <summary>Returns a sentence, or null if the restore keeps no copy.</summary>
     public static string? Describe(List<PlannedWrite> restores, string id) =>
         restores.Exists(restore => restore.NeedsCopy)
-            ? $"Files that were edited while the change ran are kept in {GetFolder(id)}."
+            ? $"Files that were edited while the change ran are kept for 30 days in {GetFolder(id)}."
             : null;
 
-    private static string GetFolder(string id) => $"{Folder}/jarvis-{id}";
+    private static string GetFolder(string id) => $"{Folder}/jarvis-replaced-{id}";
 }

@@ -145,7 +145,7 @@ internal sealed class GuestChangePlanner(
                 .. from write in writes
                 where write.NeedsCopy
                 select PlanWarning.Note(
-                    $"{write.Write.RealPath} was edited while the change ran. A copy is kept in {ReplacedFileCopies.Folder}."
+                    $"{write.Write.RealPath} was edited while the change ran. A copy is kept for 30 days in {ReplacedFileCopies.Folder}."
                 ),
             ],
         };

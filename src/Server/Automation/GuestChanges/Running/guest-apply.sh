@@ -90,5 +90,7 @@ for_each_file stage
 for_each_file commit
 cd /root || cd /
 for_each_file remove_work
+# See ReplacedFileCopies.
+find /var/backups/ -maxdepth 1 -type d -name 'jarvis-replaced-*' -mtime +30 -exec rm -rf {} \; 2>/dev/null
 run_command script "$shell" 82
 run_command reload sh 84
