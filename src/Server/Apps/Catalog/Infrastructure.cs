@@ -13,7 +13,7 @@ internal static class Infrastructure
         .SelectMany(words => words.Skip(1), (words, pattern) => (Type: words[0], Pattern: pattern))
         .ToLookup(row => row.Type, row => row.Pattern, StringComparer.Ordinal);
 
-    /// <param name="type">service, session, login, loopback, process, image, readonly, tunnel, database or script.</param>
+    /// <param name="type">service, session, login, loopback, process, image, readonly, udp, tunnel, database or script.</param>
     /// <param name="name">For a service, without the suffix <c>.service</c>.</param>
     public static bool Contains(string type, string? name) =>
         name is not null && Patterns[type].Any(pattern => FileSystemName.MatchesSimpleExpression(pattern, name));

@@ -1,4 +1,6 @@
+using System.Globalization;
 using System.Net;
+using Jarvis.Server.Apps.Catalog;
 
 namespace Jarvis.Server.Apps.Discovery;
 
@@ -73,10 +75,19 @@ internal sealed record GuestService(AppKind Kind, string Name, ServiceStatus Sta
 /// <summary>A listening socket. <c>Protocol</c> is <c>tcp</c> or <c>udp</c>.</summary>
 internal sealed record ListeningPort(string Protocol, IPAddress Address, int Port)
 {
+    public const int FirstEphemeralPort = 32_768;
+
     /// <summary>The name of the process, without its arguments.</summary>
     public string? Process { get; init; }
     public string? Service { get; init; }
     public string? ContainerId { get; init; }
+
+    /// <summary>The UDP socket of a client or resolver looks like that of a server, except for its random port.</summary>
+    public bool MayBeClient() =>
+        Protocol is "udp"
+        && Port >= FirstEphemeralPort
+        && !Infrastructure.Contains("udp", Process)
+        && !Infrastructure.Contains("udp", Port.ToString(CultureInfo.InvariantCulture));
 }
 
 /// <summary>A port of an app in its guest. <c>InnerPort</c> is the port inside the container, or else the same port.</summary>
@@ -151,6 +162,9 @@ internal sealed record GuestReport(
 )
 {
     public DateTimeOffset? GuestTime { get; init; }
+
+    /// <summary>The UDP sockets that may be those of clients. <see cref="Ports"/> leaves them out.</summary>
+    public IReadOnlyList<ListeningPort> EphemeralPorts { get; init; } = [];
 
     /// <summary><see cref="AppKind.Systemd"/>, <see cref="AppKind.Openrc"/> or null.</summary>
     public AppKind? InitSystem { get; init; }

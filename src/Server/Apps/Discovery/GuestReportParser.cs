@@ -45,7 +45,8 @@ internal static partial class GuestReportParser
             .Select(line => line.Split(' ', 2))
             .ToLookup(parts => parts[0], parts => parts.ElementAtOrDefault(1) ?? "", StringComparer.Ordinal);
         var services = CreateSection(records, "services", ParseServices(records), MaxServices);
-        var ports = CreateSection(records, "ports", ParsePorts(records, services.Items), MaxPorts);
+        var sockets = CreateSection(records, "ports", ParsePorts(records, services.Items), MaxPorts);
+        var ports = sockets with { Items = [.. sockets.Items.Where(port => !port.MayBeClient())] };
         var podman = ParseContainers(AppKind.Podman, "podman");
         var docker = ParseContainers(AppKind.Docker, "docker");
         // The Docker CLI can be connected to Podman.
@@ -53,6 +54,7 @@ internal static partial class GuestReportParser
         return new(services, ports, docker, podman)
         {
             GuestTime = ParseTime(records["time"].FirstOrDefault()),
+            EphemeralPorts = [.. sockets.Items.Where(port => port.MayBeClient())],
             InitSystem = records["init"].FirstOrDefault() switch
             {
                 "systemd" => AppKind.Systemd,

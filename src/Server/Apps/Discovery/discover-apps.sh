@@ -96,12 +96,13 @@ read_services() {
   "read_$init"
 }
 
-# Finds each listening socket's process, with its parents and its control group. UDP ports from 32768 belong to clients.
+# Finds each listening socket's process, with its parents and its control group.
+# A resolver can have thousands of UDP ports from 32768, so only the first of those are listed.
 read_ports() {
   sockets=$(for table in tcp tcp6 udp udp6; do
     [ -r "/proc/net/$table" ] || continue
     limit awk -v protocol="${table%6}" '
-      (protocol == "tcp" ? $4 == "0A" : $4 == "07" && $2 ~ /:[0-7]...$/) && !seen[$2]++ { print "socket", $10, protocol, $2 }
+      (protocol == "tcp" ? $4 == "0A" : $4 == "07" && ($2 ~ /:[0-7]...$/ || ++high <= 50)) && !seen[$2]++ { print "socket", $10, protocol, $2 }
     ' "/proc/net/$table" || exit
   done) || return
   [ "$(printf '%s\n' "$sockets" | wc -l)" -le 1000 ] || return "$TOO_LARGE"

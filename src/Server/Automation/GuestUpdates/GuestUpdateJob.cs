@@ -28,6 +28,9 @@ internal sealed class GuestUpdateJob
     /// <summary>What ran in the guest before its snapshot or backup.</summary>
     public GuestReport? EarlierReport { get; set; }
 
+    /// <summary>When the snapshot or backup was requested.</summary>
+    public DateTimeOffset RestorePointAt { get; set; }
+
     /// <summary>Where a backup takes the place of the snapshot. Null for a guest that gets a snapshot.</summary>
     public required string? BackupStorage { get; init; }
     public required GuestUpdate Update { get; set; }

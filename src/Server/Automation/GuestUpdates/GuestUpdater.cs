@@ -28,7 +28,8 @@ internal sealed class GuestUpdater(
     RollbackRisks risks,
     GuestUpdateRetention retention,
     GuestSnapshotLock snapshotLock,
-    AppRefresher apps
+    AppRefresher apps,
+    TimeProvider time
 )
 {
     /// <summary>Returns the guest's result. Throws only if the run is cancelled.</summary>
@@ -86,6 +87,7 @@ internal sealed class GuestUpdater(
         job.RollbackRisk = await risks.FindAsync(handle, system, job.EarlierReport, cancellationToken);
         // A backup can suspend the guest.
         using var suppression = checks.Value.SuppressAlerts(job.Cluster.Key, handle.Vmid);
+        job.RestorePointAt = time.GetUtcNow();
         await CreateRestorePointAsync(job, handle, cancellationToken);
         if (job.BackupStorage is not null)
         {

@@ -200,11 +200,29 @@ public sealed class GuestComparisonTests
     [InlineData("port tcp 00000000:0016 1 systemd /init.scope", null)]
     [InlineData("port udp 00000000:0044 9 dhclient /", null)]
     [InlineData("port udp 00000000:C350 9 app /", null)]
+    [InlineData("port udp 00000000:8595 9 ld-linux /", "on port 34197")]
+    [InlineData("port udp 00000000:C350 9 factorio /", "on port 50000")]
+    [InlineData("port udp 0100007F:8595 9 factorio /", null)]
     public void What_other_computers_can_reach_counts_as_a_way_to_write(string records, string? expected)
     {
         var risk = WriteExposure.Find(Parse(records));
 
         Assert.True(expected is null ? risk is null : risk?.Contains(expected, StringComparison.Ordinal), risk);
+    }
+
+    [Theory]
+    [InlineData("C350", 2, "it serves data to other computers on port 50000 and can accept writes")]
+    [InlineData("C351", 2, null)]
+    [InlineData("C350", 1, null)]
+    public void A_high_UDP_port_that_survives_a_restart_belongs_to_a_server(string port, int instance, string? expected)
+    {
+        var earlier = Parse($"{Enabled}InvocationID=1\nport udp 00000000:C350 9 web /system.slice/web.service");
+        var current = Parse(
+            $"{Enabled}InvocationID={instance}\nport udp 00000000:{port} 9 web /system.slice/web.service"
+        );
+
+        Assert.Empty(current.Ports.Items);
+        Assert.Equal(expected, WriteExposure.Find(WriteExposure.AddFixedPorts(earlier, current)));
     }
 
     private static List<ServiceCheckRun> Compare(string before, string after, bool rebooted = false) =>

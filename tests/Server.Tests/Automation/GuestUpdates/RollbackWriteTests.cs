@@ -11,6 +11,7 @@ namespace Jarvis.Server.Tests.Automation.GuestUpdates;
 /// <summary>An update rolls back unasked only if nothing can have accepted writes since the snapshot.</summary>
 public sealed class RollbackWriteTests
 {
+    private const string ConsolePath = "/nodes/pve3/qemu/104/vncproxy";
     private static readonly object Args = new { guest = 104, check_timeout_s = 30 };
 
     [Theory]
@@ -65,6 +66,30 @@ public sealed class RollbackWriteTests
         rig.WriteFile(104, "/var/log/auth.log", "Accepted publickey for borg from 10.0.0.7\n");
 
         await AssertKeptAsync(rig, "connected over SSH");
+    }
+
+    [Fact]
+    public async Task A_console_since_the_snapshot_prevents_the_rollback()
+    {
+        await using var rig = await StartAsync();
+        await StartBadUpdateAsync(rig);
+
+        await rig.SendToProxmoxAsync(HttpMethod.Post, ConsolePath);
+
+        await AssertKeptAsync(rig, "its console has been open");
+    }
+
+    [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public async Task A_console_that_was_closed_before_the_snapshot_allows_the_rollback()
+    {
+        await using var rig = await StartAsync();
+        await rig.SendToProxmoxAsync(HttpMethod.Post, ConsolePath);
+        await rig.Cluster.Server.Time.RunForAsync(TimeSpan.FromMinutes(1), ClockStep);
+
+        await StartBadUpdateAsync(rig);
+
+        AssertResult(await WaitForEndAsync(rig, 104), GuestUpdateState.RolledBack);
     }
 
     [Fact]

@@ -12,8 +12,6 @@ namespace Jarvis.Server.Automation.GuestUpdates.Comparison;
 /// </summary>
 internal sealed record GuestBaseline(IReadOnlyList<WatchedItem> Items, IReadOnlyList<string> Gaps)
 {
-    public const int FirstEphemeralPort = 32_768;
-
     /// <summary>DNS resolvers and RPC clients bind random UDP ports, from here on.</summary>
     private const int FirstRandomUdpPort = 600;
     public const int MaxListedNames = 8;
@@ -126,7 +124,7 @@ internal sealed record GuestBaseline(IReadOnlyList<WatchedItem> Items, IReadOnly
     private static bool IsWatched(ListeningPort port, GuestReport earlier) =>
         port.Process is not null
         && !IsOfLoginSession(port)
-        && port.Port < FirstEphemeralPort
+        && port.Port < ListeningPort.FirstEphemeralPort
         && (port.Protocol is "tcp" || (port.Port < FirstRandomUdpPort && !DhcpClientPorts.Contains(port.Port)))
         && (!earlier.Ports.IsKnown || earlier.Ports.Items.Any(p => p.Protocol == port.Protocol && p.Port == port.Port));
 

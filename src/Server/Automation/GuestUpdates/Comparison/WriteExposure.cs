@@ -53,6 +53,21 @@ internal static class WriteExposure
             : null;
     }
 
+    /// <summary>
+    /// Returns the current report with the ephemeral ports that have proved to be those of servers: a client would have
+    /// received another port when its service restarted.
+    /// </summary>
+    public static GuestReport AddFixedPorts(GuestReport earlier, GuestReport current)
+    {
+        var fixedPorts =
+            from port in current.EphemeralPorts.Intersect(earlier.EphemeralPorts)
+            let before = FindInstance(earlier, port)
+            let after = FindInstance(current, port)
+            where before is not null && after is not null && before != after
+            select port;
+        return current with { Ports = current.Ports with { Items = [.. current.Ports.Items, .. fixedPorts] } };
+    }
+
     /// <summary>Whether the report has everything that <see cref="Find"/> needs. A stopped Docker runs no container.</summary>
     public static bool IsComplete(GuestReport report) =>
         report is { Ports.IsKnown: true, Services.IsKnown: true, Podman.IsKnown: true }
@@ -60,6 +75,9 @@ internal static class WriteExposure
 
     public static IEnumerable<int> ListSshPorts(GuestReport report) =>
         ListOpenPorts(report).Where(IsSsh).Select(open => open.Port).Distinct();
+
+    private static string? FindInstance(GuestReport report, ListeningPort port) =>
+        report.Services.Items.FirstOrDefault(service => service.Name == port.Service)?.Instance;
 
     /// <summary>With socket activation, systemd holds the port.</summary>
     private static bool IsSsh(OpenPort open) =>
@@ -75,8 +93,6 @@ internal static class WriteExposure
         ).ToList();
         var sockets =
             from socket in report.Ports.Items
-            // Clients bind random UDP ports.
-            where socket.Protocol is "tcp" || socket.Port < GuestBaseline.FirstEphemeralPort
             // The process behind a published port is only the engine's proxy.
             where
                 (socket.Process is not null && !Infrastructure.Contains("process", socket.Process))

@@ -43,7 +43,7 @@ internal static class RollbackPlanText
         yield return DescribeLoss(planned.TrueForAll(c => c.BackupStorage is null) ? "snapshot" : "snapshot or backup");
         yield return PlanWarning.Note(
             "Jarvis stops the guest and rolls it back without asking again if a service, container, port or service "
-                + "check that the update touched keeps failing. If an app has opened a port or anyone has connected over SSH, "
+                + "check that the update touched keeps failing. If an app has opened a port or anyone has used SSH or the console, "
                 + "it keeps the snapshot and notifies you instead."
         );
         yield return PlanWarning.Note(

@@ -59,7 +59,10 @@ internal sealed class GuestUpdateRollback(GuestUpdateSteps steps, GuestUpdateBac
                 await GuestUpdateSteps.CheckRollbackAsync(handle, snapshot, cancellationToken);
             }
 
-            if (await risks.FindWritesAsync(handle, job.EarlierReport, cancellationToken) is { } risk)
+            if (
+                await risks.FindWritesAsync(handle, job.EarlierReport, job.RestorePointAt, cancellationToken) is
+                { } risk
+            )
             {
                 return $"Jarvis does not roll it back by itself, because {risk}.";
             }

@@ -7,6 +7,7 @@ using Jarvis.Server.Automation.GuestUpdates.Comparison;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Dependencies;
 using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Guests;
 using Jarvis.Server.Platform.Formatting;
 
@@ -20,6 +21,7 @@ internal sealed class RollbackRisks(DependencyMapReader maps, GuestInspector ins
 {
     public const MapParts Parts = MapParts.Dependents | MapParts.SharedVolumes;
     private const int MaxNames = 5;
+    private const int MaxTasks = 500;
     private const string Undetermined = "it could not be determined who uses its data";
     private const string UnknownLogins = "it accepts SSH logins, and has no journal that would rule out writes";
     private static readonly string LoginScript = AppText.ReadResource("ssh-logins.sh");
@@ -73,6 +75,7 @@ internal sealed class RollbackRisks(DependencyMapReader maps, GuestInspector ins
     public async Task<string?> FindWritesAsync(
         GuestHandle handle,
         GuestReport? earlier,
+        DateTimeOffset since,
         CancellationToken cancellationToken
     )
     {
@@ -82,7 +85,9 @@ internal sealed class RollbackRisks(DependencyMapReader maps, GuestInspector ins
             return "it could not be determined whether it has accepted writes";
         }
 
-        return FindExposure(current) ?? await FindLoginAsync(handle, earlier, current, cancellationToken);
+        return FindExposure(WriteExposure.AddFixedPorts(earlier, current))
+            ?? await FindLoginAsync(handle, earlier, current, cancellationToken)
+            ?? await FindConsoleAsync(handle, since, cancellationToken);
     }
 
     /// <summary>Proxmox lists the raw settings of a container as pairs. A device or a read-only folder holds no new data.</summary>
@@ -112,6 +117,21 @@ internal sealed class RollbackRisks(DependencyMapReader maps, GuestInspector ins
         ?? (
             report.InitSystem is not AppKind.Systemd && WriteExposure.ListSshPorts(report).Any() ? UnknownLogins : null
         );
+
+    /// <summary>The filter for a time compares the start of a task, and would miss a console that was already open.</summary>
+    private static async Task<string?> FindConsoleAsync(
+        GuestHandle handle,
+        DateTimeOffset since,
+        CancellationToken cancellationToken
+    )
+    {
+        var filter = new TaskFilter { VmId = handle.Vmid, Limit = MaxTasks };
+        var tasks = await handle.Client.GetNodeTasksNowAsync(handle.Guest.Node, filter, cancellationToken);
+        var wasOpen = tasks.Any(task =>
+            TaskNames.IsGuestConsole(task.Type) && (task.IsRunning || task.EndTime >= since.ToUnixTimeSeconds())
+        );
+        return wasOpen ? "its console has been open, and a user may have written data" : null;
+    }
 
     private async Task<string?> FindLoginAsync(
         GuestHandle handle,
