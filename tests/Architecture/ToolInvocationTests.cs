@@ -40,6 +40,7 @@ public sealed class ToolInvocationTests
                 "Jarvis.Safety.ApprovalExecutor",
                 "Jarvis.Safety.JobStepRunner",
                 "Jarvis.Safety.Jobs",
+                "Jarvis.Safety.RunCheckpoints",
                 "Jarvis.Safety.ToolInvoker",
             ],
             FindCallers(method =>

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 
 namespace Jarvis.Safety;
@@ -5,7 +6,7 @@ namespace Jarvis.Safety;
 /// <summary>Applies <c>secret-patterns.tsv</c>: directives, commands, URLs, hashes, XML and password tables.</summary>
 internal static class PatternRule
 {
-    private static readonly List<Pattern> Patterns = ReadPatterns();
+    private static readonly ImmutableArray<Pattern> Patterns = [.. ReadPatterns()];
 
     public static void Apply(FileDocument document)
     {

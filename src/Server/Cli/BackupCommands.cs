@@ -1,7 +1,7 @@
 using System.Globalization;
-using Jarvis.Server.Backups.SelfBackups;
 using Jarvis.Server.Cli.Diagnostics;
 using Jarvis.Server.Cli.Restoring;
+using Jarvis.Server.Platform.Configuration;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Inputs;
@@ -32,12 +32,8 @@ internal static class BackupCommands
         try
         {
             var keep = ReadKeepOption(args);
-            var (includedFiles, omittedFiles) = ConfigurationCopies.Find(
-                configuration,
-                settings.GetLoadedConfiguration(),
-                PasswordFileCheck.GetPath(configuration),
-                data
-            );
+            var copies = new ConfigurationCopies(configuration, settings.GetLoadedConfiguration());
+            var (includedFiles, omittedFiles) = copies.Find(PasswordFileCheck.GetPath(configuration), data);
             var backup = new DataFolderBackup(data, TimeProvider.System)
             {
                 Passphrase = await ReadNewPassphraseAsync(args, cancellationToken),

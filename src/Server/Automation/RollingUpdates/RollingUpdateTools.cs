@@ -5,7 +5,6 @@ using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Nodes;
 using Jarvis.Server.Operations.Packages;
 using Jarvis.Server.Platform.Tools;

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Jarvis.Safety;
 
 namespace Jarvis.Server.Automation.Schedules;
 

@@ -17,12 +17,11 @@ internal sealed partial class DailyBackupWorker(
     AccountStore accounts,
     LiveClusters clusters,
     AdminPasswordFile passwordFile,
-    IConfiguration configuration,
+    ConfigurationCopies configurationCopies,
     IOptions<DataOptions> options,
     TimeProvider time,
     ILogger<DailyBackupWorker> log,
-    WorkerSupervisor supervisor,
-    LoadedConfiguration? loaded = null
+    WorkerSupervisor supervisor
 ) : PeriodicWorker(supervisor, "daily backup of Jarvis")
 {
     private static readonly TimeSpan Interval = TimeSpan.FromDays(1);
@@ -85,7 +84,7 @@ internal sealed partial class DailyBackupWorker(
         var backup = new DataFolderBackup(data, time)
         {
             SkipsDamagedHistory = true,
-            ConfigurationFiles = ConfigurationCopies.Find(configuration, loaded, passwordFile.File, data).Included,
+            ConfigurationFiles = configurationCopies.Find(passwordFile.File, data).Included,
         };
         backup.DeleteLeftovers(folder.Path);
         var drive = new DriveInfo(folder.Path);

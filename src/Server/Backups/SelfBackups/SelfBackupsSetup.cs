@@ -1,3 +1,4 @@
+using Jarvis.Server.Platform.Configuration;
 using Jarvis.Server.Platform.Persistence.Backups;
 using Jarvis.Server.Platform.Workers;
 
@@ -9,6 +10,7 @@ internal static class SelfBackupsSetup
     public static void AddSelfBackups(this IHostApplicationBuilder builder) =>
         builder
             .Services.AddSingleton<RecoveryKeyService>()
+            .AddSingleton<ConfigurationCopies>()
             .AddWorker<DailyBackupWorker>()
             .AddWorker<DailyBackupMonitor>()
             .AddWorker<PlainBackupWorker>();

@@ -1,4 +1,3 @@
-using Jarvis.Server.Tests.Automation.Jobs;
 using Jarvis.Server.Tests.Operations;
 using static Jarvis.Server.Tests.Automation.GuestChanges.GuestChangeSupport;
 using static Jarvis.Server.Tests.Automation.GuestUpdates.GuestUpdateRig;

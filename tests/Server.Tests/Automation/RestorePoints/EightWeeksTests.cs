@@ -1,7 +1,6 @@
 using System.Reflection;
 using System.Text.Json;
 using Jarvis.Server.Automation.GuestUpdates;
-using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Demo;
 using Jarvis.Server.Tests.Automation.GuestChanges;
 using Jarvis.Server.Tests.Automation.Schedules;

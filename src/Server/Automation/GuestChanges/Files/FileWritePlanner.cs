@@ -200,7 +200,7 @@ internal sealed class FileWritePlanner(
     private static WrongStateException Refuse(GuestHandle handle, string path, string reason) =>
         new($"Cannot edit {Describe(handle, path)}: {reason}.", "files");
 
-    private PlannedWrite Plan(
+    private static PlannedWrite Plan(
         GuestHandle handle,
         FileChange change,
         GuestFile file,

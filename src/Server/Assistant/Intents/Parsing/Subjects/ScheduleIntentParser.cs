@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Jarvis.Server.Assistant.Intents.Calls;
 using Jarvis.Server.Automation.Jobs;
-using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Scheduling;
 

@@ -1,4 +1,3 @@
-using Jarvis.Server.Platform.Configuration;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Platform.Inputs;
@@ -6,18 +5,13 @@ using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Persistence.Backups;
 using Jarvis.Server.Platform.Secrets;
 
-namespace Jarvis.Server.Backups.SelfBackups;
+namespace Jarvis.Server.Platform.Configuration;
 
 /// <summary>The files outside the data folder that a new machine needs to start with the same configuration.</summary>
-internal static class ConfigurationCopies
+internal sealed class ConfigurationCopies(IConfiguration configuration, LoadedConfiguration? loaded = null)
 {
     /// <returns>The files to back up, and descriptions of the configured files that are left out.</returns>
-    public static (List<string> Included, List<string> Omitted) Find(
-        IConfiguration configuration,
-        LoadedConfiguration? loaded,
-        string? passwordFile,
-        DataFolder data
-    )
+    public (List<string> Included, List<string> Omitted) Find(string? passwordFile, DataFolder data)
     {
         var catalog = new SettingsCatalog(SettingsClass.Discover(ServerAssemblies.All));
         var settingsFiles = (loaded?.Files ?? [])
