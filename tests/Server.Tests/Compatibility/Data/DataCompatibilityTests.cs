@@ -92,8 +92,35 @@ public sealed class DataCompatibilityTests : IDisposable
     }
 
     [Fact]
-    public Task Stored_schedules_with_removed_tools_and_arguments_keep_their_approval() =>
-        StoredCallChecks.VerifyAsync(new("8b80767d4/calls"), DataFolder, _folder.File("simulator"));
+    public async Task The_stored_calls_of_a_release_keep_working()
+    {
+        var data = new ReleasedData("8b80767d4/calls");
+        var expected = data.ReadExpected();
+        data.ExtractDataFolder(DataFolder);
+        data.ExtractSimulatorCertificates(_folder.File("simulator"));
+        var time = new TestClock(expected["now"]!.GetValue<DateTimeOffset>());
+        var options = new SimulatorOptions
+        {
+            Scenario = "three-nodes",
+            Listen = IPEndPoint.Parse($"{expected["proxmox"]!["address"]}"),
+            Token = $"{expected["proxmox"]!["token"]}",
+            SingleEndpoint = true,
+            DataFolder = _folder.File("simulator"),
+        };
+        await using var proxmox = await SimulatorHost.StartAsync(options, time, Cancellation);
+        UndoChecks.ApplyGuestSettings(expected, proxmox);
+        await using var server = await TestServer.StartAsync(
+            [("Wake:Nodes:0:Address", "127.0.0.1"), ("Auth:AccessMinutes", "60")],
+            DataFolder,
+            password: null,
+            time: time
+        );
+        var checks = new StoredCallChecks(expected, server, time);
+        await time.RunForAsync(TimeSpan.FromSeconds(20), TimeSpan.FromSeconds(5));
+
+        await checks.VerifyApprovalsAsync();
+        await checks.VerifySchedulesAsync();
+    }
 
     private async Task RestoreAsync(ReleasedData data)
     {

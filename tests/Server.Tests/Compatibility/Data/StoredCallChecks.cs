@@ -1,99 +1,94 @@
-using System.Globalization;
-using System.Net;
-using System.Text;
 using System.Text.Json.Nodes;
-using Jarvis.Safety;
-using Jarvis.Server.Automation.Schedules;
-using Jarvis.Simulator;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Compatibility.Data;
 
-/// <summary>Checks the schedules and waiting approvals whose tools or arguments a later release has removed.</summary>
-internal static class StoredCallChecks
+/// <summary>Checks the stored calls of a release, some of whose tools and arguments no longer exist.</summary>
+internal sealed class StoredCallChecks(JsonNode expected, TestServer server, TestClock time)
 {
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+    private static readonly TimeSpan Step = TimeSpan.FromSeconds(10);
 
-    public static async Task VerifyAsync(ReleasedData data, string dataFolder, string simulatorFolder)
+    /// <summary>A request is never run with other arguments than its requester gave.</summary>
+    public async Task VerifyApprovalsAsync()
     {
-        var expected = data.ReadExpected();
-        var time = new TestClock(expected["now"]!.GetValue<DateTimeOffset>());
-        data.ExtractDataFolder(dataFolder);
-        data.ExtractSimulatorCertificates(simulatorFolder);
-        await using var proxmox = await SimulatorHost.StartAsync(
-            new()
-            {
-                Scenario = "three-nodes",
-                Listen = IPEndPoint.Parse($"{expected["proxmox"]!["address"]}"),
-                Token = $"{expected["proxmox"]!["token"]}",
-                SingleEndpoint = true,
-                DataFolder = simulatorFolder,
-            },
-            time,
-            Cancellation
-        );
-        foreach (var (vmid, settings) in expected["guestSettings"]!.AsObject())
+        var admin = await SignInAsync();
+        foreach (var stored in expected["approvals"]!.AsArray())
         {
-            var id = int.Parse(vmid, CultureInfo.InvariantCulture);
-            foreach (var (key, value) in settings!.AsObject())
+            var path = $"/api/approvals/{stored!["id"]}";
+            var approval = await admin.GetAsync(path);
+            Assert.Equal($"{stored["tool"]}", $"{approval["tool"]}");
+
+            var decision = new
             {
-                proxmox.Cluster.Read(cluster => cluster.Guests[id].Config[key] = $"{value}");
+                decision = "approve",
+                keyword = $"{expected["keyword"]}",
+                seen = approval["seen"],
+            };
+            using var response = await admin.SendAsync(HttpMethod.Post, $"{path}/decide", decision);
+            Assert.InRange((int)response.StatusCode, 400, 499);
+            Assert.Empty((await admin.GetAsync("/api/tools/runs")).AsArray());
+        }
+    }
+
+    public async Task VerifySchedulesAsync()
+    {
+        List<string> results = [];
+        var current = (await (await SignInAsync()).GetAsync("/api/schedules"))["items"]!.AsArray();
+        foreach (var stored in expected["schedules"]!.AsArray())
+        {
+            var schedule = current.SingleOrDefault(item => $"{item!["id"]}" == $"{stored!["id"]}");
+            if (schedule is null)
+            {
+                results.Add($"{stored!["tool"]}: removed");
+                continue;
             }
+
+            foreach (var field in (string[])["schedule", "timeZone", "nextRunAt", "paused", "createdBy", "approvedBy"])
+            {
+                Assert.Equal($"{stored![field]}", $"{schedule[field]}");
+            }
+
+            var run = await RunAsync(schedule);
+            TestContext.Current.TestOutputHelper?.WriteLine(run.ToJsonString());
+            results.Add($"{stored!["tool"]}: {run["tool"]} {run["status"]}");
         }
 
-        await using var server = await TestServer.StartAsync([], dataFolder, password: null, time: time);
-        var admin = await new JsonClient(server.Http).SignInAsync("admin", $"{expected["password"]}");
-        await Polling.UntilAsync("a connection to the cluster", async () =>
-            (await admin.GetAsync("/api/clusters")).AsArray().Any(c => $"{c!["quorate"]}" is "true")
-        );
-
-        await VerifyApprovalsAsync(expected, admin);
-        await VerifySchedulesAsync(expected, server, time);
+        string[] right =
+        [
+            // The container needs SSH, which the fixture does not have.
+            "upgrade_container: safe_update_guest refused",
+            "safe_update_guest: safe_update_guest succeeded",
+            "safe_update_guest: safe_update_guest succeeded",
+            "run_job: run_job succeeded",
+            // Restore points expire without a schedule.
+            "expire_safety_snapshots: removed",
+            "backup_guest: backup_guest succeeded",
+            "bulk_guests: bulk_guests succeeded",
+            "migrate_guest: migrate_guest succeeded",
+            "rolling_update: rolling_update nothingToDo",
+        ];
+        Assert.Equal(right, results);
     }
 
-    /// <summary>Their approvers would consent to a plan that no longer applies.</summary>
-    private static async Task VerifyApprovalsAsync(JsonNode expected, JsonClient admin)
+    private async Task<JsonNode> RunAsync(JsonNode schedule)
     {
-        foreach (var approval in expected["approvals"]!.AsArray())
-        {
-            var decision = new { decision = "approve", keyword = $"{expected["keyword"]}" };
-            using var response = await admin.SendAsync(
-                HttpMethod.Post,
-                $"/api/approvals/{approval!["id"]}/decide",
-                decision
-            );
-            var answer = await response.Content.ReadAsStringAsync(Cancellation);
-            Assert.True((int)response.StatusCode is >= 400 and < 500, $"{response.StatusCode}: {answer}");
-        }
-    }
-
-    private static async Task VerifySchedulesAsync(JsonNode expected, TestServer server, TestClock time)
-    {
-        var schedules = await server.Services.GetRequiredService<ScheduleStore>().ListAsync(Cancellation);
-        Assert.Equal(
-            expected["schedules"]!
-                .AsArray()
-                .Where(schedule => $"{schedule!["tool"]}" is not "expire_safety_snapshots")
-                .Select(schedule => $"{schedule!["id"]}")
-                .Order(StringComparer.Ordinal),
-            schedules.Select(schedule => schedule.Id).Order(StringComparer.Ordinal)
+        await time.StepAsync((DateTimeOffset)schedule["nextRunAt"]! - time.GetUtcNow() - (2 * Step));
+        // In steps that are shorter than the time limit of a plan.
+        await time.RunForAsync(4 * Step, TimeSpan.FromSeconds(1));
+        var admin = await SignInAsync();
+        JsonNode? run = null;
+        await time.RunUntilAsync(
+            async () =>
+            {
+                var runs = (await admin.GetAsync("/api/schedules/runs"))["items"]!.AsArray();
+                run = runs.FirstOrDefault(item => $"{item!["scheduleId"]}" == $"{schedule["id"]}");
+                return run?["finishedAt"] is not null;
+            },
+            Step,
+            () => $"The stored schedule did not run: {schedule.ToJsonString()}"
         );
-        var invoker = server.Services.GetRequiredService<SafetyKernel>().Invoker;
-        var ownership = server.Services.GetRequiredService<ScheduleOwnership>();
-        foreach (var schedule in schedules)
-        {
-            var caller = (await ownership.CreateCallerAsync(schedule, Cancellation))!;
-            var arguments = Encoding.UTF8.GetBytes(caller.Approval.Arguments);
-            var preview = await time.RunUntilAsync(
-                invoker.PreviewAsync(schedule.Tool, arguments, caller, new("schedule", schedule.Id), Cancellation),
-                TimeSpan.FromSeconds(0.5)
-            );
-
-            // This server has no SSH, which the updates of a container and of a node need.
-            Assert.True(
-                preview.Verdict.Allows || preview.Verdict.Cause is CauseCode.SshNotSetUp,
-                $"{schedule.Tool}: {preview.Verdict}"
-            );
-        }
+        return run!;
     }
+
+    private Task<JsonClient> SignInAsync() =>
+        new JsonClient(server.Http).SignInAsync("admin", $"{expected["password"]}");
 }

@@ -18,8 +18,8 @@ internal sealed class UndoChecks(JsonNode expected, SimulatorHost proxmox, TestC
 
     private JsonNode EditedFile => _guestChanges["file"]!;
 
-    /// <summary>Gives the new simulator the state that the runs left, without which their undos are refused.</summary>
-    public void PrepareCluster()
+    /// <summary>Makes the guests of a new simulator the ones that the stored data refers to.</summary>
+    public static void ApplyGuestSettings(JsonNode expected, SimulatorHost proxmox)
     {
         foreach (var (vmid, settings) in expected["guestSettings"]!.AsObject())
         {
@@ -29,7 +29,12 @@ internal sealed class UndoChecks(JsonNode expected, SimulatorHost proxmox, TestC
                 proxmox.Cluster.Read(cluster => cluster.Guests[id].Config[key] = $"{value}");
             }
         }
+    }
 
+    /// <summary>Gives the new simulator the state that the runs left, without which their undos are refused.</summary>
+    public void PrepareCluster()
+    {
+        ApplyGuestSettings(expected, proxmox);
         proxmox.Cluster.Read(cluster =>
         {
             var content = Encoding.UTF8.GetBytes($"{EditedFile["after"]}");
