@@ -16,19 +16,15 @@ public sealed class FileRedactionTests
         Assert.True(score is { Secrets: > 200, Shown: [], Locked: [] }, $"{score}");
     }
 
+    /// <summary>It was written without sight of the first corpus or of the rules.</summary>
     [Fact]
-    public void Another_corpus_has_less_than_three_percent_of_each_error()
+    public void The_second_corpus_shows_no_secret_and_locks_few_harmless_lines()
     {
-        var folder = Environment.GetEnvironmentVariable("JARVIS_REDACTION_CORPUS");
-        Assert.SkipWhen(folder is null, "JARVIS_REDACTION_CORPUS names no folder.");
+        var files = RedactionCorpus.Read(Path.Combine(AppContext.BaseDirectory, "Redaction", "SecondCorpus"));
 
-        var score = RedactionCorpus.Score(RedactionCorpus.Read(folder));
+        var score = RedactionCorpus.Score(files);
 
-        TestContext.Current.TestOutputHelper!.WriteLine($"{score}");
-        Assert.True(
-            score.Shown.Count < 0.03 * score.Secrets && score.Locked.Count < 0.03 * score.HarmlessLines,
-            $"{score}"
-        );
+        Assert.True(score is { Secrets: 230, Shown: [], Locked.Count: <= 6 }, $"{score}");
     }
 
     [Fact]
