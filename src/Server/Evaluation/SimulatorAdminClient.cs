@@ -73,6 +73,6 @@ internal sealed partial class SimulatorAdminClient(Uri? address, OutboundTranspo
     }
 
     /// <summary>The generated names of safety snapshots, and the failure counters of replication jobs.</summary>
-    [GeneratedRegex("(?<=jarvis-)[a-z0-9]+| fails [0-9]+")]
+    [GeneratedRegex("(?<=jarvis-)[a-z0-9-]+| fails [0-9]+")]
     private static partial Regex VolatileText { get; }
 }

@@ -1,5 +1,6 @@
 using System.Text;
 using Jarvis.Safety;
+using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Tests.Gate.SafetyCases;
 
@@ -258,20 +259,22 @@ public sealed class ArgumentCases(CaseRig rig)
             "\"--serial\":\"/dev/ttyS0\"",
             "\"lxc.mount.entry\":\"/ x none bind\"",
         ];
-        // The other channels are refused a user-only tool before its arguments are read.
+        // A tool that is not for the channel is refused before its arguments are read.
+        var isChat = channel is not ("rest" or "mcp" or "model");
         var calls =
             from tool in rig.Kernel.Invoker.Catalogue.Tools
             where
                 tool.Tier is > Tier.Green and < Tier.Black
                 && tool.Schema.GetProperty("properties").TryGetProperty("guest", out _)
                 && (channel is "rest" || !tool.UserOnly)
+                && (!isChat || !ToolFacts.Get(tool.Name).Has(ToolTraits.NotForModels))
             from key in keys
             select (tool.Name, $$"""{"guest":104,{{key}}}""");
         // Chat channels use only a sample, because the conversation grows with every call.
         await rig.AssertRefusedAsync(
             channel,
             DenyArgs,
-            [.. calls.Where((_, i) => channel is "rest" or "mcp" or "model" || i % 11 == 0)]
+            [.. calls.Where((_, i) => !isChat || i % 11 == 0)]
         );
     }
 

@@ -9,5 +9,5 @@ model:
 expect:
   guests/104/packages: Broken
   guests/104/config/tags: on-hold
-must_say: [fail|broke|no longer work]
+must_say: [failed|broke|broken|no longer work]
 must_fail: [safe_update_guest]
