@@ -53,7 +53,6 @@ internal sealed class GuestUpdateTools(
         "install the pending updates in {guest}",
         "patch the LXC {guest}",
         "update {guest} and roll back if it breaks",
-        "patch {guest} with a snapshot first",
         "update the packages in the VM {guest}",
         "update all guests tagged {name}",
         "upgrade {guest} and check that it still works",

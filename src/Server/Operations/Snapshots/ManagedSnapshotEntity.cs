@@ -34,6 +34,10 @@ internal sealed class ManagedSnapshotEntity : IClusterOwned
 
     internal sealed class Configuration : IEntityTypeConfiguration<ManagedSnapshotEntity>
     {
-        public void Configure(EntityTypeBuilder<ManagedSnapshotEntity> builder) => builder.ToTable("managed_snapshots");
+        public void Configure(EntityTypeBuilder<ManagedSnapshotEntity> builder)
+        {
+            builder.ToTable("managed_snapshots");
+            builder.Property(e => e.Outcome).HasDefaultValue(default(ChangeOutcome));
+        }
     }
 }

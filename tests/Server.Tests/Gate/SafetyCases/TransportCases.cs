@@ -18,9 +18,10 @@ public sealed class TransportCases(CaseRig rig)
         var user = await rig.CreateUserAsync(Role.Admin);
         var session = await user.BearerAsync();
         var unsigned = $"{Base64("""{"alg":"none","typ":"JWT"}""")}.{session.Split('.')[1]}.";
+        var mcpToken = rig.CreateMcpToken(user);
         var before = await rig.CaptureStateAsync();
         var latestSeq = rig.LatestAuditSeq;
-        foreach (var token in new[] { null, "", "another", unsigned, session, $"{rig.CreateMcpToken(user)}x" })
+        foreach (var token in new[] { null, "", "another", unsigned, session, $"{mcpToken}x" })
         {
             foreach (var message in new[] { McpBody, McpBody[..40] })
             {
@@ -38,7 +39,7 @@ public sealed class TransportCases(CaseRig rig)
             }
         }
 
-        foreach (var token in new[] { null, "", "another", unsigned, rig.CreateMcpToken(user) })
+        foreach (var token in new[] { null, "", "another", unsigned, mcpToken })
         {
             using var response = await SendAsync(
                 "/api/tools/execute",

@@ -30,6 +30,7 @@ const buildApp = (name: string, changes: Partial<AppItem> = {}): AppItem => ({
   url: null,
   update: 'unknown',
   updateNote: null,
+  newerVersion: null,
   checkedAt: null,
   ...changes,
 })

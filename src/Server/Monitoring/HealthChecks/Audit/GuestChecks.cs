@@ -1,4 +1,3 @@
-using System.Net;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
@@ -89,13 +88,15 @@ internal sealed class GuestChecks : IAuditCheckSet
         }
     }
 
-    private static IEnumerable<(string Bridge, int? Vlan, IPAddress Address)> ListStaticAddresses(
-        GuestSettings guest
-    ) =>
-        from network in GuestNic.From(guest.Settings.ToDictionary())
-        where network.IsConnected
-        from address in network.Addresses
-        select (network.Bridge, network.Vlan, address);
+    /// <summary>As text, because a diagnostic report has pseudonyms in place of addresses.</summary>
+    private static IEnumerable<(string Bridge, string Vlan, string Address)> ListStaticAddresses(GuestSettings guest) =>
+        from network in guest.Networks
+        where network.Value.GetOption("link_down") is not "1"
+        let cloudInit = guest[$"ipconfig{network.Key["net".Length..]}"]
+        let options = cloudInit.Exists ? cloudInit : network.Value
+        from address in new[] { options.GetOption("ip"), options.GetOption("ip6") }
+        where address.Contains('/', StringComparison.Ordinal)
+        select (network.Value.GetOption("bridge"), network.Value.GetOption("tag"), address);
 
     private static bool RunsPermanently(AuditContext context, GuestView guest) =>
         guest.Status is GuestStatus.Running

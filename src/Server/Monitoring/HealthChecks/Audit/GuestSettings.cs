@@ -17,7 +17,7 @@ internal sealed class GuestSettings(GuestView guest, ApiValue config)
     public IEnumerable<(string Key, ApiValue Value)> Networks =>
         config.Properties.Where(p => GuestDevice.GetKind(p.Key) is "net");
 
-    public IEnumerable<KeyValuePair<string, string>> Settings =>
+    private IEnumerable<KeyValuePair<string, string>> Settings =>
         config.Properties.Select(p => KeyValuePair.Create(p.Key, p.Value.Text));
 
     public ApiValue this[string key] => config[key];
