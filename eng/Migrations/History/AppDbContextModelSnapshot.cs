@@ -2569,7 +2569,6 @@ namespace Jarvis.Migrations.History
                         .HasColumnName("name");
 
                     b.Property<int>("Outcome")
-                        .ValueGeneratedOnAdd()
                         .HasColumnType("INTEGER")
                         .HasDefaultValue(0)
                         .HasColumnName("outcome");

@@ -445,6 +445,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
         "what is the description of the snapshot of {guest}",
         "when was that snapshot taken",
         "did I forget to remove any snapshots",
+        "there are too many snapshots",
         "what is the newest snapshot of {guest}",
         "did I take a snapshot of {guest} before the upgrade",
         "any old snapshots that I forgot about",

@@ -39,10 +39,10 @@ public sealed class UnsupportedUpdateChatTests
         await using var rig = await BuiltInChat.StartAsync("Home Lab");
 
         var template = await rig.ChatAsync("update debian-template");
-        var container = Assert.Single((await rig.ChatAsync("update vm 101")).Proposals);
+        var vm = Assert.Single((await rig.ChatAsync("update container 102")).Proposals);
 
         Assert.Equal("Cannot update debian-template (900). It is a template and cannot run.", template.Text);
         Assert.Empty(template.Proposals);
-        Assert.Equal("""{"guest":101,"cluster":"lab1"}""", container.GetProperty("args").GetRawText());
+        Assert.Equal("""{"guest":102,"cluster":"lab1"}""", vm.GetProperty("args").GetRawText());
     }
 }

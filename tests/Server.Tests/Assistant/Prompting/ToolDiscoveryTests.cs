@@ -18,7 +18,8 @@ public sealed class ToolDiscoveryTests(WordIndexFixture fixture) : IClassFixture
     private static IEnumerable<Tool> Offered =>
         Catalogue.Tools.Where(tool =>
             tool is { Tier: < Tier.Black, UserOnly: false, PowerPlanOnly: false }
-            && tool.Name is not ("get_alerts" or "get_incidents" or "open_guest_file")
+            && tool.Name
+                is not ("delete_expired_restore_points" or "get_alerts" or "get_incidents" or "open_guest_file")
         );
 
     private static IReadOnlyList<AITool> Declarations => ToolDeclarations.Create(Catalogue, new());
@@ -68,7 +69,7 @@ public sealed class ToolDiscoveryTests(WordIndexFixture fixture) : IClassFixture
         var text = SmallToolProfile.DescribeTools(Catalogue, new());
         var listed = Offered.Where(tool => text.Contains($" {tool.Name}(", StringComparison.Ordinal)).ToList();
 
-        Assert.Matches(@"Reads: .* get_problems\(resolved\); .*Changes: ", text);
+        Assert.Matches(@"Reads: .* get_problems\(resolved, quotes\); .*Changes: ", text);
         Assert.Contains(" get_apps(app, guest", text, StringComparison.Ordinal);
         Assert.Contains(" install_package(node*, packages*)", text, StringComparison.Ordinal);
         Assert.All(listed, tool =>
