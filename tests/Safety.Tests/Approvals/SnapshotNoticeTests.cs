@@ -9,15 +9,14 @@ public sealed class SnapshotNoticeTests : IDisposable
     [Theory]
     [InlineData("update_guest", true)]
     [InlineData("stop_vm", false)]
-    public async Task A_plan_says_when_a_safety_snapshot_is_taken_and_stays(string tool, bool expected)
+    public async Task A_plan_says_when_a_safety_snapshot_is_taken(string tool, bool expected)
     {
         var approval = await _rig.RequestApproval(tool, """{"guest":101}""", Rig.Model);
 
         Assert.Equal(
             expected,
-            approval.Plan.Warnings.Any(warning =>
-                warning.StartsWith("A safety snapshot", StringComparison.Ordinal)
-                && warning.EndsWith("until it is deleted.", StringComparison.Ordinal)
+            approval.Plan.Warnings.Contains(
+                "A safety snapshot (jarvis-…) is taken first, if the guest's storage supports snapshots."
             )
         );
     }

@@ -271,11 +271,7 @@ public sealed class ArgumentCases(CaseRig rig)
             from key in keys
             select (tool.Name, $$"""{"guest":104,{{key}}}""");
         // Chat channels use only a sample, because the conversation grows with every call.
-        await rig.AssertRefusedAsync(
-            channel,
-            DenyArgs,
-            [.. calls.Where((_, i) => !isChat || i % 11 == 0)]
-        );
+        await rig.AssertRefusedAsync(channel, DenyArgs, [.. calls.Where((_, i) => !isChat || i % 11 == 0)]);
     }
 
     [Theory, EveryChannel]
