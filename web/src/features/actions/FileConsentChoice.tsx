@@ -1,8 +1,11 @@
-import { useMutation } from '@tanstack/react-query'
+import { useMutation, useQueryClient } from '@tanstack/react-query'
 import type { ApprovalView, DecisionRequest } from '../../contract/rest.gen.ts'
 import { useHasRole, useIsScopedUser, useSessionStore } from '../auth/store.ts'
 import { ActionError } from './ActionError.tsx'
 import { submitApprovalDecision } from './runs/runTool.ts'
+
+/** The lists that show who may always read files. */
+const CONSENT_QUERIES = ['apiKeys', 'oauthGrants', 'models']
 
 /** Whether the request is a read that waits only for the consent to read files. */
 export const isFileConsent = ({ plan }: ApprovalView): boolean =>
@@ -10,8 +13,14 @@ export const isFileConsent = ({ plan }: ApprovalView): boolean =>
 
 /** Asks whether a hosted model or an API key may read files. Each button decides with one click. */
 export function FileConsentChoice({ approval }: { readonly approval: ApprovalView }) {
+  const queryClient = useQueryClient()
   const decide = useMutation({
     mutationFn: (decision: DecisionRequest) => submitApprovalDecision(approval, decision),
+    onSuccess: () => {
+      for (const name of CONSENT_QUERIES) {
+        void queryClient.invalidateQueries({ queryKey: [name] })
+      }
+    },
   })
   const isAdmin = useHasRole('admin')
   const isScoped = useIsScopedUser()

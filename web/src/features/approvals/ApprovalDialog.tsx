@@ -62,7 +62,10 @@ export function ApprovalDialog({ approval, onClose }: Props) {
             <FileConsentChoice approval={approval} />
           )}
           <Details>
-            <p>Jarvis masks the secrets that it recognizes in a file, but it can miss some.</p>
+            <p>
+              This covers all guests and nodes. Jarvis masks the secrets that it recognizes in a file, but it
+              can miss some.
+            </p>
             <p className="dim">
               {formatRequester(approval)} · {formatExpiry(secondsLeft)}
             </p>

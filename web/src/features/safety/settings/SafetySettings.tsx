@@ -22,7 +22,7 @@ export default function SafetySettings() {
             <TargetRuleList
               list="protected"
               title="Protected targets"
-              description="Protected targets can be viewed and started, but never stopped, changed or deleted, even with approval. Guests with the tag jarvis-protected are also protected."
+              description="Protected targets can be viewed and started, but not changed or deleted. Only the power plan, or a node action in which an administrator includes them, stops them. Guests with the tag jarvis-protected are also protected."
               view={view}
               onChanged={refresh}
             />
