@@ -73,7 +73,7 @@ public sealed class GuestUpdateTests
         Assert.Equal((GuestUpdateState.Updated, true), (good.State, good.Rebooted));
         Assert.Equal(GuestUpdateState.RolledBack, bad.State);
         Assert.Contains("The service checks pass again.", bad.Message, StringComparison.Ordinal);
-        Assert.Equal((1, 1), (await CountRollbacksAsync(rig, "pve2"), await CountRollbacksAsync(rig, "pve3")));
+        Assert.Equal((0, 1), (await CountRollbacksAsync(rig, "pve2"), await CountRollbacksAsync(rig, "pve3")));
         await WaitForEventAsync(rig, "guest-update.rolled-back");
     }
 

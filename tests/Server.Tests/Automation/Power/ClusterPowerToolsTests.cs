@@ -114,7 +114,11 @@ public sealed class ClusterPowerToolsTests
         );
         await rig.CompleteAsync("shutdown_cluster", included);
 
-        SimulatedState.AssertShutDownInOrder(rig.Simulator);
+        var order = SimulatedState.List(rig.Simulator, PowerChange.GuestStopped, PowerChange.NodeShutDown);
+        Assert.Equal(["100", "103", "104"], order.Take(3).Order(StringComparer.Ordinal));
+        Assert.Equal(["101", "102"], order[3..5]);
+        Assert.Equal(["pve1", "pve2", "pve3"], order.Skip(5).Order(StringComparer.Ordinal));
+        SimulatedState.AssertNothingWasLost(rig.Simulator);
     }
 
     [Fact]

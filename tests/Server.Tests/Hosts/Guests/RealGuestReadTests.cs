@@ -24,7 +24,7 @@ public sealed class RealGuestReadTests
             printf 'port = 80\r\nBüro = Upload\r\n' >"conf.d/it's \$(a) ü.conf"
             chown 33:33 conf.d/it* && chmod 640 conf.d/it*
             ln -s conf.d/it* current
-            echo upload | tee .ssh/config >site.key
+            echo upload | tee .ssh/config >.site.key
             printf 'upload\0' >binary
             seq 1 100000 >large && echo upload >>large
             : >"$(printf 'a\n-rw-r--r--')"
