@@ -48,13 +48,17 @@ internal sealed class StoredCallChecks(JsonNode expected, TestServer server, Tes
             }
 
             var run = await RunAsync(schedule);
-            TestContext.Current.TestOutputHelper?.WriteLine(run.ToJsonString());
+            if ($"{run["status"]}" is not "succeeded")
+            {
+                // The packages of a container or a node need SSH, which the fixture does not have.
+                Assert.Contains("SSH is not set up", $"{run["message"]}", StringComparison.Ordinal);
+            }
+
             results.Add($"{stored!["tool"]}: {run["tool"]} {run["status"]}");
         }
 
         string[] right =
         [
-            // The container needs SSH, which the fixture does not have.
             "upgrade_container: safe_update_guest refused",
             "safe_update_guest: safe_update_guest succeeded",
             "safe_update_guest: safe_update_guest succeeded",
@@ -64,7 +68,7 @@ internal sealed class StoredCallChecks(JsonNode expected, TestServer server, Tes
             "backup_guest: backup_guest succeeded",
             "bulk_guests: bulk_guests succeeded",
             "migrate_guest: migrate_guest succeeded",
-            "rolling_update: rolling_update nothingToDo",
+            "rolling_update: rolling_update refused",
         ];
         Assert.Equal(right, results);
     }
