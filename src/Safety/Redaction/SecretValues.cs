@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 
 namespace Jarvis.Safety;
 
-/// <summary>Tells a secret from the values that stand in its place: references, paths, switches and placeholders.</summary>
+/// <summary>Distinguishes secrets from harmless values: references, paths, switches and placeholders.</summary>
 internal static partial class SecretValues
 {
     /// <summary>A longer value is not examined, which keeps the time linear.</summary>

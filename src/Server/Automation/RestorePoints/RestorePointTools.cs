@@ -10,7 +10,7 @@ namespace Jarvis.Server.Automation.RestorePoints;
 
 /// <summary>
 /// The tool through which restore points expire. It needs no approval of its own, because it deletes only what the
-/// approved plan of each change has announced, whoever calls it.
+/// approved plan of each change has announced, for any caller.
 /// </summary>
 internal sealed class RestorePointTools(
     TargetResolver resolver,

@@ -102,7 +102,7 @@ public sealed record NodeView
     [Unit(UnitKind.Bytes)]
     public long? ArcSize { get; init; }
 
-    /// <summary>Stands in for an unknown <see cref="ArcSize"/> of a node that uses ZFS.</summary>
+    /// <summary>The estimate that is used if <see cref="ArcSize"/> is unknown on a node that uses ZFS.</summary>
     internal long? EstimatedArcSize { get; init; }
 
     /// <summary>The size of the ZFS cache is about to be read for the first time.</summary>
