@@ -46,9 +46,7 @@ test.describe('on a shared cluster', () => {
   test.beforeAll(() => startStack(new FastClock()))
   test.afterAll(stopStack)
 
-  test('a disruptive action runs only after its plan is confirmed', {
-    tag: '@journey',
-  }, async ({ page }) => {
+  test('a disruptive action runs only after its plan is confirmed', async ({ page }) => {
     const before = await statuses()
     await signIn(page, server.url, '/c/lab/guest/104')
     const stop = page.getByRole('group', { name: 'Actions for ci' }).getByRole('button', { name: 'Stop' })
@@ -107,9 +105,7 @@ test.describe('on a shared cluster', () => {
     await expect(approvalsButton(page, 0)).toBeVisible()
   })
 
-  test('the kill switch denies pending calls and blocks actions while it is on', { tag: '@journey' }, async ({
-    page,
-  }) => {
+  test('the kill switch denies pending calls and blocks actions while it is on', async ({ page }) => {
     const before = await statuses()
     await signIn(page, server.url, '/c/lab/guest/104')
     const pending = [await requestApproval('stop_vm', 104), await requestApproval('stop_container', 103)]

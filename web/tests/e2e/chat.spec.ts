@@ -65,7 +65,7 @@ test('answers a question, starts a guest and asks for approval of a shutdown', {
   await expect(log).toContainText(/Approved by \S+\. Shut down/)
 })
 
-test('sends a message once the connection is established', { tag: '@journey' }, async ({ page }) => {
+test('sends a message once the connection is established', async ({ page }) => {
   let release = () => {}
   const held = new Promise<void>((resolve) => {
     release = resolve

@@ -67,9 +67,7 @@ for (const [size, viewport] of [
   ['desktop', DESKTOP],
   ['phone', PHONE],
 ] as const) {
-  test(`a job is approved once, stops at a failed step and is undone on a ${size}`, {
-    tag: '@journey',
-  }, async ({ page }) => {
+  test(`a job is approved once, stops at a failed step and is undone on a ${size}`, async ({ page }) => {
     const errors = collectPageErrors(page)
     await page.setViewportSize(viewport)
     await signIn(page, server.url, '/c/lab/activity')

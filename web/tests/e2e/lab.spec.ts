@@ -37,9 +37,7 @@ test.afterAll(async () => {
   await lab?.stop()
 })
 
-test('shows the cluster’s nodes and guests with their metrics', {
-  tag: '@journey',
-}, async ({ page }) => {
+test('shows the cluster’s nodes and guests with their metrics', async ({ page }) => {
   const errors = collectPageErrors(page)
   await signIn(page, server.url)
   await expect(liveIndicator(page)).toHaveText('Live')
@@ -87,7 +85,7 @@ test('shows the cluster’s nodes and guests with their metrics', {
   expect(errors).toEqual([])
 })
 
-test('finds a guest by search, filter, sort and keyboard', { tag: '@journey' }, async ({ page }) => {
+test('finds a guest by search, filter, sort and keyboard', async ({ page }) => {
   await signIn(page, server.url)
   const table = guestTable(page)
   const container = (await getClusterResources(lab)).find(

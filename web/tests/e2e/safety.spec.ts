@@ -77,9 +77,7 @@ test('policy changes apply immediately and are read-only for an operator', async
   expect(pageErrors).toEqual([])
 })
 
-test('an API key works for its grants until it is revoked', {
-  tag: '@journey',
-}, async ({ page }) => {
+test('an API key works for its grants until it is revoked', async ({ page }) => {
   const pageErrors = collectPageErrors(page)
   await signIn(page, server.url, '/settings/keys')
   await expect(page.getByText('No API keys')).toBeVisible()

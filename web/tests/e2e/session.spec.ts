@@ -15,7 +15,7 @@ test.afterAll(async () => {
   await lab?.stop()
 })
 
-test('rejects a wrong password and allows a retry', { tag: '@journey' }, async ({ page }) => {
+test('rejects a wrong password and allows a retry', async ({ page }) => {
   await page.goto(server.url)
   await page.getByLabel('User', { exact: true }).fill(admin.user)
   await page.getByLabel('Password').fill('nonsense')
@@ -44,9 +44,7 @@ test('opens the dashboard once a slow connection is established', async ({ page 
   await expect(liveIndicator(page)).toHaveText('Live')
 })
 
-test('keeps the session on reload and stores no token where scripts can read it', {
-  tag: '@journey',
-}, async ({ page }) => {
+test('keeps the session on reload and stores no token where scripts can read it', async ({ page }) => {
   const errors = collectPageErrors(page)
   const sockets: string[] = []
   page.on('websocket', (socket) => sockets.push(socket.url()))
@@ -64,7 +62,7 @@ test('keeps the session on reload and stores no token where scripts can read it'
   expect(errors).toEqual([])
 })
 
-test('returns to the same page after an expired session', { tag: '@journey' }, async ({ page }) => {
+test('returns to the same page after an expired session', async ({ page }) => {
   await signIn(page, server.url, '/c/lab/activity')
   await expect(liveIndicator(page)).toHaveText('Live')
   const status = await page.evaluate(async () => (await fetch('/api/auth/logout', { method: 'POST' })).status)
@@ -77,7 +75,7 @@ test('returns to the same page after an expired session', { tag: '@journey' }, a
   await expect(page).toHaveURL(/\/c\/lab\/activity$/)
 })
 
-test('signing out ends the session', { tag: '@journey' }, async ({ page }) => {
+test('signing out ends the session', async ({ page }) => {
   await signIn(page, server.url)
   await page.getByRole('button', { name: /^User menu/ }).click()
   await page.getByRole('button', { name: 'Sign out' }).click()

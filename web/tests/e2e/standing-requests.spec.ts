@@ -33,9 +33,7 @@ for (const [size, viewport] of [
   ['desktop', { width: 1440, height: 900 }],
   ['phone', { width: 390, height: 844 }],
 ] as const) {
-  test(`sets a standing request and receives its report on a ${size}`, { tag: '@journey' }, async ({
-    page,
-  }) => {
+  test(`sets a standing request and receives its report on a ${size}`, async ({ page }) => {
     const pageErrors = collectPageErrors(page)
     await page.setViewportSize(viewport)
     await signIn(page, server.url, '/chat')
