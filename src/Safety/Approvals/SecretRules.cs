@@ -65,27 +65,22 @@ internal static class SecretRules
             Argument = secret.Argument,
         };
 
-    /// <summary>Returns the call with the approver's secret among the values that its tool receives.</summary>
-    public static PreparedToolCall AddSecret(PreparedToolCall call, string? text)
-    {
-        if (call.Plan?.AsksForSecret is not { } secret || text is null)
-        {
-            return call;
-        }
+    /// <summary>Returns the call with the approver's secret, which its run receives.</summary>
+    public static PreparedToolCall AddSecret(PreparedToolCall call, string? text) =>
+        call.Plan?.AsksForSecret is { } secret && text is not null
+            ? call with
+            {
+                EnteredSecret = Bind(call.Tool, secret, text),
+            }
+            : call;
 
-        var (index, value) = Bind(call.Tool, secret, text);
-        object?[] values = [.. call.Values];
-        values[index] = value;
-        return call with { Values = values };
-    }
-
-    private static (int Index, object? Value) Bind(Tool tool, SecretRequest secret, string text)
+    private static SecretText Bind(Tool tool, SecretRequest secret, string text)
     {
-        var (index, parameter) = tool
-            .Parameters.Members.Index()
-            .Single(member => member.Item.Name == secret.Argument && member.Item.Type == typeof(SecretText));
+        var parameter = tool.Parameters.Members.Single(member =>
+            member.Name == secret.Argument && member.Type == typeof(SecretText)
+        );
         var reader = new Utf8JsonReader(Encoding.UTF8.GetBytes(JsonValue.Create(text).ToJsonString()));
         reader.Read();
-        return (index, parameter.ParameterType.Read(ref reader, secret.Argument));
+        return (SecretText)parameter.ParameterType.Read(ref reader, secret.Argument)!;
     }
 }

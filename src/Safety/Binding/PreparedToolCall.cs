@@ -20,6 +20,15 @@ internal sealed record PreparedToolCall
     public required IReadOnlyList<Consequence> Consequences { get; init; }
     public required Plan? Plan { get; init; }
 
+    /// <summary>What the tool returned when the call was prepared. Its function is the one that runs.</summary>
+    public Planned? Planned { get; init; }
+
+    /// <summary>Whether the call continues the run of an earlier process.</summary>
+    public bool IsResumed { get; init; }
+
+    /// <summary>The secret that the approver has entered, or null.</summary>
+    public SecretText? EnteredSecret { get; init; }
+
     /// <summary>The warnings of <see cref="HostDelegates.Survey"/>.</summary>
     public IReadOnlyList<PlanWarning> Surroundings { get; init; } = [];
 

@@ -133,18 +133,19 @@ internal sealed class ToolCallPreparer(
         // verdict.
         var canPlan = tool.Tier < Tier.Black && selection is null && !targets.Exists(t => t.State.IsPlanned);
         var needsPlan = canPlan && (tier > Tier.Green || tool.Waits is not WaitKind.None);
-        Plan? plan = null;
+        Planned? planned = null;
         WrongStateException? stateError = null;
         try
         {
             var origin = undo is null ? CallOrigin.Caller : CallOrigin.Undo;
-            plan = needsPlan ? await tool.PlanAsync(values, origin, linkedSource.Token) : null;
+            planned = needsPlan ? await tool.PlanAsync(values, origin, linkedSource.Token) : null;
         }
         catch (WrongStateException e)
         {
             stateError = e;
         }
 
+        var plan = planned?.Plan;
         if (plan is { Touches.Count: > 0 })
         {
             await AddTargetsAsync(targets, plan.Touches, linkedSource.Token);
@@ -180,6 +181,7 @@ internal sealed class ToolCallPreparer(
             Consequences = [.. consequences, .. surroundings.Consequences],
             Surroundings = surroundings.Warnings,
             Plan = plan is null || undo is null ? plan : undo.Conceal(plan),
+            Planned = planned,
             Undo = undo,
             Selection = selection,
             StateError = undo?.Conceal(stateError?.Message) ?? stateError?.Message,

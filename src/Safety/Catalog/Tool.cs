@@ -11,6 +11,7 @@ public sealed class Tool
     private readonly ToolMethod? _escalate;
     private readonly ToolMethod? _outline;
     private readonly Lazy<JsonElement?> _resultSchema;
+    private readonly bool _returnsPlan;
     private Func<object>? _getToolset;
 
     internal Tool(
@@ -55,8 +56,9 @@ public sealed class Tool
         RunsJob = parameters.Members.Any(m => m.Type == typeof(IReadOnlyList<JobStepCall>));
         TakesApiArguments = parameters.Members.Any(m => m.Type == typeof(ApiArguments));
         Schema = JsonSerializer.SerializeToElement(parameters.Schema(), SafetyJson.Default.JsonObject);
-        ResultType = resultType;
-        _resultSchema = new(() => OutputPolicy.GetResultSchema(resultType));
+        _returnsPlan = resultType.IsAssignableTo(typeof(Planned));
+        ResultType = _returnsPlan ? resultType.GetGenericArguments().FirstOrDefault(typeof(void)) : resultType;
+        _resultSchema = new(() => OutputPolicy.GetResultSchema(ResultType));
     }
 
     public string Name { get; }
@@ -111,7 +113,7 @@ public sealed class Tool
     /// <summary>The JSON schema of the tool's untruncated result, or null if it returns text or nothing.</summary>
     public JsonElement? ResultSchema => _resultSchema.Value;
 
-    /// <summary>The return type of the tool's method, without the task around it.</summary>
+    /// <summary>The type of the tool's result, without the task and the plan around it.</summary>
     public Type ResultType { get; }
 
     /// <summary>How users ask for the tool.</summary>
@@ -133,7 +135,7 @@ public sealed class Tool
     /// <inheritdoc cref="ToolAttribute.PlansManyGuests"/>
     public bool PlansManyGuests { get; }
 
-    public bool HasPlan => _plan is not null;
+    public bool HasPlan => _returnsPlan || _plan is not null;
 
     public bool CanBeRaised => _escalate is not null;
 
@@ -183,15 +185,36 @@ public sealed class Tool
         return bound;
     }
 
-    internal ValueTask<object?> InvokeAsync(object?[] values, ToolRun run, CancellationToken cancellationToken) =>
-        _body.InvokeAsync(_getToolset?.Invoke(), values, run, cancellationToken);
+    /// <summary>Runs a call that has no checked plan. A tool with a plan makes one and applies it at once.</summary>
+    internal async ValueTask<object?> InvokeAsync(
+        object?[] values,
+        CallOrigin origin,
+        ToolRun run,
+        CancellationToken cancellationToken
+    ) =>
+        _returnsPlan && await PlanAsync(values, origin, cancellationToken) is { } planned
+            ? await planned.ApplyAsync(run, cancellationToken)
+            : await _body.InvokeAsync(_getToolset?.Invoke(), values, run, cancellationToken);
 
-    internal async ValueTask<Plan?> PlanAsync(
+    /// <summary>Returns null if the tool has no plan.</summary>
+    internal async ValueTask<Planned?> PlanAsync(
         object?[] values,
         CallOrigin origin,
         CancellationToken cancellationToken
-    ) =>
-        _plan is null ? null : (Plan?)await _plan.InvokeAsync(_getToolset?.Invoke(), values, origin, cancellationToken);
+    )
+    {
+        if (_plan is not null)
+        {
+            return new Planned<object?>(
+                (Plan)(await _plan.InvokeAsync(_getToolset?.Invoke(), values, origin, cancellationToken))!,
+                (run, token) => _body.InvokeAsync(_getToolset?.Invoke(), values, run, token).AsTask()
+            );
+        }
+
+        return _returnsPlan
+            ? (Planned)(await _body.InvokeAsync(_getToolset?.Invoke(), values, origin, cancellationToken))!
+            : null;
+    }
 
     internal Raised? GetEscalation(object?[] values) =>
         (Raised?)_escalate?.Invoke(null, values, null, CancellationToken.None);

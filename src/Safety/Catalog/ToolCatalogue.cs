@@ -159,6 +159,16 @@ public sealed class ToolCatalogue
             Tool.GetReadBackDeclarations(method).ToList() is [] or [{ Description.Length: > 0 }],
             "declare one of [ReadBack], [NoReadBack] and [ChangesNothing], with its text"
         );
+        var resultType = ToolMethod.GetResultType(method);
+        var returnsPlan = resultType.IsAssignableTo(typeof(Planned));
+        Require(
+            !returnsPlan || method.GetParameters().All(p => p.ParameterType != typeof(ToolRun)),
+            "a tool that returns a plan cannot take a ToolRun, because it is called before the run starts"
+        );
+        Require(
+            returnsPlan || method.GetParameters().All(p => p.ParameterType != typeof(CallOrigin)),
+            "only a tool that returns a plan can take a CallOrigin"
+        );
 
         var plan = FindCompanionMethod(
             type,
@@ -194,7 +204,7 @@ public sealed class ToolCatalogue
             attribute,
             clusterWide,
             objectType,
-            ToolMethod.GetResultType(method),
+            resultType,
             new ToolMethod(method, objectType.Members),
             plan is null ? null : new ToolMethod(plan, objectType.Members),
             raise is null ? null : new ToolMethod(raise, objectType.Members),

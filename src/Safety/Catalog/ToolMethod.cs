@@ -8,7 +8,7 @@ internal sealed class ToolMethod
 {
     private const int CancellationTokenArgument = -1;
 
-    /// <summary>The <see cref="ToolRun"/> of a tool, or the <see cref="CallOrigin"/> of a plan or outline method.</summary>
+    /// <summary>The <see cref="ToolRun"/> of a read, or the <see cref="CallOrigin"/> of a method that plans.</summary>
     private const int ContextArgument = -2;
 
     private readonly MethodInvoker _invoker;
@@ -22,12 +22,10 @@ internal sealed class ToolMethod
         _argumentSources = [.. method.GetParameters().Select(p => GetArgumentSource(p, members))];
         var returned = method.ReturnType;
         var generic = returned.IsGenericType ? returned.GetGenericTypeDefinition() : null;
-        if (generic == typeof(Task<>) || generic == typeof(ValueTask<>))
-        {
-            _resultProperty = typeof(Task<>).MakeGenericType(returned.GetGenericArguments()).GetProperty("Result");
-        }
-
         _asTask = generic == typeof(ValueTask<>) ? returned.GetMethod(nameof(ValueTask<>.AsTask)) : null;
+        _resultProperty = (generic == typeof(Task<>) ? returned : _asTask?.ReturnType)?.GetProperty(
+            nameof(Task<>.Result)
+        );
     }
 
     /// <summary>Returns the first parameter that has no tool parameter with the same name and type.</summary>

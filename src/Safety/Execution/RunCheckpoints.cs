@@ -118,6 +118,7 @@ internal sealed class RunCheckpoints
             Targets = checkpoint.Targets,
             Consequences = [],
             Plan = new() { Summary = "Continue after the restart.", Binds = checkpoint.Binds },
+            IsResumed = true,
             Checkpoint = checkpoint,
         };
         using var scope = AmbientScope.Enter(checkpoint.Caller.Access);

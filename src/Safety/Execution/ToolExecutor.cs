@@ -181,6 +181,7 @@ internal sealed class ToolExecutor(KernelContext context)
         {
             Plan = call.Plan,
             Origin = call.Undo is null ? CallOrigin.Caller : CallOrigin.Undo,
+            EnteredSecret = call.EnteredSecret,
             IsApprovedByUser = verdict.Consent is Consent.Approval,
             ApprovedBy = verdict.ApprovedBy,
             Rechecker = new(context, call, caller),
@@ -219,13 +220,7 @@ internal sealed class ToolExecutor(KernelContext context)
                 activeRun.Token.ThrowIfCancellationRequested();
                 linkedSource.Token.ThrowIfCancellationRequested();
                 invoked = true;
-                var result = call.Selection is null
-                    ? await call.Tool.InvokeAsync(call.Values, run, linkedSource.Token)
-                    : await _selections.ReadAsync(
-                        call,
-                        (values, token) => call.Tool.InvokeAsync(values, run, token),
-                        linkedSource.Token
-                    );
+                var result = await InvokeAsync(call, run, linkedSource.Token);
                 (var output, undo) = await CreateOutputAsync(result, call, caller, activeRun.Id);
                 outcome = new ToolOutcome.Completed(output, upid, run.Snapshot)
                 {
@@ -326,6 +321,31 @@ internal sealed class ToolExecutor(KernelContext context)
                 );
             }
         }
+    }
+
+    private async Task<object?> InvokeAsync(PreparedToolCall call, ToolRun run, CancellationToken cancellationToken)
+    {
+        if (call.Planned is { } planned)
+        {
+            return await planned.ApplyAsync(run, cancellationToken);
+        }
+
+        if (call.Selection is not null)
+        {
+            return await _selections.ReadAsync(
+                call,
+                (values, token) => call.Tool.InvokeAsync(values, CallOrigin.Caller, run, token),
+                cancellationToken
+            );
+        }
+
+        if (call.Tool.HasPlan && call.Tier > Tier.Green && !call.IsResumed)
+        {
+            throw new InvalidOperationException("The call has no checked plan.");
+        }
+
+        var origin = call.IsResumed ? CallOrigin.Restart : run.Origin;
+        return await call.Tool.InvokeAsync(call.Values, origin, run, cancellationToken);
     }
 
     private void RecordOutcome(

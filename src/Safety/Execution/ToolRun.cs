@@ -3,7 +3,8 @@ using System.Collections.Concurrent;
 namespace Jarvis.Safety;
 
 /// <summary>
-/// The context of a running tool, also used to report progress. Declare it as a parameter of the tool method.
+/// The context of a running tool, also used to report progress. An apply function receives it, and a read can declare
+/// it as a parameter.
 /// </summary>
 public sealed class ToolRun
 {
@@ -54,6 +55,9 @@ public sealed class ToolRun
     public Plan? Plan { get; internal init; }
 
     public CallOrigin Origin { get; internal init; }
+
+    /// <summary>The secret that the approver has entered for <see cref="Jarvis.Safety.Plan.AsksForSecret"/>, or null.</summary>
+    public SecretText? EnteredSecret { get; internal init; }
 
     /// <summary>The standing approval for the call in <see cref="Jarvis.Safety.Plan.Schedules"/>, or null.</summary>
     public ScheduleApproval? ScheduleApproval { get; internal init; }
@@ -154,8 +158,8 @@ public sealed class ToolRun
 
     /// <summary>
     /// Runs work that can stop the server, such as the reboot of its node. If it does, the next process calls the tool
-    /// again as the same run, with <see cref="Checkpoint"/> set and the results of its targets restored. The tool must
-    /// then do only what is left. The state must hold no secret. A job has its own rules for a restart.
+    /// with <see cref="CallOrigin.Restart"/>. Its function continues the same run, with <see cref="Checkpoint"/> set and the
+    /// results of its targets restored, and must do only what is left. The state must hold no secret. A job has its own rules for a restart.
     /// </summary>
     /// <exception cref="StoreUnavailableException">The state could not be stored, so the work has not started.</exception>
     public Task<T> SurviveRestartAsync<T>(string state, Func<Task<T>> work)
@@ -242,7 +246,7 @@ public sealed class ToolRun
 }
 
 /// <summary>
-/// Thrown by a plan method when the target's current state does not allow the call. The call is refused.
+/// Thrown by a tool when the target's current state does not allow the call. The call is refused.
 /// </summary>
 public sealed class WrongStateException(string message) : Exception(message), IHasCause
 {

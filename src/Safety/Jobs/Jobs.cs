@@ -132,6 +132,7 @@ public sealed class Jobs
             Targets = [],
             Consequences = [],
             Plan = null,
+            IsResumed = true,
         };
         using var scope = AmbientScope.Enter(job.Caller.Access);
         _ = _context.Executor.RunAsync(

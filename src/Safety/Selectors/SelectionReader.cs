@@ -120,10 +120,7 @@ internal sealed class SelectionReader(KernelContext context)
         await slots.WaitAsync(cancellationToken);
         try
         {
-            var values = GuestSelection.GetArguments(call, guest);
-            // The plan holds the checks that would refuse a call for this guest alone.
-            await call.Tool.PlanAsync(values, CallOrigin.Caller, cancellationToken);
-            return await invoke(values, cancellationToken);
+            return await invoke(GuestSelection.GetArguments(call, guest), cancellationToken);
         }
         finally
         {

@@ -158,7 +158,7 @@ public sealed class CatalogueTests
         var tool = ToolCatalogue.Of(PathPolicy.Usual, [(typeof(NamedTool), () => instance.Value)]).Find("get_name")!;
         Assert.False(instance.IsValueCreated);
 
-        Assert.Equal("late", await tool.InvokeAsync([], null!, Rig.Cancellation));
+        Assert.Equal("late", await tool.InvokeAsync([], CallOrigin.Caller, null!, Rig.Cancellation));
     }
 
     [Fact]
@@ -172,8 +172,8 @@ public sealed class CatalogueTests
 
         Assert.Same(first.Parameters, second.Parameters);
         Assert.NotSame(first.Parameters, withOtherPaths.Parameters);
-        Assert.Equal("first", await first.InvokeAsync([], null!, Rig.Cancellation));
-        Assert.Equal("second", await second.InvokeAsync([], null!, Rig.Cancellation));
+        Assert.Equal("first", await first.InvokeAsync([], CallOrigin.Caller, null!, Rig.Cancellation));
+        Assert.Equal("second", await second.InvokeAsync([], CallOrigin.Caller, null!, Rig.Cancellation));
     }
 
     [Fact]

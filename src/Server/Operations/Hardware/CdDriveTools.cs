@@ -11,13 +11,7 @@ internal sealed class CdDriveTools(DeviceChangeRunner runner)
 {
     private const int TenMinutes = 600;
 
-    [Tool(
-        Tier.Red,
-        Outside = true,
-        Scope = ScopeAccess.WholeClusters,
-        TimeoutSeconds = TenMinutes,
-        Plan = nameof(PlanInsertIsoAsync)
-    )]
+    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = TenMinutes)]
     [Description("Inserts an ISO image into a VM's CD drive, or changes it. Adds a drive if the VM has none.")]
     [Examples(
         "insert an ISO into {guest}",
@@ -31,10 +25,9 @@ internal sealed class CdDriveTools(DeviceChangeRunner runner)
     [Phrase("insert {iso:file} into {guest}")]
     [Traits(ToolTraits.PublicPlan)]
     [NeedsPrivileges(AclPaths.Guest, "VM.Config.CDROM", For = GuestKinds.Vm)]
-    public async Task<DeviceReport> InsertIsoAsync(
+    public async Task<Planned<DeviceReport>> InsertIsoAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Description("e.g. local:iso/debian.iso")] VolumeId iso,
-        ToolRun run,
         [Description("e.g. ide2; a free IDE or SATA slot adds a drive"), ExampleValues("ide2"), Length(4, 6)]
             string? device = null,
         ClusterKey? cluster = null,
@@ -43,16 +36,10 @@ internal sealed class CdDriveTools(DeviceChangeRunner runner)
     {
         var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
         var change = await CdDriveChanges.InsertAsync(edited, iso, device, cancellationToken);
-        return await runner.ApplyAsync(edited, change, run, cancellationToken);
+        return new(change.Plan, (run, cancellationToken) => runner.ApplyAsync(edited, change, run, cancellationToken));
     }
 
-    [Tool(
-        Tier.Red,
-        Outside = true,
-        Scope = ScopeAccess.AnyScope,
-        TimeoutSeconds = TenMinutes,
-        Plan = nameof(PlanEjectIsoAsync)
-    )]
+    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TenMinutes)]
     [Description("Ejects the ISO image from a VM's CD drive. The drive and the image file stay.")]
     [Examples(
         "eject the ISO from {guest}",
@@ -68,34 +55,15 @@ internal sealed class CdDriveTools(DeviceChangeRunner runner)
     [Phrase("eject the ISO image from {guest}")]
     [Traits(ToolTraits.PublicPlan)]
     [NeedsPrivileges(AclPaths.Guest, "VM.Config.CDROM", For = GuestKinds.Vm)]
-    public async Task<DeviceReport> EjectIsoAsync(
+    public async Task<Planned<DeviceReport>> EjectIsoAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
-        ToolRun run,
         [Description("e.g. ide2; default: every CD drive"), ExampleValues("ide2"), Length(4, 6)] string? device = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
         var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
-        return await runner.ApplyAsync(edited, CdDriveChanges.Eject(edited, device), run, cancellationToken);
+        var change = CdDriveChanges.Eject(edited, device);
+        return new(change.Plan, (run, cancellationToken) => runner.ApplyAsync(edited, change, run, cancellationToken));
     }
-
-    private async Task<Plan> PlanInsertIsoAsync(
-        GuestRef guest,
-        VolumeId iso,
-        string? device,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
-        return (await CdDriveChanges.InsertAsync(edited, iso, device, cancellationToken)).Plan;
-    }
-
-    private async Task<Plan> PlanEjectIsoAsync(
-        GuestRef guest,
-        string? device,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    ) => CdDriveChanges.Eject(await runner.ReadAsync(guest, cluster, cancellationToken), device).Plan;
 }
