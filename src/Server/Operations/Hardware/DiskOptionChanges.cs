@@ -24,6 +24,8 @@ internal sealed record DiskOptions(bool? Discard, DiskCache? Cache, bool? Backup
 /// <summary>Works out a change to some options of a disk, which keeps all others.</summary>
 internal static class DiskOptionChanges
 {
+    public const string UndoText = "restore the previous options";
+
     private const string DefaultCache = "default";
 
     /// <exception cref="WrongStateException">The request does not fit the disk, or changes nothing.</exception>
@@ -71,7 +73,7 @@ internal static class DiskOptionChanges
                     .. rows.Select(row => FindWarning(disk, row)).OfType<PlanWarning>(),
                     .. guest.IsVm && rows is [{ Argument: "backup" }] ? [] : guest.WarnOfNextStart(),
                 ],
-                Undo = "restore the previous options",
+                Undo = UndoText,
                 Binds = [$"{slot}: {guest.Config[slot]}"],
                 BindsOnlyState = true,
             }

@@ -16,7 +16,6 @@ internal sealed class DiskTools(DeviceChangeRunner runner)
         Outside = true,
         Scope = ScopeAccess.AnyScope,
         TimeoutSeconds = TenMinutes,
-        Plan = nameof(PlanUpdateDiskAsync),
         Outline = nameof(OutlineUpdateDisk)
     )]
     [Description("Changes the options of a VM's disk or a container's mount point. Omitted options stay as they are.")]
@@ -33,10 +32,9 @@ internal sealed class DiskTools(DeviceChangeRunner runner)
     [Phrase("change the options of {disk} of {guest}")]
     [Traits(ToolTraits.PublicPlan)]
     [NeedsPrivileges(AclPaths.Guest, "VM.Config.Disk")]
-    public async Task<DeviceReport> UpdateDiskAsync(
+    public async Task<Planned<DeviceReport>> UpdateDiskAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Description("config key, e.g. scsi0 or mp0"), ExampleValues("scsi0", "mp0"), Length(3, 12)] string disk,
-        ToolRun run,
         [Description("VMs only")] bool? discard = null,
         [Description("VMs only")] DiskCache? cache = null,
         [Description("include it in backups")] bool? backup = null,
@@ -48,16 +46,11 @@ internal sealed class DiskTools(DeviceChangeRunner runner)
     {
         var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
         var change = DiskOptionChanges.Update(edited, disk, new(discard, cache, backup, mountPath, readOnly));
-        return await runner.ApplyAsync(edited, change, run, cancellationToken);
+        var plan = DeviceChangeRunner.GetPlan(edited, change);
+        return new(plan, (run, cancellationToken) => runner.ApplyAsync(edited, change, run, cancellationToken));
     }
 
-    [Tool(
-        Tier.Red,
-        Outside = true,
-        Scope = ScopeAccess.AnyScope,
-        TimeoutSeconds = TenMinutes,
-        Plan = nameof(PlanDetachDiskAsync)
-    )]
+    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TenMinutes)]
     [Description("Detaches a disk or mount point from a guest. Its data stays on the storage as an unused disk.")]
     [Examples(
         "detach the disk scsi1 from {guest}",
@@ -70,25 +63,19 @@ internal sealed class DiskTools(DeviceChangeRunner runner)
     [Traits(ToolTraits.PublicPlan | ToolTraits.Reconfigures)]
     [SucceedsOnce("the disk leaves its slot")]
     [NeedsPrivileges(AclPaths.Guest, "VM.Config.Disk")]
-    public async Task<DeviceReport> DetachDiskAsync(
+    public async Task<Planned<DeviceReport>> DetachDiskAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         [Description("config key, e.g. scsi1 or mp0"), ExampleValues("scsi1", "mp0"), Length(3, 12)] string disk,
-        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
         var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
-        return await runner.ApplyAsync(edited, DiskAttachments.Detach(edited, disk), run, cancellationToken);
+        var change = DiskAttachments.Detach(edited, disk);
+        return new(change.Plan, (run, cancellationToken) => runner.ApplyAsync(edited, change, run, cancellationToken));
     }
 
-    [Tool(
-        Tier.Red,
-        Outside = true,
-        Scope = ScopeAccess.AnyScope,
-        TimeoutSeconds = TenMinutes,
-        Plan = nameof(PlanAttachDiskAsync)
-    )]
+    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TenMinutes)]
     [Description("Attaches an unused disk of a guest again, with its data.")]
     [Examples(
         "reattach the unused disk of {guest}",
@@ -101,10 +88,9 @@ internal sealed class DiskTools(DeviceChangeRunner runner)
     [Traits(ToolTraits.PublicPlan)]
     [SucceedsOnce("the disk leaves its slot")]
     [NeedsPrivileges(AclPaths.Guest, "VM.Config.Disk")]
-    public async Task<DeviceReport> AttachDiskAsync(
+    public async Task<Planned<DeviceReport>> AttachDiskAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Description("config key, e.g. unused0"), ExampleValues("unused0"), Length(7, 12)] string disk,
-        ToolRun run,
         [
             Description("a free slot, e.g. scsi1 or tpmstate0; default: the next one"),
             ExampleValues("scsi1", "tpmstate0"),
@@ -119,46 +105,8 @@ internal sealed class DiskTools(DeviceChangeRunner runner)
     {
         var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
         var change = DiskAttachments.Attach(edited, disk, device, mountPath, backup);
-        return await runner.ApplyAsync(edited, change, run, cancellationToken);
+        return new(change.Plan, (run, cancellationToken) => runner.ApplyAsync(edited, change, run, cancellationToken));
     }
 
-    private static StepOutline OutlineUpdateDisk() => new() { Undo = "restore the previous options" };
-
-    private async Task<Plan> PlanUpdateDiskAsync(
-        GuestRef guest,
-        string disk,
-        bool? discard,
-        DiskCache? cache,
-        bool? backup,
-        string? mountPath,
-        bool? readOnly,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
-        var change = DiskOptionChanges.Update(edited, disk, new(discard, cache, backup, mountPath, readOnly));
-        return DeviceChangeRunner.GetPlan(edited, change);
-    }
-
-    private async Task<Plan> PlanDetachDiskAsync(
-        GuestRef guest,
-        string disk,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    ) => DiskAttachments.Detach(await runner.ReadAsync(guest, cluster, cancellationToken), disk).Plan;
-
-    private async Task<Plan> PlanAttachDiskAsync(
-        GuestRef guest,
-        string disk,
-        string? device,
-        string? mountPath,
-        bool backup,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
-        return DiskAttachments.Attach(edited, disk, device, mountPath, backup).Plan;
-    }
+    private static StepOutline OutlineUpdateDisk() => new() { Undo = DiskOptionChanges.UndoText };
 }

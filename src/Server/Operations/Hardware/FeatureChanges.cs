@@ -13,6 +13,8 @@ internal sealed record ContainerFeatures(bool? Nesting, bool? Keyctl, bool? Fuse
 /// <summary>Works out a change to some features of a container, which keeps all others.</summary>
 internal static class FeatureChanges
 {
+    public const string UndoText = "restore the previous features";
+
     private const string Key = "features";
 
     /// <exception cref="WrongStateException">The guest is a VM, or nothing would change.</exception>
@@ -65,7 +67,7 @@ internal static class FeatureChanges
                     .. changed.Select(f => new Change(f.Label, Format(f.IsOn is false), Format(f.IsOn is true))),
                 ],
                 WarningDetails = [.. warnings, .. guest.WarnOfNextStart()],
-                Undo = "restore the previous features",
+                Undo = UndoText,
                 Binds = [$"{Key}: {before}"],
                 BindsOnlyState = true,
             }

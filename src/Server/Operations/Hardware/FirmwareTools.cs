@@ -17,13 +17,7 @@ internal sealed class FirmwareTools(DeviceChangeRunner runner)
 {
     private const int TenMinutes = 600;
 
-    [Tool(
-        Tier.Red,
-        Outside = true,
-        Scope = ScopeAccess.AnyScope,
-        TimeoutSeconds = TenMinutes,
-        Plan = nameof(PlanSetFirmwareAsync)
-    )]
+    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TenMinutes)]
     [Description(
         "Switches a VM between BIOS and UEFI, and adds or detaches its TPM. UEFI adds a missing EFI disk. "
             + "A detached TPM state stays as an unused disk."
@@ -39,9 +33,8 @@ internal sealed class FirmwareTools(DeviceChangeRunner runner)
     [Phrase("change the firmware settings of {guest}")]
     [Traits(ToolTraits.PublicPlan | ToolTraits.Reconfigures)]
     [NeedsPrivileges(AclPaths.Guest, "VM.Config.Options", "VM.Config.Disk", AnyOf = true, For = GuestKinds.Vm)]
-    public async Task<DeviceReport> SetFirmwareAsync(
+    public async Task<Planned<DeviceReport>> SetFirmwareAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
-        ToolRun run,
         FirmwareType? firmware = null,
         bool? tpm = null,
         [Description("for a new EFI disk; default: only for Windows 11")] bool? secureBoot = null,
@@ -52,21 +45,8 @@ internal sealed class FirmwareTools(DeviceChangeRunner runner)
     {
         var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
         var change = CreateChange(edited, firmware, tpm, secureBoot, storage);
-        return await runner.ApplyAsync(edited, change, run, cancellationToken);
-    }
-
-    private async Task<Plan> PlanSetFirmwareAsync(
-        GuestRef guest,
-        FirmwareType? firmware,
-        bool? tpm,
-        bool? secureBoot,
-        StorageId? storage,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
-        return DeviceChangeRunner.GetPlan(edited, CreateChange(edited, firmware, tpm, secureBoot, storage));
+        var plan = DeviceChangeRunner.GetPlan(edited, change);
+        return new(plan, (run, cancellationToken) => runner.ApplyAsync(edited, change, run, cancellationToken));
     }
 
     /// <exception cref="WrongStateException">The request does not fit the guest, or changes nothing.</exception>

@@ -26,7 +26,6 @@ internal sealed class MoveDiskTools(
         Outside = true,
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = SixHours,
-        Plan = nameof(PlanMoveDiskAsync),
         Outline = nameof(OutlineMoveDisk)
     )]
     [Description(
@@ -46,55 +45,13 @@ internal sealed class MoveDiskTools(
     [SucceedsOnce("the disk stays on the target storage")]
     [NeedsPrivileges(AclPaths.Guest, "VM.Config.Disk")]
     [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace")]
-    public async Task<TaskReport> MoveDiskAsync(
+    public async Task<Planned<TaskReport>> MoveDiskAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Description("config key, e.g. scsi0 or rootfs"), ExampleValues("scsi0", "rootfs"), Length(3, 12)] string disk,
         StorageId storage,
-        ToolRun run,
         [Description("delete the source after the copy")] bool deleteSource = false,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    )
-    {
-        var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
-        var handle = edited.Handle;
-        var (_, target) = await CheckAsync(edited, disk, storage, cancellationToken);
-        var request = new MoveDiskRequest
-        {
-            Disk = disk,
-            Storage = target.Name,
-            // A TPM state is always raw.
-            Format = disk == DiskAttachments.TpmState ? null : NewDisks.GetFormat(target),
-            DeleteSource = deleteSource,
-            Digest = edited.Config.Digest,
-        };
-        var report = await taskRunner.RunAsync(
-            handle,
-            $"Moving {disk} of {edited.Name} to {target.Name}",
-            token => handle.Client.MoveDiskAsync(edited.Node, handle.Type, handle.Vmid, request, token),
-            run,
-            cancellationToken
-        );
-        await run.RequireAsync(async token =>
-        {
-            var moved = GuestVolume.From(await handle.ReadConfigAsync(token)).FirstOrDefault(v => v.Slot == disk);
-            return Verification.FromRead(
-                moved?.Storage == target.Name,
-                $"{disk} of {edited.Name} is on {moved?.Storage ?? "no storage"}"
-            );
-        });
-        return report;
-    }
-
-    private static StepOutline OutlineMoveDisk() => new() { Undo = "move the disk back" };
-
-    private async Task<Plan> PlanMoveDiskAsync(
-        GuestRef guest,
-        string disk,
-        StorageId storage,
-        bool deleteSource,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
     )
     {
         var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
@@ -136,7 +93,7 @@ internal sealed class MoveDiskTools(
             warnings.Add($"Snapshots stay on {volume.Storage}, and a rollback returns the disk to that storage.");
         }
 
-        return new()
+        var plan = new Plan
         {
             Summary = $"Move {disk} of {edited.Name} from {volume.Storage} to {target.Name}.",
             Changes = [new($"Storage of {disk}", volume.Storage, target.Name)],
@@ -145,6 +102,45 @@ internal sealed class MoveDiskTools(
             Undo = $"move it back to {volume.Storage}",
             Binds = [$"{disk}: {volume.Source}"],
         };
+        var request = new MoveDiskRequest
+        {
+            Disk = disk,
+            Storage = target.Name,
+            // A TPM state is always raw.
+            Format = disk == DiskAttachments.TpmState ? null : NewDisks.GetFormat(target),
+            DeleteSource = deleteSource,
+            Digest = edited.Config.Digest,
+        };
+        return new(plan, (run, cancellationToken) => MoveAsync(edited, request, run, cancellationToken));
+    }
+
+    private static StepOutline OutlineMoveDisk() => new() { Undo = "move the disk back" };
+
+    private async Task<TaskReport> MoveAsync(
+        EditedGuest guest,
+        MoveDiskRequest request,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var handle = guest.Handle;
+        var report = await taskRunner.RunAsync(
+            handle,
+            $"Moving {request.Disk} of {guest.Name} to {request.Storage}",
+            token => handle.Client.MoveDiskAsync(guest.Node, handle.Type, handle.Vmid, request, token),
+            run,
+            cancellationToken
+        );
+        await run.RequireAsync(async token =>
+        {
+            var volumes = GuestVolume.From(await handle.ReadConfigAsync(token));
+            var moved = volumes.FirstOrDefault(volume => volume.Slot == request.Disk);
+            return Verification.FromRead(
+                moved?.Storage == request.Storage,
+                $"{request.Disk} of {guest.Name} is on {moved?.Storage ?? "no storage"}"
+            );
+        });
+        return report;
     }
 
     private Task<string?> RequireUnsharedAsync(

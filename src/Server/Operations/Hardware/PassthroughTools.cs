@@ -17,7 +17,6 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner, ContainerAcces
         Outside = true,
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = TenMinutes,
-        Plan = nameof(PlanAddDeviceAsync),
         Outline = nameof(OutlineAddDevice)
     )]
     [Description(
@@ -43,10 +42,9 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner, ContainerAcces
     )]
     [NeedsPrivileges(AclPaths.Guest, "VM.Config.HWType", For = GuestKinds.Vm)]
     [NeedsPrivileges(AclPaths.Guest, "VM.Config.Disk", For = GuestKinds.Container)]
-    public async Task<DeviceReport> AddDeviceAsync(
+    public async Task<Planned<DeviceReport>> AddDeviceAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         PassthroughType type,
-        ToolRun run,
         [Description("the name of a USB or PCI resource mapping"), Length(2, 128)] string? mapping = null,
         [Description("instead of a mapping: an address or path on the node"), Length(1, 128)] string? host = null,
         [Description("for a bind mount"), Length(1, 128)] string? mountPath = null,
@@ -57,7 +55,8 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner, ContainerAcces
     {
         var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
         var change = await AddAsync(edited, new(type, mapping, host, mountPath, readOnly), cancellationToken);
-        return await runner.ApplyAsync(edited, change, run, cancellationToken);
+        var plan = DeviceChangeRunner.GetPlan(edited, change);
+        return new(plan, (run, cancellationToken) => runner.ApplyAsync(edited, change, run, cancellationToken));
     }
 
     [Tool(
@@ -65,7 +64,6 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner, ContainerAcces
         Outside = true,
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = TenMinutes,
-        Plan = nameof(PlanRemoveDeviceAsync),
         Outline = nameof(OutlineRemoveDevice)
     )]
     [Description("Removes a passed-through device, a bind mount or a CD drive from a guest. A folder keeps its files.")]
@@ -81,7 +79,7 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner, ContainerAcces
     [SucceedsOnce("it deletes its target")]
     [NeedsPrivileges(AclPaths.Guest, "VM.Config.HWType", "VM.Config.CDROM", AnyOf = true, For = GuestKinds.Vm)]
     [NeedsPrivileges(AclPaths.Guest, "VM.Config.Disk", For = GuestKinds.Container)]
-    public async Task<DeviceReport> RemoveDeviceAsync(
+    public async Task<Planned<DeviceReport>> RemoveDeviceAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         [
             Description("e.g. usb0, hostpci0, ide2, dev0 or mp0"),
@@ -89,14 +87,14 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner, ContainerAcces
             Length(3, 10)
         ]
             string device,
-        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
         var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
         var change = await RemoveAsync(edited, device, cancellationToken);
-        return await runner.ApplyAsync(edited, change, run, cancellationToken);
+        var plan = DeviceChangeRunner.GetPlan(edited, change);
+        return new(plan, (run, cancellationToken) => runner.ApplyAsync(edited, change, run, cancellationToken));
     }
 
     [Tool(
@@ -104,7 +102,6 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner, ContainerAcces
         Outside = true,
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = TenMinutes,
-        Plan = nameof(PlanSetContainerFeaturesAsync),
         Outline = nameof(OutlineSetContainerFeatures)
     )]
     [Description(
@@ -120,9 +117,8 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner, ContainerAcces
     [ReadBack("the guest's configuration and pending changes")]
     [Phrase("change the features of {guest}")]
     [NeedsPrivileges(AclPaths.Guest, "VM.Allocate", For = GuestKinds.Container)]
-    public async Task<DeviceReport> SetContainerFeaturesAsync(
+    public async Task<Planned<DeviceReport>> SetContainerFeaturesAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
-        ToolRun run,
         bool? nesting = null,
         bool? keyctl = null,
         bool? fuse = null,
@@ -136,7 +132,8 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner, ContainerAcces
         var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
         var change = FeatureChanges.Set(edited, new(nesting, keyctl, fuse, mknod, nfs, cifs));
         change = await containers.RouteAsync(edited, change, cancellationToken);
-        return await runner.ApplyAsync(edited, change, run, cancellationToken);
+        var plan = DeviceChangeRunner.GetPlan(edited, change);
+        return new(plan, (run, cancellationToken) => runner.ApplyAsync(edited, change, run, cancellationToken));
     }
 
     private static StepOutline OutlineAddDevice(PassthroughType type) =>
@@ -154,6 +151,10 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner, ContainerAcces
             },
             _ => new() { Undo = "remove the device" },
         };
+
+    private static StepOutline OutlineRemoveDevice() => new() { Undo = "add the device again" };
+
+    private static StepOutline OutlineSetContainerFeatures() => new() { Undo = FeatureChanges.UndoText };
 
     private Task<DeviceChange> AddAsync(
         EditedGuest guest,
@@ -179,52 +180,4 @@ internal sealed class PassthroughTools(DeviceChangeRunner runner, ContainerAcces
         guest.Config[device] is { } value && HostResource.Parse(device, value) is { } resource
             ? await containers.RemoveAsync(guest, device, resource, cancellationToken)
             : PassthroughChanges.Remove(guest, device);
-
-    private async Task<Plan> PlanAddDeviceAsync(
-        GuestRef guest,
-        PassthroughType type,
-        string? mapping,
-        string? host,
-        string? mountPath,
-        bool readOnly,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
-        var change = await AddAsync(edited, new(type, mapping, host, mountPath, readOnly), cancellationToken);
-        return DeviceChangeRunner.GetPlan(edited, change);
-    }
-
-    private static StepOutline OutlineRemoveDevice() => new() { Undo = "add the device again" };
-
-    private async Task<Plan> PlanRemoveDeviceAsync(
-        GuestRef guest,
-        string device,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
-        return DeviceChangeRunner.GetPlan(edited, await RemoveAsync(edited, device, cancellationToken));
-    }
-
-    private static StepOutline OutlineSetContainerFeatures() => new() { Undo = "restore the previous features" };
-
-    private async Task<Plan> PlanSetContainerFeaturesAsync(
-        GuestRef guest,
-        bool? nesting,
-        bool? keyctl,
-        bool? fuse,
-        bool? mknod,
-        bool? nfs,
-        bool? cifs,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
-        var change = FeatureChanges.Set(edited, new(nesting, keyctl, fuse, mknod, nfs, cifs));
-        return DeviceChangeRunner.GetPlan(edited, await containers.RouteAsync(edited, change, cancellationToken));
-    }
 }

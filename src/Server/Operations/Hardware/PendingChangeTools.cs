@@ -19,13 +19,7 @@ internal sealed class PendingChangeTools(DeviceChangeRunner runner)
 {
     private const int TenMinutes = 600;
 
-    [Tool(
-        Tier.Red,
-        Outside = true,
-        Scope = ScopeAccess.AnyScope,
-        TimeoutSeconds = TenMinutes,
-        Plan = nameof(PlanRevertPendingChangesAsync)
-    )]
+    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TenMinutes)]
     [Description("Discards configuration changes that wait for a guest's next start.")]
     [Examples(
         "revert the pending changes of {guest}",
@@ -43,9 +37,8 @@ internal sealed class PendingChangeTools(DeviceChangeRunner runner)
         "VM.Config.Disk",
         AnyOf = true
     )]
-    public async Task<RevertReport> RevertPendingChangesAsync(
+    public async Task<Planned<RevertReport>> RevertPendingChangesAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
-        ToolRun run,
         [Description("config keys, e.g. cores; default: all"), ExampleValues("cores"), Length(1, 50)]
             IReadOnlyList<string>? settings = null,
         ClusterKey? cluster = null,
@@ -53,36 +46,9 @@ internal sealed class PendingChangeTools(DeviceChangeRunner runner)
     )
     {
         var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
-        var keys = (await SelectAsync(edited, settings, cancellationToken)).ConvertAll(row => row.Key);
-        await runner.SendAsync(
-            edited,
-            $"Reverting the pending changes of {edited.Name}",
-            CreateRequest(keys),
-            run,
-            cancellationToken
-        );
-        await run.RequireAsync(async token =>
-        {
-            var remaining = (await PendingChanges.GetKeysAsync(edited.Handle, token)).Intersect(keys).ToList();
-            return remaining.Count == 0
-                ? Verification.Verified($"{edited.Name} has no pending change to {PlanText.FormatList(keys)}")
-                : Verification.Contradicted(
-                    $"{edited.Name} still has a pending change to {PlanText.FormatList(remaining)}"
-                );
-        });
-        return new(keys);
-    }
-
-    private async Task<Plan> PlanRevertPendingChangesAsync(
-        GuestRef guest,
-        IReadOnlyList<string>? settings,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
         var all = await PendingChanges.GetRowsAsync(edited.Handle, cancellationToken);
         var rows = Select(edited, all, settings);
+        var keys = rows.ConvertAll(row => row.Key);
         var current = all.Where(row => row.Value is not null).ToDictionary(row => row.Key, row => $"{row.Value}");
         foreach (var row in rows)
         {
@@ -91,14 +57,14 @@ internal sealed class PendingChangeTools(DeviceChangeRunner runner)
             var checkedSettings = edited.IsVm && value is null ? edited.Config.Settings : current;
             if (RootOnly.FindRestrictedChange(edited.IsVm, checkedSettings, row.Key, value) is { } action)
             {
-                throw DeviceChangeRunner.RefuseAsRootOnly(edited, action, CreateRequest(rows.Select(r => r.Key)));
+                throw DeviceChangeRunner.RefuseAsRootOnly(edited, action, CreateRequest(keys));
             }
         }
 
         var addsDisk = rows.Exists(row => row.Value is null && edited.Volumes.Any(v => v.IsDisk && v.Slot == row.Key));
-        return new()
+        var plan = new Plan
         {
-            Summary = $"Revert the pending changes of {edited.Name}: {PlanText.FormatList(rows.Select(r => r.Key))}.",
+            Summary = $"Revert the pending changes of {edited.Name}: {PlanText.FormatList(keys)}.",
             Changes =
             [
                 .. rows.Select(row => new Change(
@@ -116,13 +82,34 @@ internal sealed class PendingChangeTools(DeviceChangeRunner runner)
                     : [],
             Undo = "make the changes again",
         };
+        return new(plan, (run, cancellationToken) => RevertAsync(edited, keys, run, cancellationToken));
     }
 
-    private static async Task<List<PendingValue>> SelectAsync(
+    private async Task<RevertReport> RevertAsync(
         EditedGuest guest,
-        IReadOnlyList<string>? settings,
+        List<string> keys,
+        ToolRun run,
         CancellationToken cancellationToken
-    ) => Select(guest, await PendingChanges.GetRowsAsync(guest.Handle, cancellationToken), settings);
+    )
+    {
+        await runner.SendAsync(
+            guest,
+            $"Reverting the pending changes of {guest.Name}",
+            CreateRequest(keys),
+            run,
+            cancellationToken
+        );
+        await run.RequireAsync(async token =>
+        {
+            var remaining = (await PendingChanges.GetKeysAsync(guest.Handle, token)).Intersect(keys).ToList();
+            return remaining.Count == 0
+                ? Verification.Verified($"{guest.Name} has no pending change to {PlanText.FormatList(keys)}")
+                : Verification.Contradicted(
+                    $"{guest.Name} still has a pending change to {PlanText.FormatList(remaining)}"
+                );
+        });
+        return new(keys);
+    }
 
     /// <exception cref="WrongStateException">Nothing is pending, or one of the settings is not.</exception>
     private static List<PendingValue> Select(

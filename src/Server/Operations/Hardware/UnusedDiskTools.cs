@@ -22,7 +22,6 @@ internal sealed class UnusedDiskTools(DeviceChangeRunner runner, DependencyMapRe
         UserOnly = true,
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = TenMinutes,
-        Plan = nameof(PlanAsync),
         Outline = nameof(Outline)
     )]
     [Description("Deletes an unused disk of a guest with its data. Only a signed-in user can request it.")]
@@ -38,42 +37,16 @@ internal sealed class UnusedDiskTools(DeviceChangeRunner runner, DependencyMapRe
     [Destructive]
     [NeedsPrivileges(AclPaths.Guest, "VM.Config.Disk")]
     [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace")]
-    public async Task<DeletedDisk> DeleteUnusedDiskAsync(
+    public async Task<Planned<DeletedDisk>> DeleteUnusedDiskAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Description("config key, e.g. unused0"), ExampleValues("unused0"), Length(7, 12)] string disk,
-        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
         var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
-        var volume = GetDisk(edited, disk).Source;
-        if (!run.Plan!.Binds.Contains(volume))
-        {
-            throw new WrongStateException($"{disk} of {edited.Name} is now another volume. Nothing was deleted.");
-        }
-
-        Dictionary<string, string> request = new(StringComparer.Ordinal) { ["delete"] = disk };
-        await runner.SendAsync(edited, $"Deleting {disk} of {edited.Name}", request, run, cancellationToken);
-        await run.RequireVolumeAsync(edited.Handle.Client, edited.Node, volume, content: null, exists: false);
-        return new(volume);
-    }
-
-    private static GuestVolume GetDisk(EditedGuest guest, string slot) =>
-        guest.GetVolume(slot, volume => volume.IsUnused, "unused disk");
-
-    // The approver must see which volume is in the slot.
-    private static StepOutline Outline() => new() { NeedsPlan = true };
-
-    private async Task<Plan> PlanAsync(
-        GuestRef guest,
-        string disk,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
-        var (handle, volume) = (edited.Handle, GetDisk(edited, disk));
+        var handle = edited.Handle;
+        var volume = edited.GetVolume(disk, candidate => candidate.IsUnused, "unused disk");
         edited.RequireUnprotected($"delete {disk}");
         var storage = NodeStorages.Find(handle.Cluster, edited.Node, volume.Storage ?? "");
         var map = await maps.ReadAsync(handle.Cluster, new([handle.Guest], MapParts.SharedVolumes), cancellationToken);
@@ -94,7 +67,7 @@ internal sealed class UnusedDiskTools(DeviceChangeRunner runner, DependencyMapRe
             throw new WrongStateException($"Cannot delete {disk} of {edited.Name}: {obstacle}.", "disk");
         }
 
-        return new()
+        var plan = new Plan
         {
             Summary = $"Delete the unused disk {disk} of {edited.Name}.",
             Changes = [new(disk, volume.Source, "deleted")],
@@ -105,5 +78,23 @@ internal sealed class UnusedDiskTools(DeviceChangeRunner runner, DependencyMapRe
             ],
             Binds = [volume.Source],
         };
+        return new(plan, (run, cancellationToken) => DeleteAsync(edited, volume, run, cancellationToken));
+    }
+
+    // The approver must see which volume is in the slot.
+    private static StepOutline Outline() => new() { NeedsPlan = true };
+
+    /// <summary>The request has the digest of the planned configuration, so Proxmox refuses it if the slot has changed.</summary>
+    private async Task<DeletedDisk> DeleteAsync(
+        EditedGuest guest,
+        GuestVolume volume,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        Dictionary<string, string> request = new(StringComparer.Ordinal) { ["delete"] = volume.Slot };
+        await runner.SendAsync(guest, $"Deleting {volume.Slot} of {guest.Name}", request, run, cancellationToken);
+        await run.RequireVolumeAsync(guest.Handle.Client, guest.Node, volume.Source, content: null, exists: false);
+        return new(volume.Source);
     }
 }

@@ -15,13 +15,13 @@ namespace Jarvis.Server.Operations.Provisioning;
 internal sealed class GuestConfigTools(TargetResolver resolver, DiskResizer resizer, ConfigEditRunner edits)
 {
     private const int TenMinutes = 600;
+    private const string UpdateUndo = "restore the previous values";
 
     [Tool(
         Tier.Red,
         Outside = true,
         Scope = ScopeAccess.AnyScope,
         TimeoutSeconds = TenMinutes,
-        Plan = nameof(PlanUpdateGuestAsync),
         Outline = nameof(OutlineUpdateGuest)
     )]
     [Description(
@@ -54,9 +54,8 @@ internal sealed class GuestConfigTools(TargetResolver resolver, DiskResizer resi
     )]
     [OfferedTo(Audiences.LargeChat | Audiences.SmallChat)]
     [NeedsPrivileges(AclPaths.Guest, "VM.Config.CPU", "VM.Config.Memory", "VM.Config.Options", AnyOf = true)]
-    public async Task<UpdateReport> UpdateGuestAsync(
+    public async Task<Planned<UpdateReport>> UpdateGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
-        ToolRun run,
         [Range(1, 512)] int? cores = null,
         [Range(16, 8_388_608)] int? memoryMib = null,
         [Description("VMs only; 0 disables ballooning"), Range(0, 8_388_608)] int? balloonMib = null,
@@ -85,132 +84,6 @@ internal sealed class GuestConfigTools(TargetResolver resolver, DiskResizer resi
         [Description("when the node shuts down"), Range(0, 86_400)] int? shutdownTimeoutS = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    )
-    {
-        var handle = resolver.GetGuest(guest, cluster);
-        var change = new GuestChange
-        {
-            Cores = cores,
-            Sockets = sockets,
-            MemoryMib = memoryMib,
-            SwapMib = swapMib,
-            BalloonMib = balloonMib,
-            Name = name,
-            Tags = await JoinTagsAsync(handle, tags, cancellationToken),
-            Description = description,
-            OnBoot = onboot,
-        };
-        var config = await handle.Client.GetGuestConfigNowAsync(
-            handle.Guest.Node,
-            handle.Type,
-            handle.Vmid,
-            cancellationToken
-        );
-        var system = new SystemSettings(
-            cpuType,
-            osType,
-            scsiController,
-            agent,
-            kvm,
-            bootOrder,
-            startOrder,
-            startupDelayS,
-            shutdownTimeoutS
-        );
-        var settings = new SettingChanges(handle, config, change, system, unset ?? []);
-        change = change with { Other = settings.SystemValues, Delete = settings.DeletedKeys, Digest = config.Digest };
-        await edits.RunAsync(
-            handle,
-            $"Updating {handle.DisplayName}",
-            [.. settings.Keys],
-            settings.DeletedKeys,
-            async token =>
-            {
-                await handle.Client.ChangeGuestAsync(handle.Guest.Node, handle.Type, handle.Vmid, change, token);
-                return null;
-            },
-            run,
-            cancellationToken
-        );
-        var pending = await PendingChanges.ReadKeysAsync(handle, cancellationToken);
-        await run.RequireAsync(async token =>
-        {
-            var current = await handle.ReadConfigAsync(token);
-            var remaining = new SettingChanges(handle, current, change, system, unset ?? []);
-            return ConfigReadBacks.Create(
-                ResourceRef.FormatGuest(current.Name ?? handle.Guest.Name, handle.Vmid),
-                remaining.DifferingKeys,
-                pending?.Intersect(settings.Keys).ToList()
-            );
-        });
-        return new([.. settings.NewValues.Keys], pending)
-        {
-            Previous = settings.Previous,
-            Undo = settings.CreateUndo(),
-        };
-    }
-
-    [Tool(
-        Tier.Red,
-        Outside = true,
-        Scope = ScopeAccess.AnyScope,
-        TimeoutSeconds = TenMinutes,
-        Plan = nameof(PlanResizeDiskAsync)
-    )]
-    [Description("Grows a guest's disk, but not the file system in a VM. Disks cannot be shrunk.")]
-    [Examples(
-        "grow the disk of {guest} by {number} GB",
-        "resize the root disk of {guest}",
-        "make the drive of {guest} bigger",
-        "extend rootfs of {guest}",
-        "expand scsi0 on {guest}",
-        "increase the storage size of {guest} to {number} GB",
-        "add {number} GB to the existing disk of {guest}"
-    )]
-    [ReadBack("the disk's size")]
-    [Phrase("grow {disk} of {guest} by {add_gib} GiB")]
-    [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesVolumes)]
-    [OfferedTo(Audiences.SmallChat)]
-    [NeedsPrivileges(AclPaths.Guest, "VM.Config.Disk")]
-    [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace")]
-    public async Task<TaskReport> ResizeDiskAsync(
-        [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
-        [Description("config key, e.g. scsi0 or rootfs"), ExampleValues("scsi0", "rootfs"), Length(3, 12)] string disk,
-        [Range(1, 16_384)] int addGib,
-        ToolRun run,
-        ClusterKey? cluster = null,
-        CancellationToken cancellationToken = default
-    )
-    {
-        var handle = resolver.GetGuest(guest, cluster);
-        return await resizer.GrowAsync(handle, disk, addGib, run, cancellationToken);
-    }
-
-    private static StepOutline OutlineUpdateGuest() => new() { Undo = "restore the previous values" };
-
-    private async Task<Plan> PlanUpdateGuestAsync(
-        GuestRef guest,
-        int? cores,
-        int? memoryMib,
-        int? balloonMib,
-        string? name,
-        IReadOnlyList<string>? tags,
-        string? description,
-        bool? onboot,
-        int? sockets,
-        int? swapMib,
-        IReadOnlyList<GuestSetting>? unset,
-        string? cpuType,
-        string? osType,
-        string? scsiController,
-        bool? agent,
-        bool? kvm,
-        IReadOnlyList<string>? bootOrder,
-        int? startOrder,
-        int? startupDelayS,
-        int? shutdownTimeoutS,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
@@ -262,24 +135,19 @@ internal sealed class GuestConfigTools(TargetResolver resolver, DiskResizer resi
             );
         }
 
-        var settings = new SettingChanges(
-            handle,
-            config,
-            new()
-            {
-                Cores = cores,
-                Sockets = sockets,
-                MemoryMib = memoryMib,
-                BalloonMib = balloonMib,
-                SwapMib = swapMib,
-                Name = name,
-                Tags = await JoinTagsAsync(handle, tags, cancellationToken),
-                Description = description,
-                OnBoot = onboot,
-            },
-            system,
-            unset ?? []
-        );
+        var change = new GuestChange
+        {
+            Cores = cores,
+            Sockets = sockets,
+            MemoryMib = memoryMib,
+            SwapMib = swapMib,
+            BalloonMib = balloonMib,
+            Name = name,
+            Tags = await JoinTagsAsync(handle, tags, cancellationToken),
+            Description = description,
+            OnBoot = onboot,
+        };
+        var settings = new SettingChanges(handle, config, change, system, unset ?? []);
         var changes = settings.Changes;
         // Tags decide which scopes contain a guest.
         if (AmbientScope.Current?.HasWholeClusters() is false && settings.ChangesTags)
@@ -301,7 +169,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, DiskResizer resi
             .. await edited.CheckEditAsync(settings.NewValues, cancellationToken),
             .. GuestMemory.WarnOfExcess(handle.Cluster.Current.Node(edited.Node), handle.Guest.Type, memoryMib),
         ];
-        return new()
+        var plan = new Plan
         {
             Summary = $"Change the settings of {handle.DisplayName}: {settings.Summary}.",
             Changes = changes,
@@ -309,16 +177,40 @@ internal sealed class GuestConfigTools(TargetResolver resolver, DiskResizer resi
                 edited.IsRunning && edited.IsVm && settings.MayNeedRestart
                     ? [.. warnings, "The VM is running, so changes to its hardware may not apply until its next start."]
                     : warnings,
-            Undo = $"restore the previous values ({settings.Previous})",
+            Undo = $"{UpdateUndo} ({settings.Previous})",
         };
+        var request = change with
+        {
+            Other = settings.SystemValues,
+            Delete = settings.DeletedKeys,
+            Digest = config.Digest,
+        };
+        return new(plan, (run, cancellationToken) => UpdateAsync(handle, request, settings, run, cancellationToken));
     }
 
-    private async Task<Plan> PlanResizeDiskAsync(
-        GuestRef guest,
-        string disk,
-        int addGib,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
+    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TenMinutes)]
+    [Description("Grows a guest's disk, but not the file system in a VM. Disks cannot be shrunk.")]
+    [Examples(
+        "grow the disk of {guest} by {number} GB",
+        "resize the root disk of {guest}",
+        "make the drive of {guest} bigger",
+        "extend rootfs of {guest}",
+        "expand scsi0 on {guest}",
+        "increase the storage size of {guest} to {number} GB",
+        "add {number} GB to the existing disk of {guest}"
+    )]
+    [ReadBack("the disk's size")]
+    [Phrase("grow {disk} of {guest} by {add_gib} GiB")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesVolumes)]
+    [OfferedTo(Audiences.SmallChat)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Config.Disk")]
+    [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace")]
+    public async Task<Planned<TaskReport>> ResizeDiskAsync(
+        [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
+        [Description("config key, e.g. scsi0 or rootfs"), ExampleValues("scsi0", "rootfs"), Length(3, 12)] string disk,
+        [Range(1, 16_384)] int addGib,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
@@ -326,12 +218,52 @@ internal sealed class GuestConfigTools(TargetResolver resolver, DiskResizer resi
         var nextStep = (await handle.ReadConfigAsync(cancellationToken)).OsType is ['w', ..]
             ? "Afterwards, extend the volume in Windows under Disk Management."
             : "You will need to grow the partition and the file system inside the guest. Add space does both.";
-        return handle.Type is GuestType.Qemu
-            ? plan with
+        if (handle.Type is GuestType.Qemu)
+        {
+            plan = plan with { WarningDetails = [plan.WarningDetails[0], nextStep, .. plan.WarningDetails.Skip(1)] };
+        }
+
+        return new(plan, (run, cancellationToken) => resizer.GrowAsync(handle, disk, addGib, run, cancellationToken));
+    }
+
+    private static StepOutline OutlineUpdateGuest() => new() { Undo = UpdateUndo };
+
+    private async Task<UpdateReport> UpdateAsync(
+        GuestHandle handle,
+        GuestChange request,
+        SettingChanges settings,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        await edits.RunAsync(
+            handle,
+            $"Updating {handle.DisplayName}",
+            [.. settings.Keys],
+            settings.DeletedKeys,
+            async token =>
             {
-                WarningDetails = [plan.WarningDetails[0], nextStep, .. plan.WarningDetails.Skip(1)],
-            }
-            : plan;
+                await handle.Client.ChangeGuestAsync(handle.Guest.Node, handle.Type, handle.Vmid, request, token);
+                return null;
+            },
+            run,
+            cancellationToken
+        );
+        var pending = await PendingChanges.ReadKeysAsync(handle, cancellationToken);
+        await run.RequireAsync(async token =>
+        {
+            var current = await handle.ReadConfigAsync(token);
+            return ConfigReadBacks.Create(
+                ResourceRef.FormatGuest(current.Name ?? handle.Guest.Name, handle.Vmid),
+                settings.FindDifferingKeys(current),
+                pending?.Intersect(settings.Keys).ToList()
+            );
+        });
+        return new([.. settings.NewValues.Keys], pending)
+        {
+            Previous = settings.Previous,
+            Undo = settings.CreateUndo(),
+        };
     }
 
     /// <summary>Returns the tags as Proxmox will store them: in lower case, unless the datacenter's tag style says otherwise.</summary>

@@ -19,7 +19,6 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner, AddressOwnerFi
         Outside = true,
         Scope = ScopeAccess.AnyScope,
         TimeoutSeconds = TenMinutes,
-        Plan = nameof(PlanAddDiskAsync),
         Outline = nameof(OutlineAddDisk)
     )]
     [Description("Adds an empty disk to a virtual machine, or a mount point to a container.")]
@@ -36,10 +35,9 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner, AddressOwnerFi
     [Traits(ToolTraits.PublicPlan)]
     [NeedsPrivileges(AclPaths.Guest, "VM.Config.Disk")]
     [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace")]
-    public async Task<DeviceReport> AddDiskAsync(
+    public async Task<Planned<DeviceReport>> AddDiskAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Range(1, 16_384)] int sizeGib,
-        ToolRun run,
         [Description("default: that of the boot disk")] StorageId? storage = null,
         [Description("containers only, e.g. /srv/data"), Length(1, 255)] string? mountPath = null,
         [Description("include it in backups")] bool backup = true,
@@ -54,7 +52,7 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner, AddressOwnerFi
             new(sizeGib, storage, mountPath, backup),
             cancellationToken
         );
-        return await runner.ApplyAsync(edited, change, run, cancellationToken);
+        return new(change.Plan, (run, cancellationToken) => runner.ApplyAsync(edited, change, run, cancellationToken));
     }
 
     [Tool(
@@ -62,7 +60,6 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner, AddressOwnerFi
         Outside = true,
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = TenMinutes,
-        Plan = nameof(PlanSetNetworkInterfaceAsync),
         Outline = nameof(OutlineSetNetworkInterface)
     )]
     [Description("Changes a guest's network interface, or adds one. Omitted settings stay as they are.")]
@@ -81,9 +78,8 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner, AddressOwnerFi
     [Traits(ToolTraits.PublicPlan)]
     [NeedsPrivileges(AclPaths.Guest, "VM.Config.Network")]
     [NeedsPrivileges(AclPaths.AnyBridge, "SDN.Use", MinVersion = 8)]
-    public async Task<DeviceReport> SetNetworkInterfaceAsync(
+    public async Task<Planned<DeviceReport>> SetNetworkInterfaceAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
-        ToolRun run,
         [Description("e.g. net0; omit it to add an interface"), ExampleValues("net0"), AddsIfOmitted, Length(4, 5)]
             string? device = null,
         [Description("bridge or SDN vnet"), Length(1, 15)] string? bridge = null,
@@ -99,17 +95,32 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner, AddressOwnerFi
     )
     {
         var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
-        var request = new InterfaceRequest(device, new(bridge, vlan, ipAddress, gateway), firewall, connected)
+        var network = new NetworkSettings(bridge, vlan, ipAddress, gateway) { AllowsNoAddress = true };
+        var warnings = await network.ValidateAsync(
+            new(edited.Handle.Cluster, edited.Handle.Client),
+            edited.Node,
+            cancellationToken
+        );
+        var request = new InterfaceRequest(device, network, firewall, connected)
         {
             MacAddress = macAddress,
             BootPosition = bootPosition,
         };
-        return await runner.ApplyAsync(
-            edited,
-            DeviceChanges.SetInterface(edited.Handle, edited.Config, request),
-            run,
+        var change = DeviceChanges.SetInterface(edited.Handle, edited.Config, request);
+        var changes = GuestEditChecker.ToChanges(change.Settings);
+        var editWarnings = await edited.CheckEditAsync(changes, cancellationToken);
+        var conflicts = await owners.FindForChangeAsync(
+            edited.Handle,
+            GuestNic.From(edited.Config.Settings),
+            GuestNic.From(edited.Needs.With(changes).Settings),
             cancellationToken
         );
+        var addressWarnings = conflicts.RequireFree(edited.IsRunning, ipAddress is null ? "device" : "ip_address");
+        var plan = change.Plan with
+        {
+            WarningDetails = [.. addressWarnings, .. change.Plan.WarningDetails, .. warnings, .. editWarnings],
+        };
+        return new(plan, (run, cancellationToken) => runner.ApplyAsync(edited, change, run, cancellationToken));
     }
 
     [Tool(
@@ -117,7 +128,6 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner, AddressOwnerFi
         Outside = true,
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = TenMinutes,
-        Plan = nameof(PlanRemoveNetworkInterfaceAsync),
         Outline = nameof(OutlineRemoveNetworkInterface)
     )]
     [Description("Removes a network interface from a guest.")]
@@ -133,101 +143,26 @@ internal sealed class GuestDeviceTools(DeviceChangeRunner runner, AddressOwnerFi
     [SucceedsOnce("it deletes its target")]
     [NeedsPrivileges(AclPaths.Guest, "VM.Config.Network")]
     [NeedsPrivileges(AclPaths.AnyBridge, "SDN.Use", MinVersion = 8)]
-    public async Task<DeviceReport> RemoveNetworkInterfaceAsync(
+    public async Task<Planned<DeviceReport>> RemoveNetworkInterfaceAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         [Description("e.g. net1"), ExampleValues("net1"), Length(4, 5)] string device,
-        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
         var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
         var change = DeviceChanges.RemoveInterface(edited.Handle, edited.Config, device);
-        return await runner.ApplyAsync(edited, change, run, cancellationToken);
+        return new(change.Plan, (run, cancellationToken) => runner.ApplyAsync(edited, change, run, cancellationToken));
     }
 
     private static StepOutline OutlineAddDisk() => new() { Undo = "detach the disk, and remove it in Proxmox" };
-
-    private async Task<Plan> PlanAddDiskAsync(
-        GuestRef guest,
-        int sizeGib,
-        StorageId? storage,
-        string? mountPath,
-        bool backup,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
-        var change = await DeviceChanges.AddDiskAsync(
-            edited.Handle,
-            edited.Config,
-            new(sizeGib, storage, mountPath, backup),
-            cancellationToken
-        );
-        return change.Plan;
-    }
 
     private static StepOutline OutlineSetNetworkInterface(string? device) =>
         device is null
             ? new() { Undo = "remove the interface" }
             : new() { Effect = Effect.Interrupts, Undo = "restore the previous settings" };
 
-    private async Task<Plan> PlanSetNetworkInterfaceAsync(
-        GuestRef guest,
-        string? device,
-        string? bridge,
-        int? vlan,
-        string? ipAddress,
-        string? gateway,
-        bool? firewall,
-        bool? connected,
-        string? macAddress,
-        int? bootPosition,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
-        var network = new NetworkSettings(bridge, vlan, ipAddress, gateway) { AllowsNoAddress = true };
-        var warnings = await network.ValidateAsync(
-            new(edited.Handle.Cluster, edited.Handle.Client),
-            edited.Node,
-            cancellationToken
-        );
-        var request = new InterfaceRequest(device, network, firewall, connected)
-        {
-            MacAddress = macAddress,
-            BootPosition = bootPosition,
-        };
-        var (_, settings, plan) = DeviceChanges.SetInterface(edited.Handle, edited.Config, request);
-        var changes = GuestEditChecker.ToChanges(settings);
-        var editWarnings = await edited.CheckEditAsync(changes, cancellationToken);
-        var conflicts = await owners.FindForChangeAsync(
-            edited.Handle,
-            GuestNic.From(edited.Config.Settings),
-            GuestNic.From(edited.Needs.With(changes).Settings),
-            cancellationToken
-        );
-        var addressWarnings = conflicts.RequireFree(edited.IsRunning, ipAddress is null ? "device" : "ip_address");
-        return plan with
-        {
-            WarningDetails = [.. addressWarnings, .. plan.WarningDetails, .. warnings, .. editWarnings],
-        };
-    }
-
     private static StepOutline OutlineRemoveNetworkInterface() => new() { Undo = "add the interface again" };
-
-    private async Task<Plan> PlanRemoveNetworkInterfaceAsync(
-        GuestRef guest,
-        string device,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var edited = await runner.ReadAsync(guest, cluster, cancellationToken);
-        return DeviceChanges.RemoveInterface(edited.Handle, edited.Config, device).Plan;
-    }
 }
 
 /// <summary>The device's configuration key, and whether the change waits for the next start (null if unknown).</summary>

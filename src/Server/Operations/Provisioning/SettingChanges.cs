@@ -43,6 +43,9 @@ internal sealed class SettingChanges
     private const int MaxShownLength = 120;
 
     private readonly GuestHandle _handle;
+    private readonly GuestChange _change;
+    private readonly SystemSettings _system;
+    private readonly IReadOnlyList<GuestSetting> _unset;
     private readonly List<Row> _rows;
 
     /// <summary>The new value of each key that <see cref="GuestChange"/> has no property for. Empty removes the key.</summary>
@@ -58,6 +61,9 @@ internal sealed class SettingChanges
     )
     {
         _handle = handle;
+        _change = change;
+        _system = system;
+        _unset = unset;
         var isVm = handle.Type is GuestType.Qemu;
         var memory = config.MemoryMib ?? (isVm ? null : DefaultMemoryMib);
         var tags = config.Tags.Count == 0 ? null : ToArray(config.Tags);
@@ -111,17 +117,6 @@ internal sealed class SettingChanges
     /// <summary>The configuration keys that the request sets or removes.</summary>
     public IReadOnlyList<string> Keys => [.. _rows.Select(row => row.Key).Distinct()];
 
-    /// <summary>The keys whose value is not the requested one. Proxmox does not keep the white space of notes exactly.</summary>
-    public IReadOnlyList<string> DifferingKeys =>
-        [
-            .. ChangedRows
-                .Where(row =>
-                    (row.After is null && (row.Option is null || row.Format(row.Before) != row.Default))
-                    || RemoveWhiteSpace(row.Format(row.Before)) != RemoveWhiteSpace(row.Format(row.After))
-                )
-                .Select(row => row.Key),
-        ];
-
     public IReadOnlyList<string> DeletedKeys =>
         [
             .. _rows.Where(row => row.After is null && !row.IsSystem).Select(row => row.Key),
@@ -170,6 +165,24 @@ internal sealed class SettingChanges
 
     private IEnumerable<Row> ChangedRows =>
         _rows.Where(row => row.After is null || row.Format(row.Before) != row.Format(row.After));
+
+    /// <summary>
+    /// Returns the keys that do not have the requested value in a later configuration. Proxmox does not keep the white
+    /// space of notes exactly.
+    /// </summary>
+    public IReadOnlyList<string> FindDifferingKeys(GuestConfig config)
+    {
+        var remaining = new SettingChanges(_handle, config, _change, _system, _unset);
+        return
+        [
+            .. remaining
+                .ChangedRows.Where(row =>
+                    (row.After is null && (row.Option is null || row.Format(row.Before) != row.Default))
+                    || RemoveWhiteSpace(row.Format(row.Before)) != RemoveWhiteSpace(row.Format(row.After))
+                )
+                .Select(row => row.Key),
+        ];
+    }
 
     public UndoCall CreateUndo()
     {
