@@ -21,7 +21,7 @@ internal sealed class PowerTools(
     private const ToolTraits PowerTraits =
         ToolTraits.PublicPlan | ToolTraits.ChangesGuestPower | ToolTraits.SingleRequest;
 
-    [PowerTool(Tier.Yellow, Unrecorded = true, Plan = nameof(PlanStartVmAsync), Outline = nameof(OutlineStart))]
+    [PowerTool(Tier.Yellow, Unrecorded = true, Outline = nameof(OutlineStart))]
     [Description("Starts a virtual machine.")]
     [Examples(
         "start {guest}",
@@ -37,14 +37,13 @@ internal sealed class PowerTools(
     [Traits(PowerTraits | ToolTraits.EndsWithTask)]
     [OfferedTo(Audiences.SmallChat | Audiences.InvestigationFix)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Vm)]
-    public Task<UndoableTaskReport> StartVmAsync(
+    public Task<Planned<UndoableTaskReport>> StartVmAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
-        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) => StartAsync(resolver.GetGuest(guest, cluster), run, cancellationToken);
+    ) => PlanStartAsync(GetGuest(guest, cluster, GuestType.Qemu), cancellationToken);
 
-    [PowerTool(Tier.Yellow, Unrecorded = true, Plan = nameof(PlanStartContainerAsync), Outline = nameof(OutlineStart))]
+    [PowerTool(Tier.Yellow, Unrecorded = true, Outline = nameof(OutlineStart))]
     [Description("Starts a container.")]
     [Examples(
         "start {guest}",
@@ -60,14 +59,13 @@ internal sealed class PowerTools(
     [Traits(PowerTraits | ToolTraits.EndsWithTask)]
     [OfferedTo(Audiences.SmallChat | Audiences.InvestigationFix)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Container)]
-    public Task<UndoableTaskReport> StartContainerAsync(
+    public Task<Planned<UndoableTaskReport>> StartContainerAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
-        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) => StartAsync(resolver.GetGuest(guest, cluster), run, cancellationToken);
+    ) => PlanStartAsync(GetGuest(guest, cluster, GuestType.Lxc), cancellationToken);
 
-    [PowerTool(Tier.Red, Unrecorded = true, Plan = nameof(PlanShutdownVmAsync), Outline = nameof(OutlineShutdown))]
+    [PowerTool(Tier.Red, Unrecorded = true, Outline = nameof(OutlineShutdown))]
     [Description("Shuts down a virtual machine gracefully. Can force a stop after the timeout.")]
     [Examples(
         "shut down {guest}",
@@ -83,21 +81,15 @@ internal sealed class PowerTools(
     [Traits(PowerTraits | ToolTraits.EndsWithTask)]
     [OfferedTo(Audiences.SmallChat)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Vm)]
-    public Task<UndoableTaskReport> ShutdownVmAsync(
+    public Task<Planned<UndoableTaskReport>> ShutdownVmAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
-        ToolRun run,
         [Range(10, 600)] int timeoutS = GuestPowerService.ShutdownSeconds,
         bool forceAfterTimeout = false,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) => ShutDownAsync(resolver.GetGuest(guest, cluster), timeoutS, forceAfterTimeout, run, cancellationToken);
+    ) => PlanShutdownAsync(GetGuest(guest, cluster, GuestType.Qemu), timeoutS, forceAfterTimeout, cancellationToken);
 
-    [PowerTool(
-        Tier.Red,
-        Unrecorded = true,
-        Plan = nameof(PlanShutdownContainerAsync),
-        Outline = nameof(OutlineShutdown)
-    )]
+    [PowerTool(Tier.Red, Unrecorded = true, Outline = nameof(OutlineShutdown))]
     [Description("Shuts down a container gracefully. Can force a stop after the timeout.")]
     [Examples(
         "shut down {guest}",
@@ -113,16 +105,15 @@ internal sealed class PowerTools(
     [Traits(PowerTraits | ToolTraits.EndsWithTask)]
     [OfferedTo(Audiences.SmallChat)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Container)]
-    public Task<UndoableTaskReport> ShutdownContainerAsync(
+    public Task<Planned<UndoableTaskReport>> ShutdownContainerAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
-        ToolRun run,
         [Range(10, 600)] int timeoutS = GuestPowerService.ShutdownSeconds,
         bool forceAfterTimeout = false,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) => ShutDownAsync(resolver.GetGuest(guest, cluster), timeoutS, forceAfterTimeout, run, cancellationToken);
+    ) => PlanShutdownAsync(GetGuest(guest, cluster, GuestType.Lxc), timeoutS, forceAfterTimeout, cancellationToken);
 
-    [PowerTool(Tier.Red, Unrecorded = true, Plan = nameof(PlanStopVmAsync), Outline = nameof(OutlineStop))]
+    [PowerTool(Tier.Red, Unrecorded = true, Outline = nameof(OutlineStop))]
     [Description("Force stops (powers off) a virtual machine. Unsaved data is lost. Prefer shutdown_vm.")]
     [Examples(
         "force stop {guest}",
@@ -137,14 +128,13 @@ internal sealed class PowerTools(
     [Traits(PowerTraits | ToolTraits.EndsWithTask)]
     [OfferedTo(Audiences.SmallChat)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Vm)]
-    public Task<UndoableTaskReport> StopVmAsync(
+    public Task<Planned<UndoableTaskReport>> StopVmAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
-        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) => StopAsync(resolver.GetGuest(guest, cluster), run, cancellationToken);
+    ) => PlanStopAsync(GetGuest(guest, cluster, GuestType.Qemu), cancellationToken);
 
-    [PowerTool(Tier.Red, Unrecorded = true, Plan = nameof(PlanStopContainerAsync), Outline = nameof(OutlineStop))]
+    [PowerTool(Tier.Red, Unrecorded = true, Outline = nameof(OutlineStop))]
     [Description("Force stops (powers off) a container. Unsaved data is lost. Prefer shutdown_container.")]
     [Examples(
         "force stop {guest}",
@@ -159,14 +149,13 @@ internal sealed class PowerTools(
     [Traits(PowerTraits | ToolTraits.EndsWithTask)]
     [OfferedTo(Audiences.SmallChat)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Container)]
-    public Task<UndoableTaskReport> StopContainerAsync(
+    public Task<Planned<UndoableTaskReport>> StopContainerAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
-        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) => StopAsync(resolver.GetGuest(guest, cluster), run, cancellationToken);
+    ) => PlanStopAsync(GetGuest(guest, cluster, GuestType.Lxc), cancellationToken);
 
-    [PowerTool(Tier.Red, Plan = nameof(PlanRestartVmAsync), Outline = nameof(OutlineRestartVm))]
+    [PowerTool(Tier.Red, Outline = nameof(OutlineRestartVm))]
     [Description("Restarts (reboots) a virtual machine.")]
     [Examples(
         "restart {guest}",
@@ -182,14 +171,18 @@ internal sealed class PowerTools(
     [Traits(PowerTraits)]
     [OfferedTo(Audiences.SmallChat | Audiences.InvestigationFix)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Vm)]
-    public Task<TaskReport> RestartVmAsync(
+    public async Task<Planned<TaskReport>> RestartVmAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
-        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) => power.RestartAsync(resolver.GetGuest(guest, cluster), run, cancellationToken);
+    )
+    {
+        var handle = GetGuest(guest, cluster, GuestType.Qemu);
+        var plan = await CreatePlanAsync(PowerTransition.Restart, handle, cancellationToken);
+        return new(plan, (run, cancellationToken) => power.RestartAsync(handle, run, cancellationToken));
+    }
 
-    [PowerTool(Tier.Red, Plan = nameof(PlanRestartContainerAsync), Outline = nameof(OutlineRestartContainer))]
+    [PowerTool(Tier.Red, Outline = nameof(OutlineRestartContainer))]
     [Description("Restarts (reboots) a container.")]
     [Examples(
         "restart {guest}",
@@ -205,14 +198,19 @@ internal sealed class PowerTools(
     [Traits(PowerTraits | ToolTraits.EndsWithTask)]
     [OfferedTo(Audiences.SmallChat | Audiences.InvestigationFix)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Container)]
-    public Task<TaskReport> RestartContainerAsync(
+    public async Task<Planned<TaskReport>> RestartContainerAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
-        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) => power.RestartAsync(resolver.GetGuest(guest, cluster), run, cancellationToken);
+    )
+    {
+        var handle = GetGuest(guest, cluster, GuestType.Lxc);
+        var transition = PowerTransition.RestartContainer(GuestPowerService.ShutdownTimeout);
+        var plan = await CreatePlanAsync(transition, handle, cancellationToken);
+        return new(plan, (run, cancellationToken) => power.RestartAsync(handle, run, cancellationToken));
+    }
 
-    [PowerTool(Tier.Red, Plan = nameof(PlanSuspendVmAsync), Outline = nameof(OutlineSuspend))]
+    [PowerTool(Tier.Red, Outline = nameof(OutlineSuspend))]
     [Description("Pauses a virtual machine in memory.")]
     [Examples(
         "pause {guest}",
@@ -226,26 +224,18 @@ internal sealed class PowerTools(
     [Phrase("pause {guest}")]
     [Traits(PowerTraits | ToolTraits.EndsWithTask)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Vm)]
-    public async Task<UndoableTaskReport> SuspendVmAsync(
+    public async Task<Planned<UndoableTaskReport>> SuspendVmAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
-        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
-        var handle = resolver.GetGuest(guest, cluster);
-        var report = await taskRunner.RunAsync(
-            handle,
-            $"Pausing {handle.DisplayName}",
-            token => handle.Client.SuspendVmAsync(handle.Guest.Node, handle.Vmid, toDisk: false, token),
-            run,
-            cancellationToken
-        );
-        await run.RequirePowerStateAsync(handle, PowerTransition.Suspend.To);
-        return UndoableTaskReport.From(report, UndoCall.Create("resume_vm", handle));
+        var handle = GetGuest(guest, cluster, GuestType.Qemu);
+        var plan = await CreatePlanAsync(PowerTransition.Suspend, handle, cancellationToken);
+        return new(plan, (run, cancellationToken) => SuspendAsync(handle, run, cancellationToken));
     }
 
-    [PowerTool(Tier.Yellow, Plan = nameof(PlanResumeVmAsync), Outline = nameof(OutlineResume))]
+    [PowerTool(Tier.Yellow, Outline = nameof(OutlineResume))]
     [Description("Resumes a paused virtual machine.")]
     [Examples(
         "resume {guest}",
@@ -259,94 +249,16 @@ internal sealed class PowerTools(
     [Traits(PowerTraits | ToolTraits.EndsWithTask)]
     [OfferedTo(Audiences.InvestigationFix)]
     [NeedsPrivileges(AclPaths.Guest, "VM.PowerMgmt", For = GuestKinds.Vm)]
-    public async Task<UndoableTaskReport> ResumeVmAsync(
+    public async Task<Planned<UndoableTaskReport>> ResumeVmAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
-        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
-        var handle = resolver.GetGuest(guest, cluster);
-        var report = await taskRunner.RunAsync(
-            handle,
-            $"Resuming {handle.DisplayName}",
-            token => handle.Client.ResumeVmAsync(handle.Guest.Node, handle.Vmid, token),
-            run,
-            cancellationToken
-        );
-        await run.RequirePowerStateAsync(handle, PowerTransition.Resume.To);
-        return UndoableTaskReport.From(report, UndoCall.Create("suspend_vm", handle));
+        var handle = GetGuest(guest, cluster, GuestType.Qemu);
+        var plan = await CreatePlanAsync(PowerTransition.Resume, handle, cancellationToken);
+        return new(plan, (run, cancellationToken) => ResumeAsync(handle, run, cancellationToken));
     }
-
-    private Task<Plan> PlanStartVmAsync(GuestRef guest, ClusterKey? cluster, CancellationToken cancellationToken) =>
-        PlanAsync(PowerTransition.Start, GuestType.Qemu, guest, cluster, cancellationToken);
-
-    private Task<Plan> PlanStartContainerAsync(
-        GuestRef guest,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    ) => PlanAsync(PowerTransition.Start, GuestType.Lxc, guest, cluster, cancellationToken);
-
-    private Task<Plan> PlanShutdownVmAsync(
-        GuestRef guest,
-        int timeoutS,
-        bool forceAfterTimeout,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    ) =>
-        PlanAsync(
-            PowerTransition.ShutDownWithTimeout(timeoutS, forceAfterTimeout, IsHaManaged(guest, cluster)),
-            GuestType.Qemu,
-            guest,
-            cluster,
-            cancellationToken
-        );
-
-    private Task<Plan> PlanShutdownContainerAsync(
-        GuestRef guest,
-        int timeoutS,
-        bool forceAfterTimeout,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    ) =>
-        PlanAsync(
-            PowerTransition.ShutDownWithTimeout(timeoutS, forceAfterTimeout, IsHaManaged(guest, cluster)),
-            GuestType.Lxc,
-            guest,
-            cluster,
-            cancellationToken
-        );
-
-    private Task<Plan> PlanStopVmAsync(GuestRef guest, ClusterKey? cluster, CancellationToken cancellationToken) =>
-        PlanAsync(PowerTransition.Stop, GuestType.Qemu, guest, cluster, cancellationToken);
-
-    private Task<Plan> PlanStopContainerAsync(
-        GuestRef guest,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    ) => PlanAsync(PowerTransition.Stop, GuestType.Lxc, guest, cluster, cancellationToken);
-
-    private Task<Plan> PlanRestartVmAsync(GuestRef guest, ClusterKey? cluster, CancellationToken cancellationToken) =>
-        PlanAsync(PowerTransition.Restart, GuestType.Qemu, guest, cluster, cancellationToken);
-
-    private Task<Plan> PlanRestartContainerAsync(
-        GuestRef guest,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    ) =>
-        PlanAsync(
-            PowerTransition.RestartContainer(GuestPowerService.ShutdownTimeout),
-            GuestType.Lxc,
-            guest,
-            cluster,
-            cancellationToken
-        );
-
-    private Task<Plan> PlanSuspendVmAsync(GuestRef guest, ClusterKey? cluster, CancellationToken cancellationToken) =>
-        PlanAsync(PowerTransition.Suspend, GuestType.Qemu, guest, cluster, cancellationToken);
-
-    private Task<Plan> PlanResumeVmAsync(GuestRef guest, ClusterKey? cluster, CancellationToken cancellationToken) =>
-        PlanAsync(PowerTransition.Resume, GuestType.Qemu, guest, cluster, cancellationToken);
 
     private static StepOutline OutlineStart() => PowerTransition.Start.CreateOutline();
 
@@ -364,16 +276,8 @@ internal sealed class PowerTools(
 
     private static StepOutline OutlineResume() => PowerTransition.Resume.CreateOutline();
 
-    private bool IsHaManaged(GuestRef guest, ClusterKey? cluster) =>
-        resolver.GetGuest(guest, cluster).Guest.HaState is not (null or "ignored");
-
-    private async Task<Plan> PlanAsync(
-        PowerTransition transition,
-        GuestType type,
-        GuestRef guest,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
+    /// <exception cref="WrongStateException">The guest is of the other type.</exception>
+    private GuestHandle GetGuest(GuestRef guest, ClusterKey? cluster, GuestType type)
     {
         var handle = resolver.GetGuest(guest, cluster);
         if (handle.Type != type)
@@ -387,27 +291,51 @@ internal sealed class PowerTools(
             };
         }
 
-        var status = await handle.Client.GetGuestStatusNowAsync(
-            handle.Guest.Node,
-            handle.Type,
-            handle.Vmid,
-            cancellationToken
-        );
-        var plan = transition.CreatePlan(handle, status);
-        if (transition == PowerTransition.Start)
+        return handle;
+    }
+
+    private static async Task<Plan> CreatePlanAsync(
+        PowerTransition transition,
+        GuestHandle handle,
+        CancellationToken cancellationToken
+    ) => transition.CreatePlan(handle, await handle.ReadStatusAsync(cancellationToken));
+
+    private async Task<Planned<UndoableTaskReport>> PlanStartAsync(
+        GuestHandle handle,
+        CancellationToken cancellationToken
+    )
+    {
+        var plan = await CreatePlanAsync(PowerTransition.Start, handle, cancellationToken);
+        var addressWarnings = await owners.WarnOfStartAsync(handle, cancellationToken);
+        plan = plan with { WarningDetails = [.. addressWarnings, .. plan.WarningDetails] };
+        return new(plan, (run, cancellationToken) => StartAsync(handle, run, cancellationToken));
+    }
+
+    private async Task<Planned<UndoableTaskReport>> PlanShutdownAsync(
+        GuestHandle handle,
+        int seconds,
+        bool force,
+        CancellationToken cancellationToken
+    )
+    {
+        var isHaManaged = handle.Guest.HaState is not (null or "ignored");
+        var transition = PowerTransition.ShutDownWithTimeout(seconds, force, isHaManaged);
+        var plan = await CreatePlanAsync(transition, handle, cancellationToken);
+        return new(plan, (run, cancellationToken) => ShutDownAsync(handle, seconds, force, run, cancellationToken));
+    }
+
+    private async Task<Planned<UndoableTaskReport>> PlanStopAsync(
+        GuestHandle handle,
+        CancellationToken cancellationToken
+    )
+    {
+        var plan = await CreatePlanAsync(PowerTransition.Stop, handle, cancellationToken);
+        if (await HardStop.DescribeRunningTaskAsync(handle, cancellationToken) is { } warning)
         {
-            var addressWarnings = await owners.WarnOfStartAsync(handle, cancellationToken);
-            return plan with { WarningDetails = [.. addressWarnings, .. plan.WarningDetails] };
+            plan = plan with { WarningDetails = [.. plan.WarningDetails, warning] };
         }
 
-        return
-            transition == PowerTransition.Stop
-            && await HardStop.DescribeRunningTaskAsync(handle, cancellationToken) is { } warning
-            ? plan with
-            {
-                WarningDetails = [.. plan.WarningDetails, warning],
-            }
-            : plan;
+        return new(plan, (run, cancellationToken) => StopAsync(handle, run, cancellationToken));
     }
 
     private async Task<UndoableTaskReport> StartAsync(
@@ -441,6 +369,40 @@ internal sealed class PowerTools(
     {
         var report = await power.StopAsync(handle, run, cancellationToken);
         return UndoableTaskReport.From(report, CreateStartCall(handle));
+    }
+
+    private async Task<UndoableTaskReport> SuspendAsync(
+        GuestHandle handle,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var report = await taskRunner.RunAsync(
+            handle,
+            $"Pausing {handle.DisplayName}",
+            token => handle.Client.SuspendVmAsync(handle.Guest.Node, handle.Vmid, toDisk: false, token),
+            run,
+            cancellationToken
+        );
+        await run.RequirePowerStateAsync(handle, PowerTransition.Suspend.To);
+        return UndoableTaskReport.From(report, UndoCall.Create("resume_vm", handle));
+    }
+
+    private async Task<UndoableTaskReport> ResumeAsync(
+        GuestHandle handle,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var report = await taskRunner.RunAsync(
+            handle,
+            $"Resuming {handle.DisplayName}",
+            token => handle.Client.ResumeVmAsync(handle.Guest.Node, handle.Vmid, token),
+            run,
+            cancellationToken
+        );
+        await run.RequirePowerStateAsync(handle, PowerTransition.Resume.To);
+        return UndoableTaskReport.From(report, UndoCall.Create("suspend_vm", handle));
     }
 
     private static UndoCall CreateStartCall(GuestHandle handle) =>

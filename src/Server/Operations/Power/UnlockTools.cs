@@ -19,13 +19,7 @@ internal sealed class UnlockTools(TargetResolver resolver, ProxmoxTaskRunner tas
     private const int MaxTasks = 500;
     private const int MaxLogLines = 500;
 
-    [Tool(
-        Tier.Red,
-        Outside = true,
-        Scope = ScopeAccess.AnyScope,
-        TimeoutSeconds = 60,
-        Plan = nameof(PlanUnlockGuestAsync)
-    )]
+    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope)]
     [Description(
         "Removes a stale lock from a guest, only if no running task could hold it. "
             + "Needs SSH to the node; without it, returns the command to run there."
@@ -42,16 +36,39 @@ internal sealed class UnlockTools(TargetResolver resolver, ProxmoxTaskRunner tas
     [Phrase("unlock {guest}")]
     [Traits(ToolTraits.PublicPlan)]
     [OfferedTo(Audiences.SmallChat | Audiences.InvestigationFix)]
-    public async Task<UnlockReport> UnlockGuestAsync(
+    public async Task<Planned<UnlockReport>> UnlockGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
-        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
-        // Checked again just before running: a task may have started since planning.
-        var (lockName, _) = await GetStaleLockAsync(handle, cancellationToken);
+        var (lockName, lastTask) = await GetStaleLockAsync(handle, cancellationToken);
+        var plan = new Plan
+        {
+            Summary = $"Remove the {lockName} lock from {handle.DisplayName}.",
+            Changes = [new("Lock", lockName, null)],
+            WarningDetails =
+            [
+                new(DescribeLock(lockName), lockName is "migrate" ? WarningSeverity.DataLoss : WarningSeverity.Warning),
+                lastTask is null
+                    ? "The age of the lock is unknown: the node lists no task for this guest."
+                    : PlanWarning.Note($"The guest's last task: {DescribeTask(lastTask)}."),
+                PlanWarning.Note(
+                    $"Jarvis will run this over SSH on {handle.Guest.Node}: `{GetCliName(handle)} unlock {PlanText.FormatNumber(handle.Vmid)}`."
+                ),
+            ],
+        };
+        return new(plan, (run, cancellationToken) => UnlockAsync(handle, lockName, run, cancellationToken));
+    }
+
+    private async Task<UnlockReport> UnlockAsync(
+        GuestHandle handle,
+        string lockName,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
         await taskRunner.RunAsync(
             handle.Cluster,
             handle.Client,
@@ -74,31 +91,6 @@ internal sealed class UnlockTools(TargetResolver resolver, ProxmoxTaskRunner tas
                 : Verification.Verified($"the lock of {handle.Guest.DisplayName} is gone")
         );
         return new(lockName);
-    }
-
-    private async Task<Plan> PlanUnlockGuestAsync(
-        GuestRef guest,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var handle = resolver.GetGuest(guest, cluster);
-        var (lockName, lastTask) = await GetStaleLockAsync(handle, cancellationToken);
-        return new()
-        {
-            Summary = $"Remove the {lockName} lock from {handle.DisplayName}.",
-            Changes = [new("Lock", lockName, null)],
-            WarningDetails =
-            [
-                new(DescribeLock(lockName), lockName is "migrate" ? WarningSeverity.DataLoss : WarningSeverity.Warning),
-                lastTask is null
-                    ? "The age of the lock is unknown: the node lists no task for this guest."
-                    : PlanWarning.Note($"The guest's last task: {DescribeTask(lastTask)}."),
-                PlanWarning.Note(
-                    $"Jarvis will run this over SSH on {handle.Guest.Node}: `{GetCliName(handle)} unlock {PlanText.FormatNumber(handle.Vmid)}`."
-                ),
-            ],
-        };
     }
 
     /// <summary>Returns the lock and the newest task that may have left it.</summary>

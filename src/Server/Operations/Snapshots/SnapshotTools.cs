@@ -30,7 +30,6 @@ internal sealed class SnapshotTools(
             Outside = true,
             Scope = ScopeAccess.AnyScope,
             TimeoutSeconds = Hour,
-            Plan = nameof(PlanCreateAsync),
             Outline = nameof(OutlineCreate)
         ),
         Description("Creates a snapshot of a guest for a later rollback.")
@@ -48,21 +47,44 @@ internal sealed class SnapshotTools(
     [Traits(ToolTraits.PublicPlan)]
     [OfferedTo(Audiences.SmallChat)]
     [NeedsPrivileges(AclPaths.Guest, "VM.Snapshot")]
-    public async Task<UndoableTaskReport> CreateSnapshotAsync(
+    public async Task<Planned<UndoableTaskReport>> CreateSnapshotAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
         SnapshotName name,
-        ToolRun run,
         [MaxLength(500)] string? description = null,
         [Description("include the RAM of a running VM")] bool withMemory = false,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
-        var handle = resolver.GetGuest(guest, cluster);
-        var report = await creator.CreateAsync(handle, name.Value, description, withMemory, run, cancellationToken);
-        return UndoableTaskReport.From(
-            report,
-            UndoCall.Create("delete_snapshot", handle, new() { ["name"] = name.Value })
+        var (handle, snapshots) = await ReadSnapshotsAsync(guest, cluster, cancellationToken);
+        if (snapshots.Any(r => r.Name == name.Value))
+        {
+            throw new WrongStateException($"{handle.DisplayName} already has a snapshot named {name}.", "name");
+        }
+
+        if (SnapshotRules.IsReservedName(handle.Type, name.Value))
+        {
+            throw new WrongStateException(
+                $"Cannot create a snapshot of {handle.DisplayName}: Proxmox reserves the name {name}. Choose another name.",
+                "name"
+            );
+        }
+
+        var savesMemory =
+            withMemory && handle.Guest is { Type: GuestType.Vm, Status: GuestStatus.Running or GuestStatus.Paused };
+        var config = await SnapshotRules.CheckCreateAsync(handle, savesMemory, cancellationToken);
+        var plan = new Plan
+        {
+            WarningDetails =
+            [
+                .. StorageSpace.WarnOfSnapshot(handle.Cluster.Current, handle.Guest.Node, GuestVolume.From(config)),
+            ],
+            Summary = $"Create snapshot {name} of {handle.DisplayName}{(savesMemory ? ", including RAM" : "")}.",
+            Changes = [new("Snapshots", $"{snapshots.Count}", $"{snapshots.Count + 1}")],
+            Undo = OutlineCreate(name).Undo,
+        };
+        return new(plan, (run, cancellationToken) =>
+            CreateAsync(handle, name, description, withMemory, run, cancellationToken)
         );
     }
 
@@ -72,7 +94,6 @@ internal sealed class SnapshotTools(
             Outside = true,
             Scope = ScopeAccess.AnyScope,
             TimeoutSeconds = Hour,
-            Plan = nameof(PlanRollbackAsync),
             Outline = nameof(OutlineRollback)
         ),
         Description("Rolls a guest back to a snapshot. All changes since then are lost.")
@@ -93,20 +114,48 @@ internal sealed class SnapshotTools(
     [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesVolumes | ToolTraits.Reconfigures)]
     [OfferedTo(Audiences.SmallChat)]
     [NeedsPrivileges(AclPaths.Guest, "VM.Snapshot", Or = "VM.Snapshot.Rollback")]
-    public async Task<TaskReport> RollbackSnapshotAsync(
+    public async Task<Planned<TaskReport>> RollbackSnapshotAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         SnapshotName name,
-        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
-        var handle = resolver.GetGuest(guest, cluster);
-        var wasRunning = handle.Guest.Status is GuestStatus.Running or GuestStatus.Paused;
-        var report = await taskRunner.RollBackAsync(handle, name.Value, start: wasRunning, run, cancellationToken);
-        await rollbacks.RecordRollbackAsync(handle.Cluster.Key, handle.Vmid, name.Value);
-        await restorePoints.SettleAsync(handle.Cluster.Key, handle.Vmid, name.Value, ChangeOutcome.Unchanged);
-        return report;
+        var (handle, snapshots) = await ReadSnapshotsAsync(guest, cluster, cancellationToken);
+        var snapshot = GetSnapshot(handle, snapshots, name);
+        await SnapshotRules.CheckRollbackAsync(handle, snapshot, snapshots, cancellationToken);
+        var createdAt = snapshot.SnapTime is > 0 and < 253_402_300_800
+            ? Timestamps.Format(DateTimeOffset.FromUnixTimeSeconds(snapshot.SnapTime.Value))
+            : "an unknown time";
+        var changes = await RollbackChanges.ReadAsync(handle, name.Value, cancellationToken);
+        var addressWarnings = await owners.CheckRollbackAsync(
+            handle,
+            snapshot,
+            changes.CurrentNics,
+            changes.SavedNics,
+            cancellationToken
+        );
+        var isRunning = handle.Guest.Status is GuestStatus.Running or GuestStatus.Paused;
+        var plan = new Plan
+        {
+            Summary = $"Roll back {handle.Guest.DisplayName} to snapshot {name} from {createdAt}.",
+            Changes = changes.Rows,
+            WarningDetails =
+            [
+                .. OutlineRollback().Warnings,
+                .. addressWarnings,
+                .. changes.Warnings,
+                .. isRunning ? (string[])["The guest will be stopped, and started again after the rollback."] : [],
+                .. snapshot.VmState is true && !isRunning
+                    ? (string[])["The snapshot includes RAM, so the rollback will start the VM."]
+                    : [],
+            ],
+            Binds = [GetBinding(snapshot)],
+            BindsOnlyState = true,
+        };
+        return new(plan, (run, cancellationToken) =>
+            RollBackAsync(handle, name, start: isRunning, run, cancellationToken)
+        );
     }
 
     [
@@ -115,7 +164,6 @@ internal sealed class SnapshotTools(
             Outside = true,
             Scope = ScopeAccess.AnyScope,
             TimeoutSeconds = Hour,
-            Plan = nameof(PlanDeleteAsync),
             Outline = nameof(OutlineDelete)
         ),
         Description("Deletes a snapshot of a guest. The guest itself is unchanged.")
@@ -134,25 +182,24 @@ internal sealed class SnapshotTools(
     [OfferedTo(Audiences.SmallChat)]
     [SucceedsOnce("it deletes its target")]
     [NeedsPrivileges(AclPaths.Guest, "VM.Snapshot")]
-    public async Task<TaskReport> DeleteSnapshotAsync(
+    public async Task<Planned<TaskReport>> DeleteSnapshotAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         SnapshotName name,
-        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
-        var handle = resolver.GetGuest(guest, cluster);
-        var report = await taskRunner.RunAsync(
-            handle,
-            $"Deleting snapshot {name} of {handle.DisplayName}",
-            token => handle.Client.DeleteSnapshotAsync(handle.Guest.Node, handle.Type, handle.Vmid, name.Value, token),
-            run,
-            cancellationToken
-        );
-        await run.RequireSnapshotAsync(handle, name.Value, exists: false);
-        await records.TryDeleteAsync(handle.Cluster.Key, handle.Vmid, name.Value);
-        return report;
+        var (handle, snapshots) = await ReadSnapshotsAsync(guest, cluster, cancellationToken);
+        var snapshot = GetSnapshot(handle, snapshots, name);
+        var plan = new Plan
+        {
+            Summary = $"Delete snapshot {name} of {handle.DisplayName}.",
+            Changes = [new("Snapshots", $"{snapshots.Count}", $"{snapshots.Count - 1}")],
+            WarningDetails = OutlineDelete().Warnings,
+            Binds = [GetBinding(snapshot)],
+            BindsOnlyState = true,
+        };
+        return new(plan, (run, cancellationToken) => DeleteAsync(handle, name, run, cancellationToken));
     }
 
     private static StepOutline OutlineCreate(SnapshotName name) => new() { Undo = $"delete the snapshot {name}" };
@@ -163,102 +210,53 @@ internal sealed class SnapshotTools(
     private static StepOutline OutlineDelete() =>
         new() { Warnings = [PlanWarning.DataLoss("A deleted snapshot cannot be recovered.")] };
 
-    private async Task<Plan> PlanCreateAsync(
-        GuestRef guest,
+    private async Task<UndoableTaskReport> CreateAsync(
+        GuestHandle handle,
         SnapshotName name,
+        string? description,
         bool withMemory,
-        ClusterKey? cluster,
+        ToolRun run,
         CancellationToken cancellationToken
     )
     {
-        var (handle, snapshots) = await ReadSnapshotsAsync(guest, cluster, cancellationToken);
-        if (snapshots.Any(r => r.Name == name.Value))
-        {
-            throw new WrongStateException($"{handle.DisplayName} already has a snapshot named {name}.", "name");
-        }
-
-        if (SnapshotRules.IsReservedName(handle.Type, name.Value))
-        {
-            throw new WrongStateException(
-                $"Cannot create a snapshot of {handle.DisplayName}: Proxmox reserves the name {name}. Choose another name.",
-                "name"
-            );
-        }
-
-        var savesMemory =
-            withMemory && handle.Guest is { Type: GuestType.Vm, Status: GuestStatus.Running or GuestStatus.Paused };
-        var config = await SnapshotRules.CheckCreateAsync(handle, savesMemory, cancellationToken);
-        return new()
-        {
-            WarningDetails =
-            [
-                .. StorageSpace.WarnOfSnapshot(handle.Cluster.Current, handle.Guest.Node, GuestVolume.From(config)),
-            ],
-            Summary = $"Create snapshot {name} of {handle.DisplayName}{(savesMemory ? ", including RAM" : "")}.",
-            Changes = [new("Snapshots", $"{snapshots.Count}", $"{snapshots.Count + 1}")],
-            Undo = OutlineCreate(name).Undo,
-        };
+        var report = await creator.CreateAsync(handle, name.Value, description, withMemory, run, cancellationToken);
+        return UndoableTaskReport.From(
+            report,
+            UndoCall.Create("delete_snapshot", handle, new() { ["name"] = name.Value })
+        );
     }
 
-    private async Task<Plan> PlanRollbackAsync(
-        GuestRef guest,
+    private async Task<TaskReport> RollBackAsync(
+        GuestHandle handle,
         SnapshotName name,
-        ClusterKey? cluster,
+        bool start,
+        ToolRun run,
         CancellationToken cancellationToken
     )
     {
-        var (handle, snapshots) = await ReadSnapshotsAsync(guest, cluster, cancellationToken);
-        var snapshot = GetSnapshot(handle, snapshots, name);
-        await SnapshotRules.CheckRollbackAsync(handle, snapshot, snapshots, cancellationToken);
-        var createdAt = snapshot.SnapTime is > 0 and < 253_402_300_800
-            ? Timestamps.Format(DateTimeOffset.FromUnixTimeSeconds(snapshot.SnapTime.Value))
-            : "an unknown time";
-        var changes = await RollbackChanges.ReadAsync(handle, name.Value, cancellationToken);
-        var addressWarnings = await owners.CheckRollbackAsync(
+        var report = await taskRunner.RollBackAsync(handle, name.Value, start, run, cancellationToken);
+        await rollbacks.RecordRollbackAsync(handle.Cluster.Key, handle.Vmid, name.Value);
+        await restorePoints.SettleAsync(handle.Cluster.Key, handle.Vmid, name.Value, ChangeOutcome.Unchanged);
+        return report;
+    }
+
+    private async Task<TaskReport> DeleteAsync(
+        GuestHandle handle,
+        SnapshotName name,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var report = await taskRunner.RunAsync(
             handle,
-            snapshot,
-            changes.CurrentNics,
-            changes.SavedNics,
+            $"Deleting snapshot {name} of {handle.DisplayName}",
+            token => handle.Client.DeleteSnapshotAsync(handle.Guest.Node, handle.Type, handle.Vmid, name.Value, token),
+            run,
             cancellationToken
         );
-        return new()
-        {
-            Summary = $"Roll back {handle.Guest.DisplayName} to snapshot {name} from {createdAt}.",
-            Changes = changes.Rows,
-            WarningDetails =
-            [
-                .. OutlineRollback().Warnings,
-                .. addressWarnings,
-                .. changes.Warnings,
-                .. handle.Guest.Status is GuestStatus.Running or GuestStatus.Paused
-                    ? (string[])["The guest will be stopped, and started again after the rollback."]
-                    : [],
-                .. snapshot.VmState is true && handle.Guest.Status is not (GuestStatus.Running or GuestStatus.Paused)
-                    ? (string[])["The snapshot includes RAM, so the rollback will start the VM."]
-                    : [],
-            ],
-            Binds = [GetBinding(snapshot)],
-            BindsOnlyState = true,
-        };
-    }
-
-    private async Task<Plan> PlanDeleteAsync(
-        GuestRef guest,
-        SnapshotName name,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var (handle, snapshots) = await ReadSnapshotsAsync(guest, cluster, cancellationToken);
-        var snapshot = GetSnapshot(handle, snapshots, name);
-        return new()
-        {
-            Summary = $"Delete snapshot {name} of {handle.DisplayName}.",
-            Changes = [new("Snapshots", $"{snapshots.Count}", $"{snapshots.Count - 1}")],
-            WarningDetails = OutlineDelete().Warnings,
-            Binds = [GetBinding(snapshot)],
-            BindsOnlyState = true,
-        };
+        await run.RequireSnapshotAsync(handle, name.Value, exists: false);
+        await records.TryDeleteAsync(handle.Cluster.Key, handle.Vmid, name.Value);
+        return report;
     }
 
     /// <summary>Binds an approval to this snapshot, and not to a later one with its name.</summary>
