@@ -85,7 +85,6 @@ internal sealed class MigrateAndCloneTools(
         Outside = true,
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = SixHours,
-        Plan = nameof(PlanCloneGuestAsync),
         Outline = nameof(OutlineCloneGuest)
     )]
     [Description(
@@ -107,10 +106,9 @@ internal sealed class MigrateAndCloneTools(
     [NeedsPrivileges(AclPaths.AnyGuest, "VM.Allocate")]
     [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace")]
     [NeedsPrivileges(AclPaths.AnyBridge, "SDN.Use", MinVersion = 8)]
-    public Task<CloneReport> CloneGuestAsync(
+    public async Task<Planned<CloneReport>> CloneGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
         [Length(1, 63)] string name,
-        ToolRun run,
         [Description("default: the next free VMID")] VmId? newVmid = null,
         [
             Description(
@@ -123,14 +121,15 @@ internal sealed class MigrateAndCloneTools(
         [Description("for the disks of a full clone; default: the same storages")] StorageId? storage = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) =>
-        GuestCloner.CloneAsync(
-            taskRunner,
-            resolver.GetGuest(guest, cluster),
-            new(name, newVmid, targetNode, full, storage),
-            run,
-            cancellationToken
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        var options = new CloneOptions(name, newVmid, targetNode, full, storage);
+        var clone = await GuestCloner.PrepareAsync(owners, handle, options, cancellationToken);
+        return new(clone.Plan, (run, cancellationToken) =>
+            GuestCloner.CloneAsync(taskRunner, clone, run, cancellationToken)
         );
+    }
 
     // A running container is restarted.
     private static StepOutline OutlineMigrateGuest() =>
@@ -216,24 +215,7 @@ internal sealed class MigrateAndCloneTools(
         return SnapshotDeletionPolicy.AddToPlan(plan, [migration]);
     }
 
-    private static StepOutline OutlineCloneGuest() => new() { Undo = "delete the clone" };
-
-    private Task<Plan> PlanCloneGuestAsync(
-        GuestRef guest,
-        string name,
-        VmId? newVmid,
-        NodeName? targetNode,
-        bool? full,
-        StorageId? storage,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    ) =>
-        GuestCloner.PlanAsync(
-            owners,
-            resolver.GetGuest(guest, cluster),
-            new(name, newVmid, targetNode, full, storage),
-            cancellationToken
-        );
+    private static StepOutline OutlineCloneGuest() => new() { Undo = GuestCloner.UndoText };
 }
 
 /// <summary>The VMID of the clone and the result of the task.</summary>

@@ -21,13 +21,7 @@ internal sealed class CreateGuestTools(
 {
     private const int Hour = 3600;
 
-    [Tool(
-        Tier.Red,
-        Outside = true,
-        Scope = ScopeAccess.WholeClusters,
-        TimeoutSeconds = Hour,
-        Plan = nameof(PlanCreateContainerAsync)
-    )]
+    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = Hour)]
     [Description("Creates an unprivileged container from a template on a storage. Starts it only if start is set.")]
     [Examples(
         "create a container",
@@ -52,11 +46,10 @@ internal sealed class CreateGuestTools(
         "VM.Config.Network",
         "VM.Config.Options"
     )]
-    public Task<CreateReport> CreateContainerAsync(
+    public async Task<Planned<CreateReport>> CreateContainerAsync(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
         [Length(1, 63)] string name,
         [Description("e.g. local:vztmpl/debian-….tar.zst")] VolumeId template,
-        ToolRun run,
         [Range(1, 512)] int cores = 1,
         [Range(64, 8_388_608)] int memoryMib = 512,
         [Range(1, 16_384)] int diskGib = 8,
@@ -75,35 +68,30 @@ internal sealed class CreateGuestTools(
         [Description("Docker and recent systemd need it")] bool nesting = true,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) =>
-        CreateAsync(
-            new(
-                node,
-                name,
-                GuestSource.ForContainer(template),
-                new(cores, memoryMib, diskGib, storage),
-                new(bridge, vlan, ipAddress, gateway),
-                new(null, password, sshPublicKeys)
-            )
-            {
-                NewVmid = newVmid,
-                OnBoot = onboot,
-                Start = start,
-                Pool = pool,
-                Nesting = nesting,
-            },
-            cluster,
-            run,
-            cancellationToken
-        );
+    )
+    {
+        var (liveCluster, client) = resolver.GetCluster(cluster);
+        await references.RequirePoolAsync(liveCluster, pool, cancellationToken);
+        var spec = new GuestSpec(
+            node,
+            name,
+            GuestSource.ForContainer(template),
+            new(cores, memoryMib, diskGib, storage),
+            new(bridge, vlan, ipAddress, gateway),
+            new(null, password, sshPublicKeys)
+        )
+        {
+            NewVmid = newVmid,
+            OnBoot = onboot,
+            Start = start,
+            Pool = pool,
+            Nesting = nesting,
+        };
+        var prepared = await NewGuestPlanner.PrepareAsync(liveCluster, client, owners, spec, cancellationToken);
+        return new(prepared.Plan, (run, cancellationToken) => CreateAsync(prepared, run, cancellationToken));
+    }
 
-    [Tool(
-        Tier.Red,
-        Outside = true,
-        Scope = ScopeAccess.WholeClusters,
-        TimeoutSeconds = Hour,
-        Plan = nameof(PlanCreateVmAsync)
-    )]
+    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = Hour)]
     [Description(
         "Creates a virtual machine, either with an empty disk and an installation ISO, or from a cloud image. "
             + "With an ISO, set os_type: Windows 11 needs it for UEFI and a TPM. "
@@ -132,10 +120,9 @@ internal sealed class CreateGuestTools(
         "VM.Config.Options",
         "VM.Config.HWType"
     )]
-    public Task<CreateReport> CreateVmAsync(
+    public async Task<Planned<CreateReport>> CreateVmAsync(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
         [Length(1, 63)] string name,
-        ToolRun run,
         [Description("e.g. local:iso/debian-….iso")] VolumeId? iso = null,
         [Description("cloud image, e.g. local:import/debian-….qcow2")] VolumeId? image = null,
         [Range(1, 512)] int cores = 2,
@@ -160,146 +147,6 @@ internal sealed class CreateGuestTools(
             string? pool = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) =>
-        CreateAsync(
-            new(
-                node,
-                name,
-                GuestSource.ForVm(iso, image),
-                GetVmSize(osType, iso ?? image, cores, memoryMib, diskGib, storage),
-                new(bridge, vlan, ipAddress, gateway),
-                new(user, password, sshPublicKeys)
-            )
-            {
-                NewVmid = newVmid,
-                OnBoot = onboot,
-                Start = start,
-                OsType = osType,
-                Pool = pool,
-                // The plan has chosen the driver CD.
-                DriverCd = virtioDrivers ? driverIso?.Value ?? run.Plan?.Binds.SingleOrDefault() : null,
-            },
-            cluster,
-            run,
-            cancellationToken
-        );
-
-    private static GuestSize GetVmSize(
-        OsType? osType,
-        VolumeId? image,
-        int cores,
-        int? memoryMib,
-        int? diskGib,
-        StorageId? storage
-    )
-    {
-        var system = OperatingSystemCatalog.Select(osType, image?.Value ?? "");
-        return new(cores, memoryMib ?? system.MemoryMib, diskGib ?? system.DiskGib, storage);
-    }
-
-    private async Task<CreateReport> CreateAsync(
-        GuestSpec spec,
-        ClusterKey? cluster,
-        ToolRun run,
-        CancellationToken cancellationToken
-    )
-    {
-        var (liveCluster, client) = resolver.GetCluster(cluster);
-        var node = spec.Node.Value;
-        var settings = spec.ToSettings(
-            NodeStorages.Select(liveCluster, node, spec.Size.Storage, spec.DiskContent),
-            spec.Type is Jarvis.Proxmox.GuestType.Qemu
-                ? await NodeRelease.GetAsync(client, node, cancellationToken)
-                : null
-        );
-        var vmid = spec.NewVmid?.Value ?? await GuestIds.SuggestAsync(liveCluster, client, cancellationToken);
-        var report = await taskRunner.RunAsync(
-            liveCluster,
-            client,
-            $"Creating {spec.Name}",
-            async token => await client.CreateGuestAsync(node, spec.Type, vmid, settings, token),
-            run,
-            cancellationToken
-        );
-        var config = await run.RequireNewGuestAsync(client, node, vmid);
-        var guest = new NewGuest(liveCluster, client, node, spec.Type, vmid) { Start = spec.Start };
-        if (spec.Source.IsCloudImage)
-        {
-            guest = guest with { GetSettings = _ => spec.Login.ToCloudInitSettings(), DiskGib = spec.Size.DiskGib };
-        }
-
-        await finisher.FinishAsync(guest, run, cancellationToken);
-        return new(vmid, report) { Undo = UndoCall.ForNewGuest(liveCluster, vmid, config) };
-    }
-
-    private async Task<Plan> PlanCreateContainerAsync(
-        NodeName node,
-        string name,
-        VolumeId template,
-        int cores,
-        int memoryMib,
-        int diskGib,
-        StorageId? storage,
-        string bridge,
-        IReadOnlyList<string>? sshPublicKeys,
-        SecretText? password,
-        VmId? newVmid,
-        int? vlan,
-        string ipAddress,
-        string? gateway,
-        bool onboot,
-        bool start,
-        string? pool,
-        bool nesting,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var (liveCluster, client) = resolver.GetCluster(cluster);
-        await references.RequirePoolAsync(liveCluster, pool, cancellationToken);
-        var spec = new GuestSpec(
-            node,
-            name,
-            GuestSource.ForContainer(template),
-            new(cores, memoryMib, diskGib, storage),
-            new(bridge, vlan, ipAddress, gateway),
-            new(null, password, sshPublicKeys)
-        )
-        {
-            NewVmid = newVmid,
-            OnBoot = onboot,
-            Start = start,
-            Pool = pool,
-            Nesting = nesting,
-        };
-        return await NewGuestPlanner.PlanAsync(liveCluster, client, owners, spec, cancellationToken);
-    }
-
-    private async Task<Plan> PlanCreateVmAsync(
-        NodeName node,
-        string name,
-        VolumeId? iso,
-        VolumeId? image,
-        int cores,
-        int? memoryMib,
-        int? diskGib,
-        StorageId? storage,
-        string bridge,
-        string? user,
-        IReadOnlyList<string>? sshPublicKeys,
-        SecretText? password,
-        VmId? newVmid,
-        int? vlan,
-        string ipAddress,
-        string? gateway,
-        bool onboot,
-        bool start,
-        OsType? osType,
-        bool virtioDrivers,
-        VolumeId? driverIso,
-        string? pool,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
     )
     {
         var (liveCluster, client) = resolver.GetCluster(cluster);
@@ -342,8 +189,50 @@ internal sealed class CreateGuestTools(
             };
         }
 
-        var plan = await NewGuestPlanner.PlanAsync(liveCluster, client, owners, spec, cancellationToken);
-        return spec.DriverCd is null ? plan : plan with { Binds = [spec.DriverCd] };
+        var prepared = await NewGuestPlanner.PrepareAsync(liveCluster, client, owners, spec, cancellationToken);
+        return new(prepared.Plan, (run, cancellationToken) => CreateAsync(prepared, run, cancellationToken));
+    }
+
+    private static GuestSize GetVmSize(
+        OsType? osType,
+        VolumeId? image,
+        int cores,
+        int? memoryMib,
+        int? diskGib,
+        StorageId? storage
+    )
+    {
+        var system = OperatingSystemCatalog.Select(osType, image?.Value ?? "");
+        return new(cores, memoryMib ?? system.MemoryMib, diskGib ?? system.DiskGib, storage);
+    }
+
+    private async Task<CreateReport> CreateAsync(
+        PreparedGuest prepared,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var (liveCluster, client, spec, settings, _) = prepared;
+        var node = spec.Node.Value;
+        // Proxmox does not reserve a VMID, so it is chosen as late as possible.
+        var vmid = spec.NewVmid?.Value ?? await GuestIds.SuggestAsync(liveCluster, client, cancellationToken);
+        var report = await taskRunner.RunAsync(
+            liveCluster,
+            client,
+            $"Creating {spec.Name}",
+            async token => await client.CreateGuestAsync(node, spec.Type, vmid, settings, token),
+            run,
+            cancellationToken
+        );
+        var config = await run.RequireNewGuestAsync(client, node, vmid);
+        var guest = new NewGuest(liveCluster, client, node, spec.Type, vmid) { Start = spec.Start };
+        if (spec.Source.IsCloudImage)
+        {
+            guest = guest with { GetSettings = _ => spec.Login.ToCloudInitSettings(), DiskGib = spec.Size.DiskGib };
+        }
+
+        await finisher.FinishAsync(guest, run, cancellationToken);
+        return new(vmid, report) { Undo = UndoCall.ForNewGuest(liveCluster, vmid, config) };
     }
 }
 

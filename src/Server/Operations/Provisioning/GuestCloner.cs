@@ -30,32 +30,41 @@ internal sealed record CloneOptions(string Name, VmId? NewVmid, NodeName? Target
     public string? Pool { get; init; }
 }
 
+/// <summary>A clone that can be created, and the plan that describes it.</summary>
+/// <param name="Source">The guest to clone.</param>
+/// <param name="Request">The request, with the VMID that the plan shows.</param>
+/// <param name="UsesNextFreeVmid">Whether the caller has left the VMID open.</param>
+/// <param name="Copy">What is changed after cloning.</param>
+/// <param name="Plan">The plan.</param>
+internal sealed record PreparedClone(
+    GuestHandle Source,
+    CloneRequest Request,
+    bool UsesNextFreeVmid,
+    CopyPlan Copy,
+    Plan Plan
+)
+{
+    public string Node => Request.Target ?? Source.Guest.Node;
+}
+
 /// <summary>Plans and creates clones.</summary>
 internal static class GuestCloner
 {
+    public const string UndoText = "delete the clone";
+
     public static async Task<CloneReport> CloneAsync(
         ProxmoxTaskRunner taskRunner,
-        GuestHandle handle,
-        CloneOptions options,
+        PreparedClone clone,
         ToolRun run,
         CancellationToken cancellationToken
     )
     {
-        var vmid = options.NewVmid?.Value
-            ?? await GuestIds.SuggestAsync(handle.Cluster, handle.Client, cancellationToken);
-        var request = new CloneRequest
-        {
-            NewId = vmid,
-            Name = options.Name,
-            Target = options.TargetNode?.Value is { } otherNode && otherNode != handle.Guest.Node ? otherNode : null,
-            Full = IsFullClone(handle, options.Full),
-            Storage = options.Storage?.Value,
-            Pool = options.Pool,
-            Format =
-                handle.Type is GuestType.Qemu && GetTargetStorage(handle, options) is { } storage
-                    ? NewDisks.GetFormat(storage)
-                    : null,
-        };
+        var handle = clone.Source;
+        // Proxmox does not reserve a VMID, so it is chosen as late as possible.
+        var vmid = clone.UsesNextFreeVmid
+            ? await GuestIds.SuggestAsync(handle.Cluster, handle.Client, cancellationToken)
+            : clone.Request.NewId;
+        var request = clone.Request with { NewId = vmid };
         var report = await taskRunner.RunAsync(
             handle,
             $"Cloning {handle.DisplayName}",
@@ -63,13 +72,12 @@ internal static class GuestCloner
             run,
             cancellationToken
         );
-        var node = request.Target ?? handle.Guest.Node;
-        var config = await run.RequireNewGuestAsync(handle.Client, node, vmid);
+        var config = await run.RequireNewGuestAsync(handle.Client, clone.Node, vmid);
         // A clone request takes no settings.
         var nextStep = await GuestCopies.FinishAsync(
             new(taskRunner),
-            new(handle.Cluster, handle.Client, node, handle.Type, vmid),
-            run.Plan?.Changes ?? [],
+            new(handle.Cluster, handle.Client, clone.Node, handle.Type, vmid),
+            clone.Copy.Changes,
             run,
             cancellationToken
         );
@@ -77,7 +85,7 @@ internal static class GuestCloner
     }
 
     /// <exception cref="WrongStateException">Proxmox would refuse the clone.</exception>
-    public static async Task<Plan> PlanAsync(
+    public static async Task<PreparedClone> PrepareAsync(
         AddressOwnerFinder owners,
         GuestHandle handle,
         CloneOptions options,
@@ -206,7 +214,7 @@ internal static class GuestCloner
         var copied = GuestVolume.From(config).Where(volume => isFullClone && volume.IsDisk);
         var space = NodeStorages.DescribeSpace(handle.Cluster, handle.Guest.Node, copied, targetStorage?.Name);
         var vmid = await GuestIds.ChooseAsync(handle.Cluster, handle.Client, newVmid?.Value, cancellationToken);
-        return new()
+        var plan = new Plan
         {
             Summary =
                 $"Create a {(isFullClone ? "full" : "linked")} clone of {handle.DisplayName} as "
@@ -239,8 +247,20 @@ internal static class GuestCloner
                 .. snapshotWarnings,
                 .. space,
             ],
-            Undo = "delete the clone",
+            Undo = UndoText,
         };
+        var request = new CloneRequest
+        {
+            NewId = vmid,
+            Name = name,
+            Target = targetNode?.Value == handle.Guest.Node ? null : targetNode?.Value,
+            Full = isFullClone,
+            Storage = options.Storage?.Value,
+            Pool = options.Pool,
+            Format =
+                handle.Type is GuestType.Qemu && targetStorage is not null ? NewDisks.GetFormat(targetStorage) : null,
+        };
+        return new(handle, request, UsesNextFreeVmid: newVmid is null, copy, plan);
     }
 
     /// <summary>A template never runs, so its clones conflict only with other machines, such as an earlier clone.</summary>

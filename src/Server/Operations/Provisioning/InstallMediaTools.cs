@@ -17,13 +17,7 @@ internal sealed class InstallMediaTools(TargetResolver resolver, ProxmoxTaskRunn
     private static readonly string[] ContentTypes = ["iso", "vztmpl"];
 
     [
-        Tool(
-            Tier.Red,
-            Outside = true,
-            Scope = ScopeAccess.WholeClusters,
-            TimeoutSeconds = 600,
-            Plan = nameof(PlanDeleteInstallMediaAsync)
-        ),
+        Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = 600),
         Description(
             "Deletes an ISO image or container template from a storage. "
                 + "A downloaded file can be downloaded again; a custom one cannot be recovered."
@@ -43,10 +37,9 @@ internal sealed class InstallMediaTools(TargetResolver resolver, ProxmoxTaskRunn
     [Traits(ToolTraits.PublicPlan)]
     [SucceedsOnce("it deletes its target")]
     [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.Allocate")]
-    public async Task<TaskReport> DeleteInstallMediaAsync(
+    public async Task<Planned<TaskReport>> DeleteInstallMediaAsync(
         [Target(Kind.Storage, Effect = Effect.Changes)] StorageId storage,
         [Length(1, 255), Description("file name, e.g. debian-….iso"), Format(ValueFormat.FileName)] string file,
-        ToolRun run,
         [Description("needed if each node has a storage of that name")] NodeName? node = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
@@ -54,29 +47,7 @@ internal sealed class InstallMediaTools(TargetResolver resolver, ProxmoxTaskRunn
     {
         var (liveCluster, client) = resolver.GetCluster(cluster);
         var (viaNode, volume) = await FindAsync(liveCluster, client, storage, file, node, cancellationToken);
-        var report = await taskRunner.RunAsync(
-            liveCluster,
-            client,
-            $"Deleting {volume.VolId}",
-            token => client.DeleteVolumeAsync(viaNode, storage.Value, volume.VolId, token),
-            run,
-            cancellationToken
-        );
-        await run.RequireVolumeAsync(client, viaNode, volume.VolId, volume.Content, exists: false);
-        return report;
-    }
-
-    private async Task<Plan> PlanDeleteInstallMediaAsync(
-        StorageId storage,
-        string file,
-        NodeName? node,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var (liveCluster, client) = resolver.GetCluster(cluster);
-        var (_, volume) = await FindAsync(liveCluster, client, storage, file, node, cancellationToken);
-        return new()
+        var plan = new Plan
         {
             Summary = $"Delete {file} from {storage}.",
             Changes = [new(volume.VolId, Sizes.FormatGib(volume.Size), null) { IsDetail = true }],
@@ -85,6 +56,31 @@ internal sealed class InstallMediaTools(TargetResolver resolver, ProxmoxTaskRunn
                 : [],
             Undo = "download it again, if it came from the internet",
         };
+        return new(plan, (run, cancellationToken) =>
+            DeleteAsync(liveCluster, client, viaNode, storage, volume, run, cancellationToken)
+        );
+    }
+
+    private async Task<TaskReport> DeleteAsync(
+        LiveCluster cluster,
+        ProxmoxClient client,
+        string node,
+        StorageId storage,
+        StorageVolume volume,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var report = await taskRunner.RunAsync(
+            cluster,
+            client,
+            $"Deleting {volume.VolId}",
+            token => client.DeleteVolumeAsync(node, storage.Value, volume.VolId, token),
+            run,
+            cancellationToken
+        );
+        await run.RequireVolumeAsync(client, node, volume.VolId, volume.Content, exists: false);
+        return report;
     }
 
     /// <summary>Returns the file and a node that can access it.</summary>

@@ -3,6 +3,7 @@ using System.ComponentModel.DataAnnotations;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Operations.Provisioning;
@@ -17,13 +18,7 @@ internal sealed class MediaDownloadTools(
     private const int SixHours = 21_600;
     private const string Undo = "delete the file from the storage";
 
-    [Tool(
-        Tier.Yellow,
-        Outside = true,
-        Scope = ScopeAccess.WholeClusters,
-        TimeoutSeconds = SixHours,
-        Plan = nameof(PlanDownloadTemplateAsync)
-    )]
+    [Tool(Tier.Yellow, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = SixHours)]
     [Description("Downloads a container template from Proxmox's template index to a storage.")]
     [Examples(
         "download the Debian container template",
@@ -37,7 +32,7 @@ internal sealed class MediaDownloadTools(
     [Phrase("download {template} to {storage}")]
     [Traits(ToolTraits.PublicPlan)]
     [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateTemplate")]
-    public async Task<MediaDownloadReport> DownloadTemplateAsync(
+    public async Task<Planned<MediaDownloadReport>> DownloadTemplateAsync(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
         [Target(Kind.Storage, Effect = Effect.Adds)] StorageId storage,
         [
@@ -46,92 +41,19 @@ internal sealed class MediaDownloadTools(
             Length(1, 255)
         ]
             string template,
-        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
         var (liveCluster, client) = resolver.GetCluster(cluster);
-        var report = await taskRunner.RunAsync(
-            liveCluster,
-            client,
-            $"Downloading {template}",
-            async token => await client.DownloadApplianceTemplateAsync(node.Value, storage.Value, template, token),
-            run,
-            cancellationToken
-        );
-        var volume = $"{storage}:vztmpl/{template}";
-        await run.RequireVolumeAsync(client, node.Value, volume, "vztmpl", exists: true);
-        return new(volume, report);
-    }
-
-    [Tool(
-        Tier.Red,
-        Outside = true,
-        Scope = ScopeAccess.WholeClusters,
-        Sends = true,
-        TimeoutSeconds = SixHours,
-        Plan = nameof(PlanDownloadImageAsync)
-    )]
-    [Description("Makes a node download an ISO image or a cloud image from a URL to a storage. Never overwrites.")]
-    [Examples(
-        "download the Debian ISO to {storage}",
-        "fetch an ISO from this URL",
-        "get the Ubuntu cloud image onto {node}",
-        "pull the Windows installer image into {storage}",
-        "grab the virtio drivers iso",
-        "add a qcow2 image from a link"
-    )]
-    [ReadBack("the storage's content")]
-    [Phrase("download {file_name} to {storage}", "download an image to {storage}")]
-    [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateTemplate")]
-    // Not every release of version 8 knows Sys.AccessNetwork, so it is suggested from version 9.
-    [NeedsPrivileges(AclPaths.Node, "Sys.AccessNetwork", Or = "Sys.Modify", OrPath = AclPaths.Root, MinVersion = 9)]
-    [NeedsPrivileges(AclPaths.Root, "Sys.Modify", Or = "Sys.AccessNetwork", OrPath = AclPaths.Node, MaxVersion = 8)]
-    public async Task<MediaDownloadReport> DownloadImageAsync(
-        [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
-        [Target(Kind.Storage, Effect = Effect.Adds)] StorageId storage,
-        PublicUrl url,
-        [Description("import for a cloud image")] ImageContent content,
-        ToolRun run,
-        [Description("default: from the URL"), Length(1, 255)] string? fileName = null,
-        [Description("MD5, SHA-1 or SHA-2 in hex digits"), MaxLength(400)] string? checksum = null,
-        ClusterKey? cluster = null,
-        CancellationToken cancellationToken = default
-    )
-    {
-        var (liveCluster, client) = resolver.GetCluster(cluster);
-        var request = CreateRequest(url, content, fileName, checksum);
-        await urlChecker.ValidateAddressesAsync(url, cancellationToken);
-        var report = await taskRunner.RunAsync(
-            liveCluster,
-            client,
-            $"Downloading {request.FileName}",
-            async token => await client.DownloadUrlAsync(node.Value, storage.Value, request, token),
-            run,
-            cancellationToken
-        );
-        var volume = $"{storage}:{request.Content}/{request.FileName}";
-        await run.RequireVolumeAsync(client, node.Value, volume, request.Content, exists: true);
-        return new(volume, report);
-    }
-
-    private async Task<Plan> PlanDownloadTemplateAsync(
-        NodeName node,
-        StorageId storage,
-        string template,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
         var volume = await StorageFiles.RequireNewAsync(
-            resolver.GetCluster(cluster),
+            (liveCluster, client),
             node,
             storage,
             ("vztmpl", template, "template"),
             cancellationToken
         );
-        var index = await resolver.GetCluster(cluster).Client.GetApplianceTemplatesAsync(node.Value, cancellationToken);
+        var index = await client.GetApplianceTemplatesAsync(node.Value, cancellationToken);
         if (!index.Any(t => t.Template == template))
         {
             var family = template.Split('-', '_')[0];
@@ -147,35 +69,61 @@ internal sealed class MediaDownloadTools(
             );
         }
 
-        return new()
+        var plan = new Plan
         {
             Summary = $"Download the container template {template} to {storage} on {node}.",
             Changes = [new(volume, null, "downloaded")],
             Undo = Undo,
         };
+        var file = new NewFile(liveCluster, client, node, "vztmpl", template, volume);
+        return new(plan, (run, cancellationToken) =>
+            DownloadAsync(
+                file,
+                token => client.DownloadApplianceTemplateAsync(node.Value, storage.Value, template, token),
+                run,
+                cancellationToken
+            )
+        );
     }
 
-    private async Task<Plan> PlanDownloadImageAsync(
-        NodeName node,
-        StorageId storage,
+    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, Sends = true, TimeoutSeconds = SixHours)]
+    [Description("Makes a node download an ISO image or a cloud image from a URL to a storage. Never overwrites.")]
+    [Examples(
+        "download the Debian ISO to {storage}",
+        "fetch an ISO from this URL",
+        "get the Ubuntu cloud image onto {node}",
+        "pull the Windows installer image into {storage}",
+        "grab the virtio drivers iso",
+        "add a qcow2 image from a link"
+    )]
+    [ReadBack("the storage's content")]
+    [Phrase("download {file_name} to {storage}", "download an image to {storage}")]
+    [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateTemplate")]
+    // Not every release of version 8 knows Sys.AccessNetwork, so it is suggested from version 9.
+    [NeedsPrivileges(AclPaths.Node, "Sys.AccessNetwork", Or = "Sys.Modify", OrPath = AclPaths.Root, MinVersion = 9)]
+    [NeedsPrivileges(AclPaths.Root, "Sys.Modify", Or = "Sys.AccessNetwork", OrPath = AclPaths.Node, MaxVersion = 8)]
+    public async Task<Planned<MediaDownloadReport>> DownloadImageAsync(
+        [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
+        [Target(Kind.Storage, Effect = Effect.Adds)] StorageId storage,
         PublicUrl url,
-        ImageContent content,
-        string? fileName,
-        string? checksum,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
+        [Description("import for a cloud image")] ImageContent content,
+        [Description("default: from the URL"), Length(1, 255)] string? fileName = null,
+        [Description("MD5, SHA-1 or SHA-2 in hex digits"), MaxLength(400)] string? checksum = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
     )
     {
         urlChecker.Validate(url);
         var request = CreateRequest(url, content, fileName, checksum);
+        var (liveCluster, client) = resolver.GetCluster(cluster);
         var volume = await StorageFiles.RequireNewAsync(
-            resolver.GetCluster(cluster),
+            (liveCluster, client),
             node,
             storage,
             (request.Content, request.FileName, "file_name"),
             cancellationToken
         );
-        return new()
+        var plan = new Plan
         {
             Summary = $"Download {url} to {storage} on {node} as {request.FileName}.",
             Changes =
@@ -193,6 +141,36 @@ internal sealed class MediaDownloadTools(
             ],
             Undo = Undo,
         };
+        var file = new NewFile(liveCluster, client, node, request.Content, request.FileName, volume);
+        return new(plan, async (run, cancellationToken) =>
+        {
+            await urlChecker.ValidateAddressesAsync(url, cancellationToken);
+            return await DownloadAsync(
+                file,
+                token => client.DownloadUrlAsync(node.Value, storage.Value, request, token),
+                run,
+                cancellationToken
+            );
+        });
+    }
+
+    private async Task<MediaDownloadReport> DownloadAsync(
+        NewFile file,
+        Func<CancellationToken, Task<Upid>> start,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var report = await taskRunner.RunAsync(
+            file.Cluster,
+            file.Client,
+            $"Downloading {file.Name}",
+            async token => await start(token),
+            run,
+            cancellationToken
+        );
+        await run.RequireVolumeAsync(file.Client, file.Node.Value, file.Volume, file.Content, exists: true);
+        return new(file.Volume, report);
     }
 
     private static DownloadRequest CreateRequest(
@@ -209,6 +187,15 @@ internal sealed class MediaDownloadTools(
             Checksum = checksum,
             ChecksumAlgorithm = checksum is null ? null : ImageFiles.GetChecksumAlgorithm(checksum),
         };
+
+    private sealed record NewFile(
+        LiveCluster Cluster,
+        ProxmoxClient Client,
+        NodeName Node,
+        string Content,
+        string Name,
+        string Volume
+    );
 }
 
 /// <summary>The volume ID of the new file and the result of the task.</summary>

@@ -12,11 +12,20 @@ using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
 namespace Jarvis.Server.Operations.Provisioning;
 
+/// <summary>A guest that can be created, with the parameters of its create request and the plan that describes them.</summary>
+internal sealed record PreparedGuest(
+    LiveCluster Cluster,
+    ProxmoxClient Client,
+    GuestSpec Spec,
+    Dictionary<string, string> Settings,
+    Plan Plan
+);
+
 /// <summary>Validates a guest to create, and describes it.</summary>
 internal static class NewGuestPlanner
 {
     /// <exception cref="WrongStateException">The guest cannot be created as specified.</exception>
-    public static async Task<Plan> PlanAsync(
+    public static async Task<PreparedGuest> PrepareAsync(
         LiveCluster cluster,
         ProxmoxClient client,
         AddressOwnerFinder owners,
@@ -63,7 +72,8 @@ internal static class NewGuestPlanner
         warnings.Add(headroom.DescribeUse(node.Value, memory));
 
         // The storages and the source have been checked above.
-        var needs = new GuestNeeds(isVm, spec.ToSettings(storage, release));
+        var settings = spec.ToSettings(storage, release);
+        var needs = new GuestNeeds(isVm, settings);
         var networks = GuestNic.From(needs.Settings);
         var conflicts = await owners.FindForNewGuestAsync(cluster, node.Value, networks, cancellationToken);
         warnings.InsertRange(0, conflicts.RequireFree(spec.Start, "ip_address"));
@@ -82,7 +92,7 @@ internal static class NewGuestPlanner
         var vmid = await GuestIds.ChooseAsync(cluster, client, spec.NewVmid?.Value, cancellationToken);
         var label = ResourceRef.FormatGuest(name, vmid);
         var link = network.ApplyLink("") + NetworkSettings.Firewall;
-        return new()
+        var plan = new Plan
         {
             Summary =
                 $"Create {(isVm ? "VM" : "container")} {label} on {node} from {Path.GetFileName(source.Volume.Value)}: "
@@ -101,7 +111,9 @@ internal static class NewGuestPlanner
             ],
             WarningDetails = warnings,
             Undo = "delete the guest",
+            Binds = spec.DriverCd is null ? [] : [spec.DriverCd],
         };
+        return new(cluster, client, spec, settings, plan);
     }
 
     private static string FormatMemory(int mib) =>

@@ -25,13 +25,7 @@ internal sealed class VmTemplateTools(
 {
     private const int SixHours = 21_600;
 
-    [Tool(
-        Tier.Red,
-        Outside = true,
-        Scope = ScopeAccess.WholeClusters,
-        TimeoutSeconds = SixHours,
-        Plan = nameof(PlanCreateVmFromTemplateAsync)
-    )]
+    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = SixHours)]
     [Description(
         "Creates a virtual machine from a VM template, and sets its login and address with cloud-init. "
             + "Omitted settings stay as in the template."
@@ -50,10 +44,9 @@ internal sealed class VmTemplateTools(
     [NeedsPrivileges(AclPaths.AnyGuest, "VM.Allocate")]
     [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace")]
     [NeedsPrivileges(AclPaths.AnyBridge, "SDN.Use", MinVersion = 8)]
-    public async Task<CreateReport> CreateVmFromTemplateAsync(
+    public async Task<Planned<CreateReport>> CreateVmFromTemplateAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef template,
         [Length(1, 63)] string name,
-        ToolRun run,
         [Description("default: the next free VMID")] VmId? newVmid = null,
         [
             Description(
@@ -83,58 +76,6 @@ internal sealed class VmTemplateTools(
     )
     {
         var handle = resolver.GetGuest(template, cluster);
-        var overrides = new Overrides(
-            cores,
-            memoryMib,
-            onboot,
-            new(bridge, vlan, ipAddress, gateway),
-            new(user, password, sshPublicKeys)
-        );
-        var clone = await GuestCloner.CloneAsync(
-            taskRunner,
-            handle,
-            new(name, newVmid, targetNode, full, storage) { Pool = pool },
-            run,
-            cancellationToken
-        );
-        await finisher.FinishAsync(
-            new(handle.Cluster, handle.Client, targetNode?.Value ?? handle.Guest.Node, GuestType.Qemu, clone.Vmid)
-            {
-                GetSettings = config => GetSettings(config, overrides),
-                DiskGib = diskGib,
-                Start = start,
-            },
-            run,
-            cancellationToken
-        );
-        return new(clone.Vmid, clone.Task) { NextStep = clone.NextStep, Undo = clone.Undo };
-    }
-
-    private async Task<Plan> PlanCreateVmFromTemplateAsync(
-        GuestRef template,
-        string name,
-        VmId? newVmid,
-        NodeName? targetNode,
-        bool full,
-        StorageId? storage,
-        int? cores,
-        int? memoryMib,
-        int? diskGib,
-        string? bridge,
-        int? vlan,
-        string? ipAddress,
-        string? gateway,
-        string? user,
-        IReadOnlyList<string>? sshPublicKeys,
-        SecretText? password,
-        bool? onboot,
-        bool start,
-        string? pool,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var handle = resolver.GetGuest(template, cluster);
         if (handle is not { Type: GuestType.Qemu, Guest.Template: true })
         {
             throw new WrongStateException($"{handle.DisplayName} is not a VM template. Clone it instead.", "template");
@@ -149,7 +90,7 @@ internal sealed class VmTemplateTools(
         var node = targetNode?.Value ?? handle.Guest.Node;
         var warnings = await network.ValidateAsync(new(handle.Cluster, handle.Client), node, cancellationToken);
         var changes = GuestEditChecker.ToChanges(GetSettings(config, overrides));
-        var plan = await GuestCloner.PlanAsync(
+        var clone = await GuestCloner.PrepareAsync(
             owners,
             handle,
             new(name, newVmid, targetNode, full, storage)
@@ -158,6 +99,7 @@ internal sealed class VmTemplateTools(
                 Changes = changes,
                 IpAddress = ipAddress,
                 Starts = start,
+                Pool = pool,
             },
             cancellationToken
         );
@@ -166,16 +108,16 @@ internal sealed class VmTemplateTools(
         // The new values are checked even where they equal the template's.
         var guest = new GuestNeeds(IsVm: true, config.Settings).Without(changes.Keys);
         var editWarnings = SettingConflicts.Check(guest, changes);
-        return plan with
+        var plan = clone.Plan with
         {
-            Summary = start ? $"{plan.Summary} Then start it." : plan.Summary,
+            Summary = start ? $"{clone.Plan.Summary} Then start it." : clone.Plan.Summary,
             Changes =
             [
-                plan.Changes[0] with
+                clone.Plan.Changes[0] with
                 {
                     After = start ? "running" : "stopped",
                 },
-                .. plan.Changes.Skip(1),
+                .. clone.Plan.Changes.Skip(1),
                 .. Describe(config, overrides).Where(change => change.Before != change.After),
                 .. DescribeDisk(config, diskGib),
                 .. login.Describe(),
@@ -183,12 +125,36 @@ internal sealed class VmTemplateTools(
             ],
             WarningDetails =
             [
-                .. plan.WarningDetails,
+                .. clone.Plan.WarningDetails,
                 .. warnings,
                 .. editWarnings,
                 .. GuestMemory.WarnOfExcess(handle.Cluster.Current.Node(node), handle.Guest.Type, memoryMib),
             ],
         };
+        return new(plan, (run, cancellationToken) =>
+            CreateAsync(clone, overrides, diskGib, start, run, cancellationToken)
+        );
+    }
+
+    private async Task<CreateReport> CreateAsync(
+        PreparedClone clone,
+        Overrides overrides,
+        int? diskGib,
+        bool start,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var report = await GuestCloner.CloneAsync(taskRunner, clone, run, cancellationToken);
+        var guest = new NewGuest(clone.Source.Cluster, clone.Source.Client, clone.Node, GuestType.Qemu, report.Vmid)
+        {
+            // The clone has its own MAC addresses, so the settings start from its configuration.
+            GetSettings = config => GetSettings(config, overrides),
+            DiskGib = diskGib,
+            Start = start,
+        };
+        await finisher.FinishAsync(guest, run, cancellationToken);
+        return new(report.Vmid, report.Task) { NextStep = report.NextStep, Undo = report.Undo };
     }
 
     private static void RequireApplicable(GuestHandle handle, GuestConfig config, Overrides overrides)

@@ -14,13 +14,7 @@ internal sealed class TemplateConversionTools(
     IGuestScheduleSource schedules
 )
 {
-    [Tool(
-        Tier.Red,
-        Outside = true,
-        Scope = ScopeAccess.AnyScope,
-        TimeoutSeconds = 1_800,
-        Plan = nameof(PlanConvertToTemplateAsync)
-    )]
+    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = 1_800)]
     [Description(
         "Converts a stopped VM or container without snapshots to a template, which can be cloned but never started. "
             + "Cannot be undone."
@@ -36,35 +30,10 @@ internal sealed class TemplateConversionTools(
     [Phrase("convert {guest} to a template")]
     [Traits(ToolTraits.PublicPlan | ToolTraits.ChangesVolumes)]
     [NeedsPrivileges(AclPaths.Guest, "VM.Allocate")]
-    public async Task<TaskReport> ConvertToTemplateAsync(
+    public async Task<Planned<TaskReport>> ConvertToTemplateAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
-        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    )
-    {
-        var handle = resolver.GetGuest(guest, cluster);
-        var name = handle.Guest.DisplayName;
-        var report = await taskRunner.RunAsync(
-            handle.Cluster,
-            handle.Client,
-            $"Converting {name} to a template",
-            token => handle.Client.ConvertToTemplateAsync(handle.Guest.Node, handle.Type, handle.Vmid, token),
-            run,
-            cancellationToken
-        );
-        await run.RequireAsync(async token =>
-        {
-            var isTemplate = (await handle.ReadConfigAsync(token))["template"] == "1";
-            return Verification.FromRead(isTemplate, $"{name} is {(isTemplate ? "a" : "not a")} template");
-        });
-        return report;
-    }
-
-    private async Task<Plan> PlanConvertToTemplateAsync(
-        GuestRef guest,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
@@ -108,12 +77,32 @@ internal sealed class TemplateConversionTools(
         warnings.Add(
             PlanWarning.Note("Schedules for a tag, pool or node skip templates. Backup jobs still include them.")
         );
-        return new()
+        var plan = new Plan
         {
             Summary = $"Convert {name} to a template.",
             Changes = [new(name, handle.Guest.Type is GuestType.Vm ? "VM" : "container", "template")],
             WarningDetails = warnings,
         };
+        return new(plan, (run, cancellationToken) => ConvertAsync(handle, run, cancellationToken));
+    }
+
+    private async Task<TaskReport> ConvertAsync(GuestHandle handle, ToolRun run, CancellationToken cancellationToken)
+    {
+        var name = handle.Guest.DisplayName;
+        var report = await taskRunner.RunAsync(
+            handle.Cluster,
+            handle.Client,
+            $"Converting {name} to a template",
+            token => handle.Client.ConvertToTemplateAsync(handle.Guest.Node, handle.Type, handle.Vmid, token),
+            run,
+            cancellationToken
+        );
+        await run.RequireAsync(async token =>
+        {
+            var isTemplate = (await handle.ReadConfigAsync(token))["template"] == "1";
+            return Verification.FromRead(isTemplate, $"{name} is {(isTemplate ? "a" : "not a")} template");
+        });
+        return report;
     }
 
     private static IReadOnlyList<string> CheckHa(GuestView guest) =>

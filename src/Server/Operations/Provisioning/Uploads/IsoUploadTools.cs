@@ -20,13 +20,7 @@ internal sealed class IsoUploadTools(TargetResolver resolver, IsoUploader upload
     private const long MaxSize = 64L << 30;
     private const string Privilege = "Datastore.AllocateTemplate";
 
-    [Tool(
-        Tier.Yellow,
-        Outside = true,
-        Scope = ScopeAccess.WholeClusters,
-        TimeoutSeconds = TwelveHours,
-        Plan = nameof(PlanUploadIsoAsync)
-    )]
+    [Tool(Tier.Yellow, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = TwelveHours)]
     [Description(
         "Uploads an ISO image of up to 64 GiB from the user's browser to a storage. Never overwrites. "
             + "Users do this with Upload ISO on the storage's page."
@@ -41,42 +35,15 @@ internal sealed class IsoUploadTools(TargetResolver resolver, IsoUploader upload
     [Phrase("upload {file_name} to {storage}")]
     [Traits(ToolTraits.NotSchedulable)]
     [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateTemplate")]
-    public Task<MediaDownloadReport> UploadIsoAsync(
+    public async Task<Planned<MediaDownloadReport>> UploadIsoAsync(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
         [Target(Kind.Storage, Effect = Effect.Adds)] StorageId storage,
         [Description("file name, e.g. debian-….iso"), Format(ValueFormat.FileName), Length(1, 255)] string fileName,
         [Description("the browser's upload ID"), Format(ValueFormat.Strict), Length(32, 32)] string upload,
         [Description("bytes")] long size,
-        ToolRun run,
         [Description("MD5, SHA-1 or SHA-2 in hex digits"), MaxLength(400)] string? checksum = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    )
-    {
-        if (run.Caller is not Caller.Operator || run.Turn.Channel != Turn.RestChannel)
-        {
-            throw new WrongStateException(
-                "The file must come from a browser. Choose Upload ISO on the storage's page."
-            );
-        }
-
-        var (liveCluster, client) = resolver.GetCluster(cluster);
-        return uploader.UploadAsync(
-            new(liveCluster, client, node, storage, fileName, size, checksum),
-            upload,
-            run,
-            cancellationToken
-        );
-    }
-
-    private async Task<Plan> PlanUploadIsoAsync(
-        NodeName node,
-        StorageId storage,
-        string fileName,
-        long size,
-        string? checksum,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
     )
     {
         if (size is <= 0 or > MaxSize)
@@ -107,7 +74,7 @@ internal sealed class IsoUploadTools(TargetResolver resolver, IsoUploader upload
             );
         }
 
-        return new()
+        var plan = new Plan
         {
             Summary = $"Upload {fileName} ({Sizes.Format(size)}) to {storage} on {node}.",
             Changes = [new("ISO image", null, algorithm is null ? "uploaded" : $"uploaded and verified ({algorithm})")],
@@ -124,6 +91,25 @@ internal sealed class IsoUploadTools(TargetResolver resolver, IsoUploader upload
             ],
             Undo = "delete the file from the storage",
         };
+        var iso = new IsoUpload(liveCluster, client, node, storage, fileName, size, checksum);
+        return new(plan, (run, cancellationToken) => UploadAsync(iso, upload, run, cancellationToken));
+    }
+
+    private Task<MediaDownloadReport> UploadAsync(
+        IsoUpload iso,
+        string uploadId,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        if (run.Caller is not Caller.Operator || run.Turn.Channel != Turn.RestChannel)
+        {
+            throw new WrongStateException(
+                "The file must come from a browser. Choose Upload ISO on the storage's page."
+            );
+        }
+
+        return uploader.UploadAsync(iso, uploadId, run, cancellationToken);
     }
 
     /// <summary>Proxmox checks the privilege only after it has received the whole file, and then leaves that in /var/tmp.</summary>
