@@ -43,10 +43,10 @@ internal sealed class SettingChanger(
     }
 
     /// <exception cref="WrongStateException">The change is refused.</exception>
-    public async Task<Plan> PlanAsync(
+    public async Task<Planned<SettingReport>> PlanAsync(
         SettingCall call,
         LiveCluster cluster,
-        bool hasPassword,
+        SecretText? password,
         CallOrigin origin,
         CancellationToken cancellationToken
     )
@@ -72,7 +72,7 @@ internal sealed class SettingChanger(
             throw StateErrors.Permanent($"Cannot {edit.Phrase}. {error}", RequestParameters.Argument);
         }
 
-        if (hasPassword && edit.SecretKey is null)
+        if (password is not null && edit.SecretKey is null)
         {
             throw StateErrors.Permanent("This change takes no password.", PasswordArgument);
         }
@@ -84,7 +84,8 @@ internal sealed class SettingChanger(
         }
 
         var undo = CreateUndo(edit);
-        return new()
+        var fingerprint = GetFingerprint(edit);
+        var plan = new Plan
         {
             Summary = $"{DisplayFormat.Capitalize(edit.Phrase)}.",
             Changes = [.. SettingPlanText.ListChanges(edit), .. edit.Changes],
@@ -95,39 +96,32 @@ internal sealed class SettingChanger(
             ],
             WarningDetails = [.. SettingPlanText.ListWarnings(call), .. edit.Warnings],
             Undo = undo is null ? null : SettingTitle.Describe(undo, edit.NameGuest),
-            Binds = [GetFingerprint(edit)],
+            Binds = [fingerprint],
             BindsOnlyState = true,
             AsksForSecret =
-                edit.SecretKey is { } key && !hasPassword
+                edit.SecretKey is { } key && password is null
                     ? new(PasswordArgument, call.Object.FindParameter(key)!.Label)
                     : null,
         };
+        return new(plan, async (run, cancellationToken) =>
+        {
+            await RequireUnchangedAsync(edit, fingerprint, cancellationToken);
+            var request = CreateRequest(edit, operation, (password ?? run.EnteredSecret)?.Reveal());
+            return new(await writer.WriteAsync(edit, request, run, cancellationToken))
+            {
+                Undo = undo is null ? null : UndoCall.Create(SettingCall.Tool, cluster, undo.ToArguments()),
+            };
+        });
     }
 
-    public async Task<SettingReport> ApplyAsync(
-        SettingCall call,
-        LiveCluster cluster,
-        SecretText? password,
-        ToolRun run,
-        CancellationToken cancellationToken
-    )
+    /// <summary>Reads the object and its digest again. The checks can take long, and not every object has a digest.</summary>
+    private async Task RequireUnchangedAsync(SettingEdit edit, string fingerprint, CancellationToken cancellationToken)
     {
-        var edit = reader.Create(call, cluster);
-        var operation = await FindOperationAsync(edit, cancellationToken);
-        await writer.PrepareAsync(edit, cancellationToken);
-        if (!run.Plan!.Binds.Contains(GetFingerprint(edit)))
+        await reader.ReadAsync(edit, cancellationToken);
+        if (GetFingerprint(edit) != fingerprint)
         {
             throw edit.Refuse("someone else has changed it since the plan was made. Nothing was changed.");
         }
-
-        // The undo depends on the cluster's state before the write, such as a guest's earlier pool.
-        var undo = CreateUndo(edit);
-        var request = CreateRequest(edit, operation, password?.Reveal());
-        var summary = await writer.WriteAsync(edit, request, run, cancellationToken);
-        return new(summary)
-        {
-            Undo = undo is null ? null : UndoCall.Create(SettingCall.Tool, cluster, undo.ToArguments()),
-        };
     }
 
     /// <summary>The gate has one target for each node that has a local storage, and none for a disabled one.</summary>

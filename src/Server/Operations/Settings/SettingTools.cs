@@ -22,7 +22,6 @@ internal sealed class SettingTools(TargetResolver resolver, SettingChanger chang
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = FiveMinutes,
         PlansManyGuests = true,
-        Plan = nameof(PlanAsync),
         Raise = nameof(Raise),
         Outline = nameof(Outline)
     )]
@@ -59,20 +58,20 @@ internal sealed class SettingTools(TargetResolver resolver, SettingChanger chang
             | ToolTraits.StaysInSimulator
     )]
     [Destructive(Argument = "method", Values = [SettingObject.Delete])]
-    public Task<SettingReport> ProxmoxChangeAsync(
+    public Task<Planned<SettingReport>> ProxmoxChangeAsync(
         [Description("POST, PUT or DELETE"), ExampleValues("POST", "PUT", "DELETE"), Length(3, 6)] string method,
         [Description("e.g. /storage"), ExampleValues("/storage"), Length(1, PathTemplate.MaxPathLength)] string path,
-        ToolRun run,
+        CallOrigin origin,
         ApiArguments? @params = null,
         [Description(Provisioning.GuestLogin.PasswordDescription), Length(1, 256)] SecretText? password = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     ) =>
-        changer.ApplyAsync(
-            Parse(method, path, @params, run.Origin),
+        changer.PlanAsync(
+            Parse(method, path, @params, origin),
             GetCluster(cluster),
             password,
-            run,
+            origin,
             cancellationToken
         );
 
@@ -126,23 +125,6 @@ internal sealed class SettingTools(TargetResolver resolver, SettingChanger chang
                     : "restore the earlier settings",
             }
             : new();
-
-    private Task<Plan> PlanAsync(
-        string method,
-        string path,
-        ApiArguments? @params,
-        SecretText? password,
-        ClusterKey? cluster,
-        CallOrigin origin,
-        CancellationToken cancellationToken
-    ) =>
-        changer.PlanAsync(
-            Parse(method, path, @params, origin),
-            GetCluster(cluster),
-            password is not null,
-            origin,
-            cancellationToken
-        );
 
     private LiveCluster GetCluster(ClusterKey? key) =>
         resolver.GetClusters(key) is [var only]
