@@ -143,7 +143,7 @@ internal sealed class HomeTools(
     }
 
     [
-        Tool(Tier.Yellow, Outside = false, Plan = nameof(PlanSetThermostat)),
+        Tool(Tier.Yellow, Outside = false),
         Description(
             "Sets a thermostat's temperature (in the home's unit), its mode, or both. "
                 + "Waits until the thermostat confirms."
@@ -165,19 +165,55 @@ internal sealed class HomeTools(
         "set the {thermostat} to {mode}"
     )]
     [Traits(ToolTraits.PublicPlan)]
-    public Task<ThermostatView> SetThermostatAsync(
+    public Planned<ThermostatView> SetThermostat(
         [Target(Kind.Entity, Effect = Effect.Changes), Description("name, e.g. living room"), MaxLength(255)]
             string thermostat,
-        ToolRun run,
         [Range(-50.0, 150.0)] double? temperature = null,
         [
             Description("e.g. heat or off; get_thermostat_status lists the modes"),
             ExampleValues("heat", "off"),
             MaxLength(30)
         ]
-            string? mode = null,
-        CancellationToken cancellationToken = default
-    ) => deviceController.SetThermostatAsync(GetEntityId(run), temperature, mode, run, cancellationToken);
+            string? mode = null
+    )
+    {
+        var (exposed, current) = ResolveEntity(thermostat, "climate");
+        if (deviceController.ValidateThermostat(exposed.Id, temperature, mode) is { } error)
+        {
+            throw new WrongStateException(error);
+        }
+
+        var unit = homeState.Current.Unit;
+        List<Change> changes = [];
+        if (mode is not null)
+        {
+            changes.Add(new("Mode", current.State, mode));
+        }
+
+        if (temperature is { } requested)
+        {
+            changes.Add(new("Temperature", FormatTemperature(current.Climate?.Target), FormatTemperature(requested)));
+        }
+
+        var plan = new Plan
+        {
+            Summary = DescribeThermostatChange(exposed.Name, changes),
+            Changes = changes,
+            Undo = "restore the previous setting",
+            WarningDetails =
+                temperature is not null && (mode ?? current.State) is "off"
+                    ? ["The thermostat is off and will not heat until it is turned on."]
+                    : [],
+        };
+        return new(plan, (run, cancellationToken) =>
+            deviceController.SetThermostatAsync(exposed.Id, temperature, mode, run, cancellationToken)
+        );
+
+        string FormatTemperature(double? value) =>
+            value is { } knownValue
+                ? string.Create(CultureInfo.InvariantCulture, $"{knownValue:0.#} {unit}")
+                : "unknown";
+    }
 
     [Tool(Tier.Green, Outside = false), Description("Lists door locks and whether they are locked.")]
     [Examples(
@@ -202,7 +238,7 @@ internal sealed class HomeTools(
     }
 
     [
-        Tool(Tier.Yellow, Outside = false, Plan = nameof(PlanLockDoor)),
+        Tool(Tier.Yellow, Outside = false),
         Description("Locks a door and waits for the lock to confirm. Fails if it does not within 10 seconds.")
     ]
     [Examples("lock the front door", "lock up the house", "secure the back door", "bolt the door")]
@@ -210,14 +246,12 @@ internal sealed class HomeTools(
     [Phrase("lock {entity}", "lock the {door}")]
     [Traits(ToolTraits.PublicPlan)]
     [CausesEvents("home.lock")]
-    public Task<LockView> LockDoorAsync(
-        [Target(Kind.Entity, Effect = Effect.Changes), Description(DoorDescription), MaxLength(255)] string door,
-        ToolRun run,
-        CancellationToken cancellationToken = default
-    ) => deviceController.SetLockAsync(GetEntityId(run), shouldLock: true, run, cancellationToken);
+    public Planned<LockView> LockDoor(
+        [Target(Kind.Entity, Effect = Effect.Changes), Description(DoorDescription), MaxLength(255)] string door
+    ) => PlanLockChange(door, shouldLock: true);
 
     [
-        Tool(Tier.Red, Outside = false, Plan = nameof(PlanUnlockDoor)),
+        Tool(Tier.Red, Outside = false),
         Description("Unlocks a door and waits for the lock to confirm. Fails if it does not within 10 seconds.")
     ]
     [Examples("unlock the front door", "open the door lock", "let the visitor in", "unbolt the back door")]
@@ -225,11 +259,9 @@ internal sealed class HomeTools(
     [Phrase("unlock {entity}", "unlock the {door}")]
     [Traits(ToolTraits.PublicPlan)]
     [CausesEvents("home.lock")]
-    public Task<LockView> UnlockDoorAsync(
-        [Target(Kind.Entity, Effect = Effect.Changes), Description(DoorDescription), MaxLength(255)] string door,
-        ToolRun run,
-        CancellationToken cancellationToken = default
-    ) => deviceController.SetLockAsync(GetEntityId(run), shouldLock: false, run, cancellationToken);
+    public Planned<LockView> UnlockDoor(
+        [Target(Kind.Entity, Effect = Effect.Changes), Description(DoorDescription), MaxLength(255)] string door
+    ) => PlanLockChange(door, shouldLock: false);
 
     [
         Tool(Tier.Green, Outside = true),
@@ -317,7 +349,7 @@ internal sealed class HomeTools(
     }
 
     [
-        Tool(Tier.Red, Outside = false, Plan = nameof(PlanCallHomeService)),
+        Tool(Tier.Red, Outside = false),
         Description(
             "Calls a Home Assistant service on one entity, such as turn_on for a light, and returns its "
                 + "new state. The domain must be allowed. Locks and thermostats have their own tools."
@@ -343,27 +375,33 @@ internal sealed class HomeTools(
         "control {entity}"
     )]
     [OfferedTo(Audiences.Runbook)]
-    public Task<HomeEntityView> CallHomeServiceAsync(
+    public Planned<HomeEntityView> CallHomeService(
         [Target(Kind.Entity, Effect = Effect.Changes), Description("entity ID or name"), MaxLength(255)] string entity,
         [Description("without the domain, e.g. turn_on"), ExampleValues("turn_on"), Length(1, 64)] string service,
-        ToolRun run,
-        [MaxLength(16)] IReadOnlyList<ServiceField>? fields = null,
-        CancellationToken cancellationToken = default
+        [MaxLength(16)] IReadOnlyList<ServiceField>? fields = null
     )
     {
-        var id = GetEntityId(run);
-        if (ValidateServiceCall(id, service, fields ?? []) is { } reason)
+        fields ??= [];
+        var (exposed, current) = ResolveEntity(entity, null);
+        if (ValidateServiceCall(exposed.Id, service, fields) is { } reason)
         {
             throw new WrongStateException(reason);
         }
 
         var data = new JsonObject();
-        foreach (var field in fields ?? [])
+        foreach (var field in fields)
         {
             data[field.Name] = ParseFieldValue(field.Value);
         }
 
-        return deviceController.CallServiceAsync(id, service, data, run, cancellationToken);
+        var plan = new Plan
+        {
+            Summary = DescribeServiceCall(exposed, current, service),
+            Changes = [.. fields.Select(field => new Change(field.Name, null, field.Value))],
+        };
+        return new(plan, (run, cancellationToken) =>
+            deviceController.CallServiceAsync(exposed.Id, service, data, run, cancellationToken)
+        );
     }
 
     [
@@ -406,105 +444,48 @@ internal sealed class HomeTools(
         return new([.. rows.Take(FanOutQuery.MaxRows)], Math.Max(0, rows.Count - FanOutQuery.MaxRows), []);
     }
 
-    private Plan PlanSetThermostat(string thermostat, double? temperature, string? mode)
-    {
-        var (exposed, current) = ResolveEntity(thermostat, "climate");
-        if (deviceController.ValidateThermostat(exposed.Id, temperature, mode) is { } error)
-        {
-            throw new WrongStateException(error);
-        }
-
-        var unit = homeState.Current.Unit;
-        List<Change> changes = [];
-        if (mode is not null)
-        {
-            changes.Add(new("Mode", current.State, mode));
-        }
-
-        if (temperature is { } requested)
-        {
-            changes.Add(new("Temperature", FormatTemperature(current.Climate?.Target), FormatTemperature(requested)));
-        }
-
-        return new()
-        {
-            Summary = DescribeThermostatChange(exposed.Name, changes),
-            Changes = changes,
-            Undo = "restore the previous setting",
-            WarningDetails =
-                temperature is not null && (mode ?? current.State) is "off"
-                    ? ["The thermostat is off and will not heat until it is turned on."]
-                    : [],
-        };
-
-        string FormatTemperature(double? value) =>
-            value is { } knownValue
-                ? string.Create(CultureInfo.InvariantCulture, $"{knownValue:0.#} {unit}")
-                : "unknown";
-    }
-
     internal static string DescribeThermostatChange(string name, IEnumerable<Change> changes) =>
         $"Set {name} to {string.Join(" at ", changes.Select(c => c.After))}.";
 
-    private Plan PlanLockDoor(string door) => PlanLockChange(door, "Lock", "locked", [], "unlock it");
-
-    private Plan PlanUnlockDoor(string door) =>
-        PlanLockChange(door, "Unlock", "unlocked", ["Anyone at the door will be able to enter."], "lock it");
-
-    private Plan PlanLockChange(
-        string door,
-        string verb,
-        string targetState,
-        IReadOnlyList<PlanWarning> warnings,
-        string undo
-    )
+    private Planned<LockView> PlanLockChange(string door, bool shouldLock)
     {
         var (exposed, current) = ResolveEntity(door, "lock");
-        return current.State == targetState
-            ? throw StateErrors.AlreadyDone($"{exposed.Name} is already {targetState}.")
-            : new()
-            {
-                Summary = $"{verb} {exposed.Name}.",
-                Changes = [new(exposed.Name, current.State, targetState)],
-                WarningDetails = warnings,
-                Duration = "a few seconds",
-                Undo = undo,
-            };
-    }
-
-    private Plan PlanCallHomeService(string entity, string service, IReadOnlyList<ServiceField>? fields)
-    {
-        var (exposed, current) = ResolveEntity(entity, null);
-        if (ValidateServiceCall(exposed.Id, service, fields ?? []) is { } reason)
+        var targetState = shouldLock ? "locked" : "unlocked";
+        if (current.State == targetState)
         {
-            throw new WrongStateException(reason);
+            throw StateErrors.AlreadyDone($"{exposed.Name} is already {targetState}.");
         }
 
+        var plan = new Plan
+        {
+            Summary = $"{(shouldLock ? "Lock" : "Unlock")} {exposed.Name}.",
+            Changes = [new(exposed.Name, current.State, targetState)],
+            WarningDetails = shouldLock ? [] : ["Anyone at the door will be able to enter."],
+            Duration = "a few seconds",
+            Undo = shouldLock ? "unlock it" : "lock it",
+        };
+        return new(plan, (run, cancellationToken) =>
+            deviceController.SetLockAsync(exposed.Id, shouldLock, run, cancellationToken)
+        );
+    }
+
+    private static string DescribeServiceCall(ExposedEntity exposed, HomeEntity current, string service)
+    {
         // A scene's state is only the time of its last activation, so the plan omits it.
         if (exposed.Domain is "scene" && service is "turn_on")
         {
-            return new()
-            {
-                Summary = $"Activate the scene {exposed.Name} and set all of its devices.",
-                Changes = [.. (fields ?? []).Select(f => new Change(f.Name, null, f.Value))],
-            };
+            return $"Activate the scene {exposed.Name} and set all of its devices.";
         }
 
-        var verb = service switch
+        var action = service switch
         {
             "turn_on" => "Turn on",
             "turn_off" => "Turn off",
             "open_cover" => "Open",
             "close_cover" => "Close",
-            _ => null,
+            _ => $"Call the Home Assistant service {exposed.Domain}.{service} on",
         };
-        return new()
-        {
-            Summary =
-                $"{(verb is null ? $"Call the Home Assistant service {exposed.Domain}.{service} on {exposed.Name}" : $"{verb} {exposed.Name}")} "
-                + $"(currently {PlainText.Shown(current.State, 60)}).",
-            Changes = [.. (fields ?? []).Select(f => new Change(f.Name, null, f.Value))],
-        };
+        return $"{action} {exposed.Name} (currently {PlainText.Shown(current.State, 60)}).";
     }
 
     private (ExposedEntity Exposed, HomeEntity Current) ResolveEntity(string text, string? domain)
@@ -578,9 +559,6 @@ internal sealed class HomeTools(
 
         return text;
     }
-
-    private static string GetEntityId(ToolRun run) =>
-        run.Targets.Single(t => t.State.Target.Kind is Kind.Entity).State.Target.Id;
 
     private void RequireOnline()
     {

@@ -12,7 +12,7 @@ namespace Jarvis.Server.Notifications;
 /// </summary>
 internal sealed class NotificationTools(MessagePublisher sender)
 {
-    [Tool(Tier.Yellow, Outside = false, Sends = true, Plan = nameof(PlanNotifyAsync)), ClusterWide]
+    [Tool(Tier.Yellow, Outside = false, Sends = true), ClusterWide]
     [Description(
         "Sends a short message through all configured notification channels (email, chat, phone), or "
             + "a named one. Returns which accepted it; the others are retried for a day."
@@ -30,22 +30,46 @@ internal sealed class NotificationTools(MessagePublisher sender)
     [Title("Send a notification")]
     [Phrase("send a notification")]
     [OfferedTo(Audiences.Runbook)]
-    public async Task<Rows<NotifyResultRow>> NotifyAsync(
+    public async Task<Planned<Rows<NotifyResultRow>>> NotifyAsync(
         [Length(1, 200)] string text,
-        ToolRun run,
         [Length(1, 40)] string? channel = null,
         CancellationToken cancellationToken = default
     )
     {
         var channels = await sender.GetChannelNamesAsync(cancellationToken);
-        if (channels.Count == 0)
+        if (channel is not null && !channels.Contains(channel, StringComparer.OrdinalIgnoreCase))
+        {
+            var available = channels.Count == 0 ? "none" : string.Join(", ", channels);
+            throw new WrongStateException(
+                $"There is no channel {PlainText.Shown(channel, 40)}. Available: {available}.",
+                "channel"
+            );
+        }
+
+        var plan = new Plan
+        {
+            Summary = $"Send a notification {(channel is null ? "to all channels" : $"to {channel}")}: {text}",
+        };
+        return new(plan, (run, cancellationToken) =>
+            SendAsync(text, channel, hasChannels: channels.Count > 0, run, cancellationToken)
+        );
+    }
+
+    private async Task<Rows<NotifyResultRow>> SendAsync(
+        string text,
+        string? channel,
+        bool hasChannels,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!hasChannels)
         {
             throw new ReadFailedException(
                 "No notification channel is set up. An administrator can add one under Settings → Notifications."
             );
         }
 
-        await RequireChannelAsync(channel, cancellationToken);
         var deliveries = await sender.PublishAsync(
             text,
             run.Caller.Person ?? run.Caller.Actor,
@@ -58,28 +82,6 @@ internal sealed class NotificationTools(MessagePublisher sender)
         }
 
         return new([.. deliveries.Select(p => new NotifyResultRow(p.Channel, p.State is DeliveryState.Sent))], 0, []);
-    }
-
-    private async Task<Plan> PlanNotifyAsync(string text, string? channel, CancellationToken cancellationToken)
-    {
-        await RequireChannelAsync(channel, cancellationToken);
-        return new()
-        {
-            Summary = $"Send a notification {(channel is null ? "to all channels" : $"to {channel}")}: {text}",
-        };
-    }
-
-    private async Task RequireChannelAsync(string? channel, CancellationToken cancellationToken)
-    {
-        var channels = await sender.GetChannelNamesAsync(cancellationToken);
-        if (channel is not null && !channels.Contains(channel, StringComparer.OrdinalIgnoreCase))
-        {
-            var available = channels.Count == 0 ? "none" : string.Join(", ", channels);
-            throw new WrongStateException(
-                $"There is no channel {PlainText.Shown(channel, 40)}. Available: {available}.",
-                "channel"
-            );
-        }
     }
 }
 
