@@ -76,13 +76,13 @@ internal static class DependencyRules
         ["Backups.Drills.DrillCleanupWorker"] = "Only removes the temporary guest of a drill that was approved.",
         ["Backups.HostConfig.HostConfigService"] = "Runs one fixed command that reads a node's configuration files.",
         ["Home.Presence.PhoneScanner"] = "Runs one fixed command that looks for phones on the network.",
+        ["Hosts.Journal.JournalReader"] = "Runs one fixed command that reads the journal.",
         ["Hosts.Ssh.SshHostService"] = "Runs one fixed command that tests the connection.",
         ["Hosts.Temperatures.TemperaturePoller"] = "Runs one fixed command that reads sensors.",
         ["Hosts.Tools.ContainerMountReader"] = "Runs one fixed, read-only script that measures a container's mounts.",
         ["Hosts.Tools.NodeStorageProbe"] =
             "Runs fixed commands without privileges that list devices, paths and datasets.",
         ["Hosts.Terminals.GuestConsoleConnector"] = "Requests console tickets. Terminals bypass the gate by design.",
-        ["Monitoring.Detection.GuestStopAnalyzer"] = "Runs fixed commands that read the journal.",
         ["Monitoring.ServiceChecks.Probes.ServiceProber"] = "Runs the fixed, read-only commands of service checks.",
         ["Operations.NodeNetworks.NetworkChangeReconciler"] = "Only reads the result of an approved network change.",
         ["Operations.Nodes.HaMaintenanceCleanupWorker"] =

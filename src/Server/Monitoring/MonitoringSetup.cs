@@ -1,4 +1,5 @@
 using Jarvis.Server.Events;
+using Jarvis.Server.Hosts.Journal;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Checks;
 using Jarvis.Server.Monitoring.Detection;
@@ -44,6 +45,7 @@ internal static class MonitoringSetup
             .AddSingleton<RecordMigration>()
             .AddSingleton<AlertStore>()
             .AddClusterData<MonitorSettingsStore>()
+            .AddSingleton<JournalReader>()
             .AddSingleton<GuestStopAnalyzer>()
             .AddSingleton<GuestAgentTracker>()
             .AddSingleton<HealthDataReader>()

@@ -7,7 +7,7 @@ namespace Jarvis.Server.Clusters.KnownErrors;
 /// of the catalog never take memory. The interpreter needs a small part of the memory of the non-backtracking engine,
 /// and a timeout bounds it.
 /// </summary>
-internal sealed class LinePattern(string text, TimeSpan timeout)
+internal sealed class LinePattern(string text, TimeSpan timeout, bool ignoreCase = true)
 {
     private readonly string[] _literals = RequiredLiterals.Find(text);
 
@@ -17,7 +17,10 @@ internal sealed class LinePattern(string text, TimeSpan timeout)
     public IReadOnlyList<string> Literals => _literals;
 
     /// <exception cref="RegexParseException">The pattern is invalid.</exception>
-    public Regex Regex => field ??= new(text, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, timeout);
+    public Regex Regex => field ??= new(text, Options, timeout);
+
+    private RegexOptions Options =>
+        RegexOptions.CultureInvariant | (ignoreCase ? RegexOptions.IgnoreCase : RegexOptions.None);
 
     /// <summary>A fast test that is true for every matching line.</summary>
     public bool CanMatch(string line)

@@ -4,11 +4,11 @@ using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Hosts.Journal;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Investigation.Changes;
 using Jarvis.Server.Investigation.Diagnosis.Facts;
 using Jarvis.Server.Monitoring.Alerts;
-using Jarvis.Server.Monitoring.Detection;
 
 namespace Jarvis.Server.Investigation.Diagnosis;
 
@@ -16,7 +16,7 @@ namespace Jarvis.Server.Investigation.Diagnosis;
 internal sealed class DiagnosisService(
     LiveClusters clusters,
     LookupService lookups,
-    GuestStopAnalyzer stopAnalyzer,
+    JournalReader journals,
     MetricHistory history,
     ChangeTimeline timeline,
     AlertStore alerts,
@@ -92,7 +92,7 @@ internal sealed class DiagnosisService(
         var actions = await ownRecords.ReadActionsAsync(reader, target, at - actionPeriod, cancellationToken);
         var query = new FaultFactsQuery(
             reader,
-            new(reader, new(reader, stopAnalyzer), probe, time),
+            new(reader, new(reader, journals), probe, time),
             history,
             _guestFacts,
             dependencies,

@@ -1,12 +1,12 @@
 using System.Globalization;
 using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.Queries.Hardware;
+using Jarvis.Server.Clusters.Queries.Journal;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Investigation.Changes;
 using Jarvis.Server.Investigation.Diagnosis.Facts;
 using Jarvis.Server.Investigation.Diagnosis.Measurements;
 using Jarvis.Server.Investigation.Diagnosis.Reboots;
-using Jarvis.Server.Monitoring.Detection;
 
 namespace Jarvis.Server.Investigation.Diagnosis;
 
@@ -169,9 +169,9 @@ internal sealed record Fault(FaultFacts Facts, ErrorCatalog Catalog, Symptom Sym
     public JournalEntry? FindLastStop() =>
         Guest is { } guest
             ? History.LastOrDefault(entry =>
-                entry.Program is "systemd"
-                && entry.At <= At + FaultLocator.ClockTolerance
-                && GuestStopAnalyzer.IsStopLine(entry.Message, guest.Vmid)
+                entry.At <= At + FaultLocator.ClockTolerance
+                && entry.Has(LogTag.GuestStopped)
+                && entry.Tags.Vmid == guest.Vmid
             )
             : null;
 
@@ -189,7 +189,7 @@ internal sealed record Fault(FaultFacts Facts, ErrorCatalog Catalog, Symptom Sym
 
     /// <summary>Whether a line names the guest, or one of its volumes by the kernel's name.</summary>
     public bool Names(JournalEntry entry, int vmid) =>
-        GuestMentions.Names(entry.Message, vmid) || GetDeviceNames(entry.At).FindGuest(entry.Message) == vmid;
+        entry.NamesGuest(vmid) || GetDeviceNames(entry.At).FindGuest(entry.Message) == vmid;
 
     /// <summary>The kernel's names are valid only since the node's boot.</summary>
     public DeviceNames GetDeviceNames(DateTimeOffset at) =>

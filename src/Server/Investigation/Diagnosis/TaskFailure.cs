@@ -78,11 +78,12 @@ internal sealed partial record TaskFailure(TaskFacts Task, int? Vmid, string Err
             };
     }
 
-    public string? FindLine(Regex pattern) => Lines.FirstOrDefault(pattern.IsMatch);
+    public string? FindLine(Func<LogTags, bool> predicate) =>
+        Lines.FirstOrDefault(line => predicate(LogTagger.Tag(line)));
 
     /// <summary>Whether the catalog found the root cause in a line of another kind.</summary>
-    public bool HasOtherRootCause(Func<string, bool> isExpectedLine) =>
-        Explanation.IsRootCause() && !isExpectedLine(DecisiveLine!);
+    public bool HasOtherRootCause(Func<LogTags, bool> isExpectedLine) =>
+        Explanation.IsRootCause() && !isExpectedLine(LogTagger.Tag(DecisiveLine!));
 
     public DiagnosisEvidence Quote(string line) =>
         new($"{(Task.IsReplication ? "replication" : "task")} log on {Task.Node}", line, Task.EndedAt);

@@ -1,12 +1,12 @@
-using System.Text.RegularExpressions;
 using Jarvis.Safety;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
+using Jarvis.Server.Clusters.KnownErrors;
+using Jarvis.Server.Clusters.Queries.Journal;
 using Jarvis.Server.Investigation.Diagnosis.Rules;
 
 namespace Jarvis.Server.Investigation.Diagnosis;
 
 /// <summary>Selects the errors and warnings of a journal that a user should see, whether or not a rule knows them.</summary>
-internal static partial class UnusualLines
+internal static class UnusualLines
 {
     [Limit("Unusual log lines that a diagnosis without a cause quotes")]
     private const int MaxLines = 5;
@@ -61,10 +61,10 @@ internal static partial class UnusualLines
         var isOwn = fault.Guest is { } guest && fault.Names(entry, guest.Vmid);
         var isKernel = entry.Program is "kernel";
         var isBoot = isKernel && (entry.At - fault.Node?.BootedAt)?.Duration() <= BootDuration;
-        var isSuspicious = isError || WarningWord().IsMatch(entry.Message);
+        var isSuspicious = isError || LogWords.IsSuspicious(entry.Message);
         var isUnusual = entry switch
         {
-            _ when Routine().IsMatch(entry.Message) => isOwn && isSuspicious && count >= MinFlood,
+            _ when LogWords.IsRoutine(entry.Message) => isOwn && isSuspicious && count >= MinFlood,
             _ when isNoise => isSuspicious && (isOwn || (count >= MinFlood && !isBoot)),
             _ => isSuspicious || entry.Program is "QEMU" || (isKernel && !isBoot && count >= MinRepetitions),
         };
@@ -94,29 +94,7 @@ internal static partial class UnusualLines
                 && (
                     fault.Guest is not { } guest
                     || fault.Names(entry, guest.Vmid)
-                    || !(
-                        GuestMentions.NamesAny(entry.Message)
-                        || entry.Message.StartsWith("Memory cgroup", StringComparison.Ordinal)
-                    )
+                    || !(entry.NamesAnyGuest || entry.Has(LogTag.MemoryLimitReached))
                 )
         );
-
-    /// <summary>The words of a warning. The catalog knows those of an error.</summary>
-    [GeneratedRegex(
-        @"\b(?:warn|crit|error|fail|denied|abort|reject|refus|invalid|unexpected|unknown|bad|corrupt|mismatch|conflict|duplicate"
-            + @"|timeout|timed out|hang|hung|stuck|stall|blocked|slow|retry|retries|reset|throttl|kill|panic|fault|bug\b|trap"
-            + @"|drop|lost|missing|disconnect|unreachable|unavailable|offline|disabl|degraded|is down|link down"
-            + @"|full\b(?! duplex)|overflow|exceed|exhaust|out of|too (?:many|long|large|big|old|low|high)|not |no (?:\w+ )?(?:free|route|re))",
-        RegexOptions.IgnoreCase
-    )]
-    private static partial Regex WarningWord();
-
-    /// <summary>What a start or stop of a guest logs, and the details of a kernel trace.</summary>
-    [GeneratedRegex(
-        @"port \d+\((?:tap|veth|fw)\w+\) entered|renamed from|mount(?:ed|ing) filesystem|link becomes ready|^ ?zd\d+: p"
-            + @"|detected capacity change|terminating on signal 15 from pid \d+ \((?:/usr/sbin/qmeventd|task UPID)|Link is Up"
-            + @"|^ +\S+(?: \S+)?\+0x|^(?:R\w{1,2}|CS|FS|CR2|Code|Call Trace|task|Modules linked in):|</?(?:TASK|IRQ)>|Not tainted|Tainted:"
-            + @"|hung_task_timeout_secs|^(?:Start|Stopp|Finish)(?:ed|ing) |^Reached target "
-    )]
-    private static partial Regex Routine();
 }

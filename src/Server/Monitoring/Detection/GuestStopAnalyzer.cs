@@ -1,12 +1,11 @@
 using System.Globalization;
-using System.Text.RegularExpressions;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.Queries.Guests;
+using Jarvis.Server.Clusters.Queries.Journal;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Hosts.Commands;
-using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Server.Hosts.Journal;
 using Jarvis.Server.Platform.Http;
 using ClusterTask = Jarvis.Proxmox.Wire.ClusterTask;
 
@@ -43,17 +42,13 @@ internal sealed record GuestSighting(string Node, DateTimeOffset At, DateTimeOff
 /// Determines why a guest stopped. Neither a crash nor a shutdown from inside the guest leaves a task, so the node's
 /// journal is used to distinguish them.
 /// </summary>
-internal sealed partial class GuestStopAnalyzer(
+internal sealed class GuestStopAnalyzer(
     LookupService lookupService,
     CheckPacing pacing,
-    TimeProvider time,
-    SshHostResolver? hosts = null,
-    SshCommandRunner? commands = null
+    JournalReader journals,
+    TimeProvider time
 )
 {
-    [Limit("Journal lines that are read over SSH to explain a stopped guest")]
-    private const int JournalLineCount = 300;
-
     [Limit("Tasks that are read to explain a guest that stopped while Jarvis was down")]
     private const int RecentTaskCount = 200;
 
@@ -62,10 +57,7 @@ internal sealed partial class GuestStopAnalyzer(
 
     [Limit("Journal lines of a node that are read to explain the stops of many guests")]
     private const int MaxJournalLineCount = 5_000;
-    private const int LinesBeforeStop = 30;
-    private const int LinesAfterStop = 5;
     private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan MaxCrashTimeGap = TimeSpan.FromSeconds(10);
 
     /// <summary>After a longer time without an observation, the stop may be older than the journal's latest lines.</summary>
     private static readonly TimeSpan MaxObservationGap = TimeSpan.FromMinutes(1);
@@ -135,21 +127,28 @@ internal sealed partial class GuestStopAnalyzer(
     {
         pacing.BeginUrgentReads(cluster);
         var lines = await ReadLatestLinesAsync(cluster, guest.Node, shared, cancellationToken);
-        return AnalyzeJournal(lines ?? [], guest.Vmid) is (GuestStopCause.Crashed, _);
+        return GuestStopJournal.Analyze(lines ?? [], guest.Vmid) is (GuestStopCause.Crashed, _);
     }
 
-    private Task<IReadOnlyList<string>?> ReadLatestLinesAsync(
+    private Task<IReadOnlyList<JournalEntry>?> ReadLatestLinesAsync(
         LiveCluster cluster,
         string node,
         MassStopReads? shared,
         CancellationToken cancellationToken
     )
     {
-        var lineCount = JournalLineCount + (LinesBeforeStop * (shared?.CountGuests(node) ?? 0));
+        var lineCount =
+            JournalReader.DefaultLineCount + (GuestStopJournal.LinesBeforeStop * (shared?.CountGuests(node) ?? 0));
         return shared?.ShareAsync(node, "journal", ReadAsync) ?? ReadAsync();
 
-        Task<IReadOnlyList<string>?> ReadAsync() =>
-            ReadJournalAsync(cluster, node, Math.Min(lineCount, MaxJournalLineCount), cancellationToken);
+        Task<IReadOnlyList<JournalEntry>?> ReadAsync() =>
+            journals.ReadLatestAsync(
+                cluster,
+                node,
+                Math.Min(lineCount, MaxJournalLineCount),
+                time.GetUtcNow(),
+                cancellationToken
+            );
     }
 
     private async Task<bool?> ReadStartsOnBootAsync(
@@ -219,7 +218,7 @@ internal sealed partial class GuestStopAnalyzer(
             return analysis with { IsRunningAgain = true };
         }
 
-        var (cause, evidence) = AnalyzeJournal(
+        var (cause, evidence) = GuestStopJournal.Analyze(
             await ExtendJournalAsync(cluster, guest, await journal, lastRunning, shared, cancellationToken),
             guest.Vmid
         );
@@ -322,10 +321,10 @@ internal sealed partial class GuestStopAnalyzer(
     }
 
     /// <summary>Returns the latest lines, or older ones if the guest may have stopped before the latest begin.</summary>
-    private async Task<IReadOnlyList<string>> ExtendJournalAsync(
+    private async Task<IReadOnlyList<JournalEntry>> ExtendJournalAsync(
         LiveCluster cluster,
         GuestView guest,
-        IReadOnlyList<string>? latest,
+        IReadOnlyList<JournalEntry>? latest,
         GuestSighting? lastRunning,
         MassStopReads? shared,
         CancellationToken cancellationToken
@@ -338,26 +337,28 @@ internal sealed partial class GuestStopAnalyzer(
         foreach (var period in JournalPeriods)
         {
             // The cause of a stop can lie just before the first line.
-            if (!(gap > searched) || FindLastStartOrStop(lines, guest.Vmid) >= LinesBeforeStop)
+            if (
+                !(gap > searched)
+                || GuestStopJournal.FindLastStartOrStop(lines, guest.Vmid) >= GuestStopJournal.LinesBeforeStop
+            )
             {
                 break;
             }
 
-            Task<Result<List<string>, ApiError>> ReadOlderAsync() =>
+            Task<Result<List<JournalEntry>, ApiError>> ReadOlderAsync() =>
                 lookupService.QueryAsync(
                     cluster,
                     $"guest stops on {guest.Node} within {period}",
                     CacheDuration,
                     1,
                     async client =>
-                        KeepLinesNearStartsAndStops(
-                            await client.GetJournalBetweenAsync(
-                                guest.Node,
-                                now - period,
-                                now + MaxObservationGap,
-                                CancellationToken.None
-                            )
-                        ),
+                    {
+                        var part = await JournalReader.ReadPeriodAsync(
+                            client,
+                            new(guest.Node, now - period, now + MaxObservationGap)
+                        );
+                        return GuestStopJournal.KeepNearStartsAndStops(part.Entries);
+                    },
                     cancellationToken
                 );
 
@@ -369,7 +370,7 @@ internal sealed partial class GuestStopAnalyzer(
                 break;
             }
 
-            if (FindLastStartOrStop(olderLines, guest.Vmid) >= 0)
+            if (GuestStopJournal.FindLastStartOrStop(olderLines, guest.Vmid) >= 0)
             {
                 return olderLines;
             }
@@ -378,34 +379,6 @@ internal sealed partial class GuestStopAnalyzer(
         }
 
         return lines;
-    }
-
-    /// <summary>Drops the lines that no analysis reads, because the result is cached for the node's other guests.</summary>
-    private static List<string> KeepLinesNearStartsAndStops(IReadOnlyList<string> lines)
-    {
-        List<string> kept = [];
-        var next = 0;
-        for (var i = 0; i < lines.Count; i++)
-        {
-            if (!StopLine().IsMatch(lines[i]) && !StartLine().IsMatch(lines[i]))
-            {
-                continue;
-            }
-
-            var end = Math.Min(lines.Count, i + LinesAfterStop);
-            for (next = Math.Max(next, i - LinesBeforeStop); next < end; next++)
-            {
-                kept.Add(lines[next]);
-            }
-        }
-
-        return kept;
-    }
-
-    private static int FindLastStartOrStop(IReadOnlyList<string> lines, int vmid)
-    {
-        var guest = vmid.ToString(CultureInfo.InvariantCulture);
-        return LastIndex(lines, l => MatchesGuest(StopLine(), l, guest) || MatchesGuest(StartLine(), l, guest));
     }
 
     private async Task<bool> IsRunningAsync(LiveCluster cluster, GuestView guest, CancellationToken cancellationToken)
@@ -446,153 +419,4 @@ internal sealed partial class GuestStopAnalyzer(
     /// <summary>Whether the task is running or has succeeded. A failed task had no effect.</summary>
     internal static bool TookEffect(ClusterTask task) =>
         task.IsRunning || task.Status is null or "OK" or ['W', 'A', 'R', 'N', ..];
-
-    /// <summary>
-    /// Reads the latest lines of a node's journal through the API, or else over SSH. Returns null if both fail.
-    /// </summary>
-    public Task<IReadOnlyList<string>?> ReadJournalAsync(
-        LiveCluster cluster,
-        string node,
-        CancellationToken cancellationToken
-    ) => ReadJournalAsync(cluster, node, JournalLineCount, cancellationToken);
-
-    private async Task<IReadOnlyList<string>?> ReadJournalAsync(
-        LiveCluster cluster,
-        string node,
-        int lineCount,
-        CancellationToken cancellationToken
-    )
-    {
-        var apiResult = await lookupService.QueryAsync(
-            cluster,
-            $"{lineCount} journal lines of {node}",
-            CacheDuration,
-            1,
-            client => client.GetJournalAsync(node, lineCount, CancellationToken.None),
-            cancellationToken
-        );
-        if (apiResult.Value is { } lines)
-        {
-            return lines;
-        }
-
-        // A watcher has no SSH access.
-        if (hosts is null || commands is null)
-        {
-            return null;
-        }
-
-        if (hosts.IsSimulated(cluster.Key) || hosts.Find(cluster.Key, node) is not { } host)
-        {
-            return null;
-        }
-
-        try
-        {
-            // The account that the SSH setup creates can read the journal directly, and is not allowed to read it as
-            // root.
-            var sshResult = await commands.RunAsync(
-                host,
-                new RemoteCommand(
-                    "journalctl",
-                    "--no-pager",
-                    "--output=short",
-                    "--lines",
-                    lineCount.ToString(CultureInfo.InvariantCulture)
-                ),
-                cancellationToken
-            );
-            return sshResult.ExitCode == 0 ? sshResult.Output.Split('\n') : null;
-        }
-        catch (Exception e) when (e is SshFailedException or IOException)
-        {
-            return null;
-        }
-    }
-
-    /// <summary>
-    /// Finds the line where the guest's systemd scope ended, and looks for signs of a crash near it. Without them, the
-    /// guest shut itself down.
-    /// </summary>
-    internal static (GuestStopCause Cause, string? Evidence) AnalyzeJournal(IReadOnlyList<string> lines, int vmid)
-    {
-        var guest = vmid.ToString(CultureInfo.InvariantCulture);
-        var stopIndex = LastIndex(lines, l => MatchesGuest(StopLine(), l, guest));
-        if (stopIndex < 0 || LastIndex(lines, l => MatchesGuest(StartLine(), l, guest)) > stopIndex)
-        {
-            return (GuestStopCause.Unknown, null);
-        }
-
-        var stopTime = ParseTimeOfDay(lines[stopIndex]);
-        for (
-            var i = Math.Max(0, stopIndex - LinesBeforeStop);
-            i < Math.Min(lines.Count, stopIndex + LinesAfterStop);
-            i++
-        )
-        {
-            if (
-                CrashLine().IsMatch(lines[i])
-                && !MentionsOtherGuest(lines[i], guest)
-                && (ParseTimeOfDay(lines[i]) - stopTime).Duration() <= MaxCrashTimeGap
-            )
-            {
-                return (GuestStopCause.Crashed, lines[i]);
-            }
-        }
-
-        return (GuestStopCause.ShutDownFromInside, lines[stopIndex]);
-    }
-
-    /// <summary>Whether a journal line reports the end of the guest's process.</summary>
-    internal static bool IsStopLine(string line, int vmid) =>
-        MatchesGuest(StopLine(), line, vmid.ToString(CultureInfo.InvariantCulture));
-
-    private static int LastIndex(IReadOnlyList<string> lines, Func<string, bool> predicate)
-    {
-        for (var i = lines.Count - 1; i >= 0; i--)
-        {
-            if (predicate(lines[i]))
-            {
-                return i;
-            }
-        }
-
-        return -1;
-    }
-
-    private static bool MatchesGuest(Regex pattern, string line, string guest) =>
-        pattern.Match(line) is { Success: true } match && match.Groups["vmid"].Value == guest;
-
-    private static bool MentionsOtherGuest(string line, string guest) =>
-        GuestReference().Match(line) is { Success: true } match && match.Groups["vmid"].Value != guest;
-
-    /// <summary>The time of day is enough to correlate lines.</summary>
-    private static TimeSpan ParseTimeOfDay(string line) =>
-        TimeOfDay().Match(line) is { Success: true } match
-        && TimeSpan.TryParse(match.Value, CultureInfo.InvariantCulture, out var time)
-            ? time
-            : TimeSpan.Zero;
-
-    [GeneratedRegex(
-        @"\b(?<vmid>\d{3,9})\.scope: (?:Deactivated|Succeeded|Failed|Consumed)|pve-container@"
-            + @"(?<vmid>\d{3,9})\.service: (?:Deactivated|Succeeded|Main process exited|Failed)"
-    )]
-    private static partial Regex StopLine();
-
-    [GeneratedRegex(@"\bStarted (?:(?<vmid>\d{3,9})\.scope|pve-container@(?<vmid>\d{3,9})\.service)")]
-    private static partial Regex StartLine();
-
-    [GeneratedRegex(
-        @"(?:kvm|qemu[\w-]{0,40}|lxc-start)\[\d+\]: segfault|Out of memory: Killed process \d+ \((?:kvm|qemu"
-            + @"|lxc|systemd|init)|oom-kill|died with signal|core-dump|Main process exited, code=(?:killed|dumped)"
-            + @"|QEMU.{0,200}(?:exited|terminated) (?:with|on)|QEMU\[\d+\]: .{0,300}[Aa]ssertion .{0,200}failed"
-            + @"|traps: (?:kvm|CPU \d+/KVM)\[\d+\]|CPU \d+/KVM\[\d+\]: segfault"
-    )]
-    private static partial Regex CrashLine();
-
-    [GeneratedRegex(@"(?:container |pve-container@|\b)(?<vmid>\d{3,9})(?:\.scope|\.service| died)")]
-    private static partial Regex GuestReference();
-
-    [GeneratedRegex(@"\b\d\d:\d\d:\d\d\b")]
-    private static partial Regex TimeOfDay();
 }

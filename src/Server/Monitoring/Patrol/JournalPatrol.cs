@@ -52,7 +52,7 @@ internal sealed class JournalPatrol(
             ResourceRef.Node(node),
             "journal",
             1,
-            client => JournalReader.ReadAsync(client, catalog, node, previous, Time.GetUtcNow()),
+            client => JournalDigest.ReadAsync(client, catalog, node, previous, Time.GetUtcNow()),
             cancellationToken
         );
         if (digest is null)

@@ -1,5 +1,6 @@
 using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.Queries.Hardware;
+using Jarvis.Server.Clusters.Queries.Journal;
 using Jarvis.Server.Investigation.Diagnosis;
 using Jarvis.Server.Investigation.Diagnosis.Facts;
 

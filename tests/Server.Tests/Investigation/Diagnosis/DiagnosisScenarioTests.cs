@@ -1,4 +1,5 @@
 using Jarvis.Proxmox.Wire;
+using Jarvis.Server.Clusters.Queries.Journal;
 using Jarvis.Server.Investigation.Diagnosis;
 using Jarvis.Server.Investigation.Diagnosis.Facts;
 using Jarvis.Server.Investigation.Diagnosis.Scoring;

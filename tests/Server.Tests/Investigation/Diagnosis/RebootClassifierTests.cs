@@ -1,4 +1,4 @@
-using Jarvis.Server.Investigation.Diagnosis.Facts;
+using Jarvis.Server.Clusters.Queries.Journal;
 using Jarvis.Server.Investigation.Diagnosis.Reboots;
 
 namespace Jarvis.Server.Tests.Investigation.Diagnosis;

@@ -1,3 +1,4 @@
+using Jarvis.Server.Clusters.Queries.Journal;
 using Jarvis.Server.Monitoring.Detection;
 
 namespace Jarvis.Server.Tests.Monitoring.Detection;
@@ -5,6 +6,7 @@ namespace Jarvis.Server.Tests.Monitoring.Detection;
 public sealed class GuestStopCauseTests
 {
     private const string ScopeDeactivated = "Jun 01 12:00:05 pve1 systemd[1]: 104.scope: Deactivated successfully.";
+    private static readonly DateTimeOffset Now = new(2026, 6, 1, 12, 1, 0, TimeSpan.Zero);
 
     [Theory]
     [InlineData(GuestStopCause.ShutDownFromInside, ScopeDeactivated)]
@@ -50,7 +52,30 @@ public sealed class GuestStopCauseTests
         "Jun 01 12:00:04 pve1 kernel: traps: kvm[4242] general protection fault ip:55d0c1",
         ScopeDeactivated
     )]
+    [InlineData(
+        GuestStopCause.Unknown,
+        "Jun 01 12:00:05 pve1 systemd[1]: session-104.scope: Deactivated successfully."
+    )]
+    [InlineData(
+        GuestStopCause.ShutDownFromInside,
+        "Jun 01 12:00:04 pve1 kernel: oom-kill:constraint=CONSTRAINT_MEMCG,task_memcg=/lxc/105/ns,task=java,pid=7,uid=0",
+        ScopeDeactivated
+    )]
+    [InlineData(
+        GuestStopCause.ShutDownFromInside,
+        "Jun 01 12:00:04 pve1 systemd[1]: smartd.service: Main process exited, code=killed, status=9/KILL",
+        ScopeDeactivated
+    )]
+    [InlineData(
+        GuestStopCause.Crashed,
+        "Jun 01 12:00:05 pve1 systemd[1]: pve-container@104.service: Main process exited, code=killed, status=9/KILL"
+    )]
+    [InlineData(
+        GuestStopCause.Crashed,
+        "May 31 23:59:59 pve1 kernel: kvm[4242]: segfault at 18 ip 000055d0c1",
+        "Jun 01 00:00:01 pve1 systemd[1]: 104.scope: Deactivated successfully."
+    )]
     [InlineData(GuestStopCause.Unknown)]
     public void The_node_journal_shows_why_a_guest_stopped(GuestStopCause expected, params string[] lines) =>
-        Assert.Equal(expected, GuestStopAnalyzer.AnalyzeJournal(lines, 104).Cause);
+        Assert.Equal(expected, GuestStopJournal.Analyze(JournalEntry.Parse("pve1", lines, Now), 104).Cause);
 }

@@ -1,7 +1,7 @@
 # The kernel's reports on memory, CPUs, disks and buses.
 
 - id: oom-container-limit
-  pattern: 'Memory cgroup out of memory: Kill(ed)? process \d+ \((?<process>[^)]+)\)'
+  pattern: 'Memory cgroup out of memory: Kill(ed)? process (?<pid>\d+) \((?<process>[^)]+)\)'
   appliesTo: [journal]
   specificity: 80
   title: Memory limit reached
@@ -11,7 +11,7 @@
   sample: 'kernel: Memory cgroup out of memory: Killed process 15628 (convert) total-vm:2070820kB, anon-rss:863744kB'
 
 - id: oom-node
-  pattern: '(^|[:\]] )Out of memory: Kill(ed)? process \d+ \((?<process>([^k)]|k[^v)])[^)]*)\)'
+  pattern: '(^|[:\]] )Out of memory: Kill(ed)? process (?<pid>\d+) \((?<process>([^k)]|k[^v)]|kv[^m)]|kvm[^)])[^)]*)\)'
   appliesTo: [journal]
   specificity: 79
   title: Node ran out of memory
@@ -22,7 +22,7 @@
   sample: 'kernel: Out of memory: Killed process 4211 (zstd) total-vm:9812340kB, anon-rss:8123400kB'
 
 - id: oom-node-vm
-  pattern: '(^|[:\]] )Out of memory: Kill(ed)? process \d+ \(kvm\)'
+  pattern: '(^|[:\]] )Out of memory: Kill(ed)? process (?<pid>\d+) \((?<process>kvm)\)'
   appliesTo: [journal]
   specificity: 81
   title: Node ran out of memory and killed a VM
@@ -410,7 +410,7 @@
   sample: 'kernel: kvm_amd: SVM disabled (by BIOS) in MSR_VM_CR'
 
 - id: usb-disk-disconnected
-  pattern: 'usb [\d.-]+: USB disconnect'
+  pattern: 'usb (?<device>[\d.-]+): USB disconnect'
   requires: '(device offline|I/O) error, dev sd|hostbyte=DID_NO_CONNECT|rejecting I/O to (offline|dead) device'
   appliesTo: [journal]
   specificity: 81

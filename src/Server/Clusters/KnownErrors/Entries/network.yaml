@@ -138,7 +138,7 @@
   sample: 'kernel: r8152 2-1:1.0 enx00e04c680001: Tx timeout'
 
 - id: nic-link-down
-  pattern: '\b(?<nic>(en|eth|nic)[\w.-]*):? (NIC )?(Copper )?Link (is )?Down'
+  pattern: '\b((?<nic>(en|eth|nic)[\w.-]*):? |(?<nic>[\w.-]+):? NIC )(Copper )?Link (is )?Down'
   appliesTo: [journal]
   specificity: 64
   title: Network link went down

@@ -1,5 +1,6 @@
 using System.Collections.Frozen;
 using Jarvis.Server.Clusters.Queries.Hardware;
+using Jarvis.Server.Clusters.Queries.Journal;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Investigation.Diagnosis.Reboots;

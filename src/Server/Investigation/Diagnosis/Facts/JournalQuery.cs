@@ -1,5 +1,6 @@
 using Jarvis.Safety;
-using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Clusters.Queries.Journal;
+using Jarvis.Server.Hosts.Journal;
 using NodeTime = Jarvis.Proxmox.Wire.NodeTime;
 
 namespace Jarvis.Server.Investigation.Diagnosis.Facts;
@@ -24,7 +25,7 @@ internal sealed record JournalRequest(string Node, DateTimeOffset At, DateTimeOf
 /// Reads a journal in parts, newest first. A part that is too large or too slow ends the search, and the source then
 /// has the period that was read.
 /// </summary>
-internal sealed class JournalQuery(FactReader reader, GuestStopAnalyzer stopAnalyzer)
+internal sealed class JournalQuery(FactReader reader, JournalReader journals)
 {
     [Limit("Lines in a part of the journal, beyond which a diagnosis leaves out repetitions")]
     public const int MaxLinesPerPart = 5_000;
@@ -55,7 +56,7 @@ internal sealed class JournalQuery(FactReader reader, GuestStopAnalyzer stopAnal
         var readFrom = request.Until;
         foreach (var from in PartAges.Select(age => request.At - age).Prepend(request.From))
         {
-            var (part, error) = await ReadPartAsync(request, from, readFrom, cancellationToken);
+            var (part, error) = await ReadPartAsync(request, from, readFrom, reference, cancellationToken);
             if (part is null && readFrom == request.Until)
             {
                 reader.AddSource(new($"journal of {node}", error));
@@ -68,7 +69,7 @@ internal sealed class JournalQuery(FactReader reader, GuestStopAnalyzer stopAnal
                 break;
             }
 
-            entries.InsertRange(0, JournalEntry.Parse(node, part.Lines, reference));
+            entries.InsertRange(0, part.Entries);
             readFrom = part.LacksStart && entries.Count > 0 ? entries[0].At : from;
             if (part.LacksStart || !NeedsOlderLines(request, entries, readFrom))
             {
@@ -108,19 +109,24 @@ internal sealed class JournalQuery(FactReader reader, GuestStopAnalyzer stopAnal
         return lastBeforeBoot is null || lastBeforeBoot.At - EndOfBoot < readFrom;
     }
 
-    private Task<Result<FilteredJournal, string>> ReadPartAsync(
+    private Task<Result<JournalPart, string>> ReadPartAsync(
         JournalRequest request,
         DateTimeOffset from,
         DateTimeOffset until,
+        DateTimeOffset reference,
         CancellationToken cancellationToken
     ) =>
         reader.TryQueryAsync(
-            $"journal of {request.Node} {request.Vmid} {from:O} {until:O}",
-            async client =>
-                JournalFilter.Reduce(
-                    await client.GetJournalBetweenAsync(request.Node, from, until, CancellationToken.None),
-                    MaxLinesPerPart,
-                    request.Vmid
+            $"journal of {request.Node} {request.Vmid} {from:O} {until:O} {reference.Offset}",
+            client =>
+                JournalReader.ReadPeriodAsync(
+                    client,
+                    new(request.Node, from, until)
+                    {
+                        Reference = reference,
+                        MaxLines = MaxLinesPerPart,
+                        Vmid = request.Vmid,
+                    }
                 ),
             cancellationToken
         );
@@ -131,15 +137,21 @@ internal sealed class JournalQuery(FactReader reader, GuestStopAnalyzer stopAnal
         CancellationToken cancellationToken
     )
     {
-        var (lines, error) = await reader.TryReadAsync(
+        var (latest, error) = await reader.TryReadAsync(
             async token =>
                 (
-                    await stopAnalyzer.ReadJournalAsync(reader.Cluster, node, token),
+                    await journals.ReadLatestAsync(
+                        reader.Cluster,
+                        node,
+                        JournalReader.DefaultLineCount,
+                        reference,
+                        token
+                    ),
                     "Neither the API nor SSH returned them."
                 ),
             cancellationToken
         );
-        var entries = JournalEntry.Parse(node, lines ?? [], reference);
+        List<JournalEntry> entries = [.. latest ?? []];
         reader.AddSource(
             new($"latest journal lines of {node}", error, entries.FirstOrDefault()?.At, entries.LastOrDefault()?.At)
         );

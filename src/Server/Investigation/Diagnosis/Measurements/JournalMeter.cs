@@ -1,5 +1,6 @@
-using System.Text.RegularExpressions;
+using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.Queries.Hardware;
+using Jarvis.Server.Clusters.Queries.Journal;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Investigation.Diagnosis.Facts;
 using Jarvis.Server.Investigation.Diagnosis.Rules;
@@ -11,7 +12,7 @@ namespace Jarvis.Server.Investigation.Diagnosis.Measurements;
 /// Measures the conditions that only a node's journal shows. A line counts until a later line or a reboot ends its
 /// condition, however old it is.
 /// </summary>
-internal static partial class JournalMeter
+internal static class JournalMeter
 {
     /// <summary>A guest's ports change their state several times while it starts.</summary>
     private static readonly TimeSpan StartDuration = TimeSpan.FromMinutes(1);
@@ -31,10 +32,9 @@ internal static partial class JournalMeter
         var lines = related.FindAll(entry => entry.Program is "kernel" or "zed" or "systemd");
         var noSpace = fault.Journal.LastOrDefault(entry =>
             fault.IsJustBefore(entry)
-            && SpaceRules.IsNoSpace(entry.Message)
-            && !entry.HasRemoteText
-            && !GuestMentions.NamesAny(entry.Message)
-            && !OtherFileSystem().IsMatch(entry.Message)
+            && entry.Tags.IsOutOfSpace
+            && !entry.NamesAnyGuest
+            && !LogSubjects.NamesPathOnOtherFileSystem(entry.Message)
         );
         return
         [
@@ -47,14 +47,17 @@ internal static partial class JournalMeter
         ];
     }
 
-    /// <summary>Returns the last matching line about each server, port or pool, which is the pattern's group <c>key</c>.</summary>
-    private static List<(JournalEntry? Line, Match Match)> FindLatest(IEnumerable<JournalEntry> lines, Regex pattern) =>
+    /// <summary>Returns the last line with one of the tags about each server, port or pool.</summary>
+    private static List<JournalEntry> FindLatest(
+        IEnumerable<JournalEntry> lines,
+        Func<LogTags, string?> getSubject,
+        params LogTag[] tags
+    ) =>
         [
-            .. from line in lines
-            let match = pattern.Match(line.Message)
-            where match.Success
-            group (line, match) by match.Groups["key"].Value into same
-            select same.Last(),
+            .. lines
+                .Where(line => line.Tags.HasAny(tags))
+                .GroupBy(line => getSubject(line.Tags))
+                .Select(same => same.Last()),
         ];
 
     private static Measurement ForLine(string id, string subject, JournalEntry? line, string sentence) =>
@@ -66,42 +69,48 @@ internal static partial class JournalMeter
     /// <summary>A hard NFS mount logs its recovery. A soft mount and SMB do not, and repeat their error instead.</summary>
     private static Measurement MeasureShares(Fault fault, NodeFacts node, List<JournalEntry> lines)
     {
-        var (line, match) = FindLatest(lines, ShareState())
-            .Find(state =>
-                state.Match.Groups["hard"].Success
-                || (state.Match.Groups["soft"].Success && state.Line!.At >= fault.From)
-            );
+        var states = FindLatest(
+            lines,
+            tags => tags.Server,
+            LogTag.ShareWaiting,
+            LogTag.ShareTimedOut,
+            LogTag.ShareRecovered
+        );
+        var line = states.Find(state =>
+            state.Has(LogTag.ShareWaiting) || (state.Has(LogTag.ShareTimedOut) && state.At >= fault.From)
+        );
         return ForLine(
             "node.share",
             node.Name,
             line,
-            $"{node.Name} gets no answer from the file server {match?.Groups["key"]}."
+            $"{node.Name} gets no answer from the file server {line?.Tags.Server}."
         );
     }
 
     private static IEnumerable<Measurement> MeasureLinks(NodeFacts node, BridgePorts ports, List<JournalEntry> lines)
     {
-        var links = FindLatest(lines, LinkState());
-        var down = links.FindAll(link => link.Match.Groups["down"].Success);
-        var (line, match) = down.FirstOrDefault();
+        var links = FindLatest(lines, tags => tags.Device, LogTag.LinkDown, LogTag.LinkUp);
+        var down = links.FindAll(link => link.Has(LogTag.LinkDown));
+        var line = down.FirstOrDefault();
         var lost = ForLine(
             "node.link",
             node.Name,
             line,
-            $"The network port {match?.Groups["key"]} of {node.Name} has no link."
+            $"The network port {line?.Tags.Device} of {node.Name} has no link."
         );
-        var hasOtherPort = ports.InUse.Any(port => !down.Exists(link => link.Match.Groups["key"].Value == port.Iface));
+        var hasOtherPort = ports.InUse.Any(port => !down.Exists(link => link.Tags.Device == port.Iface));
         yield return line is not null && hasOtherPort ? lost with { Level = MeasurementLevel.High } : lost;
 
-        (line, match) = links.Find(link => link.Match.Groups["speed"].Success);
+        line = links.Find(link => link.Tags.LowSpeed is not null);
         var slow =
-            $"The link of the network port {match?.Groups["key"]} of {node.Name} runs at only {match?.Groups["speed"]} Mbit/s.";
+            $"The link of the network port {line?.Tags.Device} of {node.Name} runs at only {line?.Tags.LowSpeed} Mbit/s.";
         yield return ForLine("node.link-speed", node.Name, line, slow);
     }
 
     private static Measurement? MeasureScrub(NodeFacts node, List<JournalEntry> lines)
     {
-        var (line, match) = FindLatest(lines, ScanState()).Find(state => state.Match.Groups["start"].Success);
+        var line = FindLatest(lines, tags => tags.Pool, LogTag.ScanStarted, LogTag.ScanEnded)
+            .Find(state => state.Has(LogTag.ScanStarted));
         var running = (node.Layout?.Pools ?? [])
             .Select(pool => PoolScan.Parse(pool.Detail?.Scan))
             .FirstOrDefault(scan => scan?.IsRunning is true);
@@ -110,7 +119,7 @@ internal static partial class JournalMeter
             return null;
         }
 
-        var name = running?.IsResilver is true ? "resilver" : match?.Groups["scan"].Value ?? "scrub";
+        var name = running?.IsResilver is true ? "resilver" : line?.Tags.Scan ?? "scrub";
         return ForState("node.scrub", node.Name, null, $"A ZFS {name} is running on {node.Name}.") with
         {
             Name = name,
@@ -121,7 +130,7 @@ internal static partial class JournalMeter
     /// <summary>An error is a fault while it lasts or keeps recurring. An older or rare one is only worth a mention.</summary>
     private static IEnumerable<Measurement> MeasureErrors(Fault fault, NodeFacts node, List<JournalEntry> lines)
     {
-        var errors = JournalError.Find(fault, lines.Where(line => !GuestMentions.NamesAny(line.Message))).ToList();
+        var errors = JournalError.Find(fault, lines.Where(line => !line.NamesAnyGuest)).ToList();
         var settings = FactLines.Create(fault);
         foreach (var kind in MeasurementKind.All.Values.Where(kind => kind.Errors.Count > 0))
         {
@@ -153,12 +162,10 @@ internal static partial class JournalMeter
     {
         var name = guest.ToString();
         var sinceStart = lines.FindAll(line => !(line.At <= guest.StartedAt));
-        var (port, state) = FindLatest(
-                sinceStart.Where(line => GuestMentions.Names(line.Message, guest.Vmid)),
-                PortState()
-            )
+        var own = sinceStart.Where(line => line.NamesGuest(guest.Vmid));
+        var port = FindLatest(own, tags => tags.Device, LogTag.GuestPortDisabled, LogTag.GuestPortForwarding)
             .LastOrDefault();
-        var isDisabled = state?.Groups["disabled"].Success is true;
+        var isDisabled = port?.Has(LogTag.GuestPortDisabled) is true;
         yield return ForLine(
             "guest.port",
             name,
@@ -167,10 +174,7 @@ internal static partial class JournalMeter
         );
 
         // A restart of the node's networking creates its bridges again, without the ports of the running guests.
-        var restart = sinceStart.FindLast(line =>
-            line.Program is "systemd"
-            && line.Message.StartsWith("Stopping networking.service", StringComparison.Ordinal)
-        );
+        var restart = sinceStart.FindLast(line => line.Has(LogTag.NetworkingStopped));
         yield return ForLine(
             "guest.detached",
             name,
@@ -193,54 +197,21 @@ internal static partial class JournalMeter
         List<JournalEntry> sinceStart
     )
     {
-        var ownPorts = FindLatest(lines, UsbFound())
-            .Where(found =>
-                devices.Exists(d => d.Address == $"{found.Match.Groups["vendor"]}:{found.Match.Groups["product"]}")
-            )
-            .Select(found => found.Match.Groups["key"].Value)
+        var ownPorts = FindLatest(lines, tags => tags.Device, LogTag.UsbConnected)
+            .Where(found => devices.Exists(device => device.Address == found.Tags.UsbId))
+            .Select(found => found.Tags.Device)
             .Concat(devices.Select(device => device.Address))
             .ToList();
-        var removals = FindLatest(sinceStart, UsbRemoved());
-        var (line, _) = removals.Find(removal => ownPorts.Contains(removal.Match.Groups["key"].Value));
+        var removals = FindLatest(sinceStart, tags => tags.Device, LogTag.UsbDisconnected);
+        var line = removals.Find(removal => ownPorts.Contains(removal.Tags.Device));
         if (line is null && removals is [.., var other])
         {
             var notice =
                 $"A USB device of the node was disconnected while {name}, which uses devices of the node, was running.";
-            return ForState("guest.usb", name, null, notice) with { Line = other.Line };
+            return ForState("guest.usb", name, null, notice) with { Line = other };
         }
 
         var text = $"The USB device that is passed through to {name} was disconnected from the node.";
         return ForLine("guest.usb", name, line, text) with { At = line?.At };
     }
-
-    [GeneratedRegex(
-        @"^nfs: server (?<key>\S{1,100}) (?:OK|not responding, (?:(?<hard>still trying)|(?<soft>timed out)))"
-            + @"|^CIFS: VFS: \\\\(?<key>\S{1,100}) (?<soft>has not responded)"
-    )]
-    private static partial Regex ShareState();
-
-    [GeneratedRegex(
-        @"\b(?<key>(?:en|eth|nic)[\w.-]*):? (?:NIC )?(?:Copper )?Link (?:is )?(?:(?<down>Down)|Up\b(?:[ ,-]+(?<speed>100?) ?Mbps)?)"
-            + @"|\(slave (?<key>[\w.-]+)\): link status definitely (?:(?<down>down)|up(?:, (?<speed>100?) Mbps)?)"
-    )]
-    private static partial Regex LinkState();
-
-    [GeneratedRegex(
-        @"class=(?<scan>scrub|resilver)_(?:(?<start>start|resume)|finish|abort|paused) pool='(?<key>[^']+)'"
-    )]
-    private static partial Regex ScanState();
-
-    [GeneratedRegex(
-        @"port \d+\((?<key>(?:tap|veth|fwpr)\d+[ip]0)\) entered (?:(?<disabled>disabled)|forwarding) state"
-    )]
-    private static partial Regex PortState();
-
-    [GeneratedRegex(@"^usb (?<key>[\d.-]+): New USB device found, idVendor=(?<vendor>\w+), idProduct=(?<product>\w+)")]
-    private static partial Regex UsbFound();
-
-    [GeneratedRegex(@"^usb (?<key>[\d.-]+): USB disconnect")]
-    private static partial Regex UsbRemoved();
-
-    [GeneratedRegex(@"[\s'""]/(?:boot|run|dev|sys|mnt|media|srv|etc/pve)\b")]
-    private static partial Regex OtherFileSystem();
 }

@@ -1,10 +1,10 @@
-using System.Text.RegularExpressions;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
+using Jarvis.Server.Clusters.KnownErrors;
+using Jarvis.Server.Clusters.Queries.Journal;
 
 namespace Jarvis.Server.Investigation.Diagnosis.Reboots;
 
 /// <summary>Decides how a node's previous boot ended. Diagnoses, events and the change timeline all use this result.</summary>
-internal static partial class RebootClassifier
+internal static class RebootClassifier
 {
     /// <summary>A few lines can come between the separator of two boots and the kernel's first message.</summary>
     private const int MaxLinesBeforeKernel = 20;
@@ -64,9 +64,7 @@ internal static partial class RebootClassifier
     private static int FindBootStart(List<JournalEntry> journal)
     {
         var separator = journal.FindLastIndex(entry => entry.IsBootSeparator);
-        var kernel = journal.FindLastIndex(entry =>
-            entry.Program is "kernel" && entry.Message.StartsWith("Linux version ", StringComparison.Ordinal)
-        );
+        var kernel = journal.FindLastIndex(entry => entry.Has(LogTag.KernelStarted));
         return separator >= 0 && kernel - separator <= MaxLinesBeforeKernel ? separator : kernel;
     }
 
@@ -80,7 +78,7 @@ internal static partial class RebootClassifier
         var lastLines = GetLast(previous, MaxShutdownTime);
         // An upgrade restarts journald, so its last message counts only at the very end.
         var shutdown = lastLines.FindAll(IsShutdown);
-        shutdown.AddRange(lastLines.TakeLast(2).Where(entry => entry.Message is "Journal stopped"));
+        shutdown.AddRange(lastLines.TakeLast(2).Where(entry => entry.Has(LogTag.JournalStopped)));
         if (request is null && shutdown.Count == 0)
         {
             return null;
@@ -90,9 +88,7 @@ internal static partial class RebootClassifier
         var (requester, line) = request is null
             ? RebootRequesters.Find(previous, endedAt)
             : (RebootRequesters.Describe(request), null);
-        var action = shutdown.Exists(entry => PowerOff().IsMatch(entry.Message))
-            ? "was shut down cleanly"
-            : "was rebooted";
+        var action = shutdown.Exists(entry => entry.Has(LogTag.PowerOff)) ? "was shut down cleanly" : "was rebooted";
         var summary = requester is null
             ? $"{node} {action} on request. Its journal does not say by whom."
             : $"{node} {action} at the request of {requester}.";
@@ -109,14 +105,14 @@ internal static partial class RebootClassifier
     {
         var watchdog = GetLast(previous, WatchdogPeriod)
             .FindAll(entry => entry.Program is "pve-ha-lrm" or "pve-ha-crm" or "watchdog-mux");
-        var recovery = watchdog.FindLastIndex(entry => LockRegained().IsMatch(entry.Message));
-        var proof = watchdog[(recovery + 1)..].FindAll(entry => LockLost().IsMatch(entry.Message));
+        var recovery = watchdog.FindLastIndex(entry => entry.Has(LogTag.HaLockRegained));
+        var proof = watchdog[(recovery + 1)..].FindAll(entry => entry.Has(LogTag.HaLockLost));
         if (proof.Count == 0)
         {
             return null;
         }
 
-        var linkLoss = GetLast(previous, CrashPeriod).Find(entry => LinkLost().IsMatch(entry.Message));
+        var linkLoss = GetLast(previous, CrashPeriod).Find(entry => entry.Has(LogTag.ClusterLinkLost));
         var reason = linkLoss is null
             ? "because its HA services stopped responding"
             : "after it lost its connection to the cluster";
@@ -137,8 +133,8 @@ internal static partial class RebootClassifier
     {
         List<JournalEntry> proof =
         [
-            .. GetLast(previous, CrashPeriod).Where(e => e.Program is "kernel" && KernelCrash().IsMatch(e.Message)),
-            .. current.Where(e => e.Program is "systemd-pstore" or "kdump-tools" && CrashDump().IsMatch(e.Message)),
+            .. GetLast(previous, CrashPeriod).Where(e => e.Program is "kernel" && e.Has(LogTag.KernelCrash)),
+            .. current.Where(e => e.Program is "systemd-pstore" or "kdump-tools" && e.Has(LogTag.CrashDump)),
         ];
         return proof.Count == 0
             ? null
@@ -159,7 +155,7 @@ internal static partial class RebootClassifier
         List<JournalEntry> proof =
         [
             .. previous.TakeLast(1),
-            .. current.Where(e => e.Program is "kernel" or "systemd-journald" && UncleanBoot().IsMatch(e.Message)),
+            .. current.Where(e => e.Program is "kernel" or "systemd-journald" && e.Has(LogTag.UncleanBoot)),
         ];
         if (proof.Count == 0)
         {
@@ -179,44 +175,5 @@ internal static partial class RebootClassifier
 
     /// <summary>Each user session has a systemd of its own, which reaches its shutdown target at every logout.</summary>
     private static bool IsShutdown(JournalEntry entry) =>
-        entry.Program switch
-        {
-            "systemd-shutdown" => true,
-            "systemd-logind" => ShutdownNotice().IsMatch(entry.Message),
-            "systemd" => entry.Text.Contains(" systemd[1]: ", StringComparison.Ordinal)
-                && ShutdownTarget().IsMatch(entry.Message),
-            _ => false,
-        };
-
-    [GeneratedRegex(@"^System is (?:rebooting|powering down|halting)")]
-    private static partial Regex ShutdownNotice();
-
-    [GeneratedRegex(
-        @"^Reached target .*(?:Shutdown|Reboot|Power.Off|Halt)|^Stopped target .*Multi-User|^Shutting down\."
-    )]
-    private static partial Regex ShutdownTarget();
-
-    [GeneratedRegex(@"powering down|halting|Power.Off")]
-    private static partial Regex PowerOff();
-
-    [GeneratedRegex(@"lost lock 'ha_|=> lost_(?:agent|manager)_lock|watchdog (?:is about to expire|expired)")]
-    private static partial Regex LockLost();
-
-    [GeneratedRegex(@"lost_(?:agent|manager)_lock => active|watchdog was updated before expiring")]
-    private static partial Regex LockRegained();
-
-    [GeneratedRegex(@"has no active links|node lost quorum|non-primary component|NIC Link is Down|Token has not been")]
-    private static partial Regex LinkLost();
-
-    [GeneratedRegex(
-        @"Kernel panic|^BUG: (?:unable to handle|kernel NULL pointer)|^Oops|^kernel BUG at|^general protection fault"
-            + @"|soft lockup|hard LOCKUP|rcu\w* (?:self-)?detected stall|^PANIC|Fatal machine check"
-    )]
-    private static partial Regex KernelCrash();
-
-    [GeneratedRegex(@"^PStore dmesg-\S+ moved to|saved (?:vmcore|dmesg)")]
-    private static partial Regex CrashDump();
-
-    [GeneratedRegex(@"uncleanly shut down|Error records from previous boot|Previous system reset reason")]
-    private static partial Regex UncleanBoot();
+        entry.Has(LogTag.Shutdown) || (entry.IsFromInit && entry.Has(LogTag.ShutdownTarget));
 }

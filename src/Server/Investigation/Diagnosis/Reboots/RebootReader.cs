@@ -1,14 +1,14 @@
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Hosts.Journal;
 using Jarvis.Server.Investigation.Diagnosis.Facts;
-using Jarvis.Server.Monitoring.Detection;
 
 namespace Jarvis.Server.Investigation.Diagnosis.Reboots;
 
 /// <summary>Reads only as much as <see cref="RebootClassifier"/> needs for one boot.</summary>
 internal sealed class RebootReader(
     LookupService lookups,
-    GuestStopAnalyzer stopAnalyzer,
+    JournalReader journals,
     OwnRecordsReader ownRecords,
     TimeProvider time
 )
@@ -26,7 +26,7 @@ internal sealed class RebootReader(
     {
         var reader = new FactReader(cluster, lookups, time);
         var request = new JournalRequest(node, bootedAt, bootedAt - Before, bootedAt + After) { BootedAt = bootedAt };
-        var journal = await new JournalQuery(reader, stopAnalyzer).ReadAsync(request, cancellationToken);
+        var journal = await new JournalQuery(reader, journals).ReadAsync(request, cancellationToken);
         var requests = await ownRecords.ReadRebootRequestsAsync(reader, node, request.Until, cancellationToken);
         return (
             RebootClassifier.Classify(node, journal, bootedAt, requests)!,

@@ -1,9 +1,9 @@
-using System.Text.RegularExpressions;
+using Jarvis.Server.Clusters.KnownErrors;
 
 namespace Jarvis.Server.Investigation.Diagnosis.Rules;
 
 /// <summary>Finds a node that sends no statistics, and a cluster without quorum.</summary>
-internal static partial class ClusterStateRules
+internal static class ClusterStateRules
 {
     public static RuleMatch? MatchStatusDaemon(Fault fault)
     {
@@ -19,11 +19,11 @@ internal static partial class ClusterStateRules
         var sinceStart = fault
             .History.Where(entry => entry.IsBootSeparator || entry.Program is "kernel" or "systemd")
             .Reverse()
-            .TakeWhile(entry => !entry.IsBootSeparator && !Start().IsMatch(entry.Message))
+            .TakeWhile(entry => !entry.IsBootSeparator && !entry.Has(LogTag.StatusDaemonStarted))
             .Reverse()
             .ToList();
-        var crash = sinceStart.FindAll(entry => Crash().IsMatch(entry.Message));
-        var stop = sinceStart.FindAll(entry => Stop().IsMatch(entry.Message));
+        var crash = sinceStart.FindAll(entry => entry.Has(LogTag.StatusDaemonFailed));
+        var stop = sinceStart.FindAll(entry => entry.Has(LogTag.StatusDaemonStopped));
         var state = (crash, stop) switch
         {
             ([_, ..], _) => "has crashed",
@@ -63,15 +63,4 @@ internal static partial class ClusterStateRules
             [RuleMatch.State($"{online} of {fault.Facts.Nodes.Count} nodes are online.")]
         );
     }
-
-    [GeneratedRegex(
-        @"^(?:traps: )?pvestatd(?:\[\d+\]|\.service): ?(?:segfault|general protection|trap|Main process|Failed)"
-    )]
-    private static partial Regex Crash();
-
-    [GeneratedRegex(@"^Stopped (?:pvestatd\.service|PVE Status Daemon)")]
-    private static partial Regex Stop();
-
-    [GeneratedRegex(@"^Started (?:pvestatd\.service|PVE Status Daemon)")]
-    private static partial Regex Start();
 }

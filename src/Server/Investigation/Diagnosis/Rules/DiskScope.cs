@@ -1,5 +1,5 @@
 using Jarvis.Server.Clusters.Queries.Hardware;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
+using Jarvis.Server.Clusters.Queries.Journal;
 
 namespace Jarvis.Server.Investigation.Diagnosis.Rules;
 

@@ -1,5 +1,6 @@
-using System.Text.RegularExpressions;
+using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.Queries.Hardware;
+using Jarvis.Server.Clusters.Queries.Journal;
 using Jarvis.Server.Investigation.Diagnosis.Facts;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Problems;
@@ -7,7 +8,7 @@ using Jarvis.Server.Monitoring.Problems;
 namespace Jarvis.Server.Investigation.Diagnosis.Rules;
 
 /// <summary>Finds a physical disk that reports errors, has dropped out or fails SMART.</summary>
-internal static partial class FailingDiskRule
+internal static class FailingDiskRule
 {
     private const double MinIoWaitPercent = 10;
     private static readonly TimeSpan SameEvent = TimeSpan.FromSeconds(5);
@@ -44,7 +45,7 @@ internal static partial class FailingDiskRule
             .ZfsPools.Where(p => p.Health is not (null or "ONLINE") && (isWholeNode || poolNames.Contains(p.Name)))
             .ToList();
         var warnings = fault
-            .Journal.Where(e => e.Program is "smartd" && SmartWarning().IsMatch(e.Message) && !scope.Excludes(e))
+            .Journal.Where(e => e.Program is "smartd" && e.Has(LogTag.SmartWarning) && !scope.Excludes(e))
             .ToList();
         // Old SMART warnings and a degraded mirror are common, and do not explain a guest's fault by themselves.
         var isProven = fault.Symptom switch
@@ -86,7 +87,7 @@ internal static partial class FailingDiskRule
         ];
 
     private static bool IsAbout(JournalEntry entry, ComponentHealth pool) =>
-        DiskNames.IsNamed(entry.Message, pool.Devices) || Pool().Match(entry.Message).Groups["pool"].Value == pool.Name;
+        DiskNames.IsNamed(entry.Message, pool.Devices) || LogSubjects.FindZfsPool(entry.Message) == pool.Name;
 
     private static RuleMatch DescribePool(Fault fault, ComponentHealth pool) =>
         new(
@@ -112,9 +113,8 @@ internal static partial class FailingDiskRule
             .Select(entry => entry.Message)
             .Concat(failed.Select(row => row.Device))
             .Concat(errors.Count + failed.Count == 0 ? warnings.Select(entry => entry.Message) : [])
-            .Select(text => Device().Match(text).Value)
-            .Where(device => device.Length > 0)
-            .Select(device => NvmeController().IsMatch(device) ? $"{device}n1" : device)
+            .Select(LogSubjects.FindDisk)
+            .OfType<string>()
             .Distinct()
             .Take(3)
             .ToList();
@@ -141,7 +141,7 @@ internal static partial class FailingDiskRule
     }
 
     private static bool IsDiskError(JournalEntry entry) =>
-        entry.Program is "kernel" or "zed" && DiskError().IsMatch(entry.Message);
+        entry.Program is "kernel" or "zed" && entry.Has(LogTag.DiskError);
 
     private static List<JournalEntry> FindErrors(Fault fault, DiskScope scope, Func<string, bool> isRelatedPool)
     {
@@ -157,8 +157,8 @@ internal static partial class FailingDiskRule
                 && excludedAt.Exists(at => (at - entry.At).Duration() <= SameEvent)
             )
         );
-        var pools = errors.Select(entry => Pool().Match(entry.Message)).Where(match => match.Success).ToList();
-        if (pools.Count > 0 && !pools.Exists(match => isRelatedPool(match.Groups["pool"].Value)))
+        var pools = errors.Select(entry => LogSubjects.FindZfsPool(entry.Message)).OfType<string>().ToList();
+        if (pools.Count > 0 && !pools.Any(isRelatedPool))
         {
             return [];
         }
@@ -169,29 +169,8 @@ internal static partial class FailingDiskRule
         }
 
         // Unplugging a USB drive produces the same errors.
-        var unplugged = journal.FindLast(entry => entry.Message.Contains("USB disconnect", StringComparison.Ordinal));
+        var unplugged = journal.FindLast(entry => entry.Has(LogTag.UsbDisconnected));
         errors.RemoveAll(entry => (entry.At - unplugged?.At)?.Duration() <= SameEvent);
         return errors.Exists(fault.IsJustBefore) ? errors : [];
     }
-
-    [GeneratedRegex(
-        @"(?:I/O|medium|target|offline|timeout) error, dev (?:sd[a-z]|nvme\d)|Sense Key : (?:Medium|Hardware) Error"
-            + @"|^ata[\d.]+: (?:error: \{ (?:UNC|IDNF)|failed command: (?:READ|WRITE|FLUSH)|disabled?\b)"
-            + @"|^nvme nvme\d+: (?:controller is down|Removing after|Device not ready|Disabling device|I/O .*timeout)"
-            + @"|^zio pool=\S+ vdev=\S+ error=|class=statechange .*vdev_state=(?:FAULTED|REMOVED|UNAVAIL)"
-            + @"|class=(?:io|checksum) pool=|uncorrectable I/O failure|Disk failure on"
-    )]
-    private static partial Regex DiskError();
-
-    [GeneratedRegex(@"unreadable \(pending\) sectors|Offline uncorrectable sectors|FAILED SMART|Critical Warning")]
-    private static partial Regex SmartWarning();
-
-    [GeneratedRegex(@"\bsd[a-z]{1,2}(?![a-z])|\bnvme\d+(?:n\d+)?")]
-    private static partial Regex Device();
-
-    [GeneratedRegex(@"^nvme\d+$")]
-    private static partial Regex NvmeController();
-
-    [GeneratedRegex(@"(?:pool='?|Pool ')(?<pool>[\w.:-]+)")]
-    private static partial Regex Pool();
 }

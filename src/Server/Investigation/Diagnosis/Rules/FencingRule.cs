@@ -1,4 +1,5 @@
-using System.Text.RegularExpressions;
+using Jarvis.Server.Clusters.KnownErrors;
+using Jarvis.Server.Clusters.Queries.Journal;
 
 namespace Jarvis.Server.Investigation.Diagnosis.Rules;
 
@@ -6,7 +7,7 @@ namespace Jarvis.Server.Investigation.Diagnosis.Rules;
 /// Finds a node that the HA manager fenced. This explains a node whose own journal cannot be read, and a guest that has
 /// since moved to another node.
 /// </summary>
-internal static partial class FencingRule
+internal static class FencingRule
 {
     public static RuleMatch? Match(Fault fault)
     {
@@ -15,19 +16,15 @@ internal static partial class FencingRule
             return null;
         }
 
-        var fencing = (
-            from entry in fault.AllJournals
-            where entry.Program is "pve-ha-crm"
-            let match = Fenced().Match(entry.Message)
-            where match.Success
-            orderby entry.At
-            select (Entry: entry, Node: match.Groups["node"].Value, Vmid: match.Groups["vmid"].Value)
-        ).ToList();
-        var node = fencing.Find(line => line.Vmid.Length > 0 && line.Vmid == $"{fault.Guest?.Vmid}").Node
+        var fencing = fault
+            .AllJournals.Where(entry => entry.Has(LogTag.NodeFenced))
+            .OrderBy(entry => entry.At)
+            .ToList();
+        var node = fencing.Find(entry => IsRecovery(fault, entry))?.Tags.Node
             ?? fault.Node?.Name
-            ?? fencing.FirstOrDefault().Node;
-        var proof = fencing.Where(line => line.Node == node).Select(line => line.Entry).ToList();
-        if (proof.Count == 0)
+            ?? fencing.FirstOrDefault()?.Tags.Node;
+        var proof = fencing.FindAll(entry => entry.Tags.Node == node);
+        if (node is null || proof.Count == 0)
         {
             return null;
         }
@@ -42,20 +39,12 @@ internal static partial class FencingRule
 
     /// <summary>Returns the fenced node from which HA has recovered the guest.</summary>
     public static string? FindFormerNode(Fault fault) =>
-        fault
-            .AllJournals.Where(entry => entry.Program is "pve-ha-crm")
-            .Select(entry => Fenced().Match(entry.Message))
-            .LastOrDefault(match => fault.Guest is { } guest && match.Groups["vmid"].Value == $"{guest.Vmid}")
-            ?.Groups["node"]
-            .Value;
+        fault.AllJournals.LastOrDefault(entry => IsRecovery(fault, entry))?.Tags.Node;
 
     public static string GetNextStep(string node) =>
         $"Check the power and the corosync links of {node} (corosync-cfgtool -s), and read the end of its "
         + "previous boot (journalctl -b -1 -e). A second corosync link protects against one failed network.";
 
-    [GeneratedRegex(
-        @"got agent lock for node '(?<node>[^']+)'|node '(?<node>[^']+)': state changed from '\w+' => 'fence'"
-            + @"|recover(?:ing)? service '\w+:(?<vmid>\d+)' (?:from|to previous failed and) fenced node '(?<node>[^']+)'"
-    )]
-    private static partial Regex Fenced();
+    private static bool IsRecovery(Fault fault, JournalEntry entry) =>
+        fault.Guest is { } guest && entry.Has(LogTag.NodeFenced) && entry.Tags.Vmid == guest.Vmid;
 }

@@ -1,4 +1,5 @@
 using Jarvis.Server.Clusters.KnownErrors;
+using Jarvis.Server.Clusters.Queries.Journal;
 using Jarvis.Server.Investigation.Diagnosis.Facts;
 using Jarvis.Server.Investigation.Diagnosis.Measurements;
 

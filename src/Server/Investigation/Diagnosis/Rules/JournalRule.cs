@@ -1,11 +1,11 @@
-using System.Text.RegularExpressions;
 using Jarvis.Server.Clusters.KnownErrors;
+using Jarvis.Server.Clusters.Queries.Journal;
 using Jarvis.Server.Investigation.Diagnosis.Facts;
 
 namespace Jarvis.Server.Investigation.Diagnosis.Rules;
 
 /// <summary>Selects the journal lines that can explain the symptom, and looks them up in the catalog.</summary>
-internal static partial class JournalRule
+internal static class JournalRule
 {
     private static readonly TimeSpan TaskMargin = TimeSpan.FromSeconds(5);
 
@@ -35,7 +35,7 @@ internal static partial class JournalRule
     }
 
     public static bool IsAboutNetwork(JournalEntry entry) =>
-        !GuestMentions.NamesAny(entry.Message) && NetworkDevice().IsMatch(entry.Message);
+        !entry.NamesAnyGuest && LogSubjects.NamesNetworkDevice(entry.Message);
 
     public static bool CanCauseOutage(JournalError error) =>
         error.Explanation.Severity is ErrorSeverity.Critical || IsAboutNetwork(error.Entry);
@@ -47,10 +47,8 @@ internal static partial class JournalRule
             entry.At >= failure.Task.StartedAt - TaskMargin
             && entry.At <= fault.At + TaskMargin
             && (
-                failure.Vmid is { } vmid && GuestMentions.Names(entry.Message, vmid)
-                || fault.Symptom is Symptom.StartFailed
-                    && entry.Program is "kernel"
-                    && !GuestMentions.NamesAny(entry.Message)
+                failure.Vmid is { } vmid && entry.NamesGuest(vmid)
+                || fault.Symptom is Symptom.StartFailed && entry.Program is "kernel" && !entry.NamesAnyGuest
             )
         );
         return JournalError.Find(fault, entries).FirstOrDefault(error => error.IsRootCause);
@@ -72,7 +70,8 @@ internal static partial class JournalRule
     }
 
     private static bool IsAboutDisks(JournalEntry entry) =>
-        entry.Program is "kernel" or "zed" or "zpool" or "lvm" or "multipathd" && BlockDevice().IsMatch(entry.Text);
+        entry.Program is "kernel" or "zed" or "zpool" or "lvm" or "multipathd"
+        && LogSubjects.NamesBlockDevice(entry.Text);
 
     /// <summary>Returns a root cause: a recent one before an older one, and a serious one before another.</summary>
     private static JournalError? FindForNode(Fault fault)
@@ -93,7 +92,7 @@ internal static partial class JournalRule
             JournalError
                 .Find(fault, entries.Where(entry => CanExplainNode(fault, entry)))
                 .Where(error => error is { IsRootCause: true, IsFrequent: true, IsEffect: false })
-                .Where(error => error.IsSerious || !GuestMentions.NamesAny(error.Entry.Message))
+                .Where(error => error.IsSerious || !error.Entry.NamesAnyGuest)
                 .OrderByDescending(error => error.IsSerious);
     }
 
@@ -102,16 +101,14 @@ internal static partial class JournalRule
     {
         if (fault.Guest is not { } guest)
         {
-            return Find(
-                    fault.Journal.Where(entry => CanExplainNode(fault, entry) && !GuestMentions.NamesAny(entry.Message))
-                )
+            return Find(fault.Journal.Where(entry => CanExplainNode(fault, entry) && !entry.NamesAnyGuest))
                 .FirstOrDefault(error => error.IsSerious || error.Explanation.IsSpecific());
         }
 
         var disks = DiskScope.For(fault);
         var ofNode = fault.Journal.Where(entry =>
             fault is { Complaint: not null, Symptom: Symptom.Unspecified }
-            && !GuestMentions.NamesAny(entry.Message)
+            && !entry.NamesAnyGuest
             && !disks.Excludes(entry)
         );
         return Find(fault.PossibleCauses.Where(entry => fault.Names(entry, guest.Vmid)))
@@ -126,24 +123,9 @@ internal static partial class JournalRule
         fault.Symptom switch
         {
             Symptom.Unspecified => true,
-            Symptom.Slow => entry.Program is "kernel" && !GuestMentions.NamesAny(entry.Message),
+            Symptom.Slow => entry.Program is "kernel" && !entry.NamesAnyGuest,
             Symptom.StorageError => IsAboutDisks(entry),
             Symptom.Rebooted => false,
-            _ => IsAboutNetwork(entry) || NodeService().IsMatch(entry.Text) && entry.Program is not "pvestatd",
+            _ => IsAboutNetwork(entry) || LogSubjects.NamesNodeService(entry.Text) && entry.Program is not "pvestatd",
         };
-
-    [GeneratedRegex(
-        @"\b(?:(?:eth|eno|nic|vmbr|bond)\d|en[psx]\w*\d)|\bNIC\b|NETDEV|\b(?:e1000e|igc|igb|ixgbe|r8169)\b"
-    )]
-    private static partial Regex NetworkDevice();
-
-    [GeneratedRegex(
-        @"\b(?:sd[a-z]+|nvme|ata\d|md\d|dm-\d|zd\d)|device-mapper|multipath|pool|file ?system|EXT4|XFS|BTRFS|sas|raid|uas_",
-        RegexOptions.IgnoreCase
-    )]
-    private static partial Regex BlockDevice();
-
-    /// <summary>The services without which a node is unreachable or drops out of its cluster.</summary>
-    [GeneratedRegex(@"corosync|pmxcfs|pve-cluster|pveproxy|pvestatd|networking|ifup")]
-    private static partial Regex NodeService();
 }

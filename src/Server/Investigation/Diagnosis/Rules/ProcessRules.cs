@@ -1,10 +1,11 @@
-using System.Text.RegularExpressions;
+using Jarvis.Server.Clusters.KnownErrors;
+using Jarvis.Server.Clusters.Queries.Journal;
 using Jarvis.Server.Investigation.Diagnosis.Facts;
 
 namespace Jarvis.Server.Investigation.Diagnosis.Rules;
 
 /// <summary>Finds out-of-memory kills and crashes of a guest's process.</summary>
-internal static partial class ProcessRules
+internal static class ProcessRules
 {
     private const string FreeHostMemory =
         "Reduce the memory of the node's guests, migrate a guest to another node, or lower the ZFS cache limit (zfs_arc_max).";
@@ -14,6 +15,17 @@ internal static partial class ProcessRules
 
     /// <summary>The maximum time between the end of a process and the cleanup of its guest.</summary>
     private static readonly TimeSpan CleanupDelay = TimeSpan.FromSeconds(10);
+
+    private static readonly string[] BackupProcessPrefixes =
+    [
+        "zstd",
+        "vma",
+        "vzdump",
+        "proxmox-backup",
+        "task UPID",
+        "pigz",
+        "lzop",
+    ];
 
     public static RuleMatch? MatchOutOfMemory(Fault fault)
     {
@@ -28,9 +40,9 @@ internal static partial class ProcessRules
         }
 
         var journal = GetSystemEntries(fault);
-        var kills = journal.FindAll(entry => OomKill().IsMatch(entry.Message));
+        var kills = journal.FindAll(entry => entry.Has(LogTag.OutOfMemoryKill));
         var last = kills
-            .Where((kill, index) => kills.Count - index <= MaxKillsTraced || GuestReference().IsMatch(kill.Message))
+            .Where((kill, index) => kills.Count - index <= MaxKillsTraced || kill.Has(LogTag.GuestResource))
             .LastOrDefault(kill => IsRelevantKill(fault, kill, journal));
         if (last is null)
         {
@@ -38,9 +50,10 @@ internal static partial class ProcessRules
         }
 
         var report = kills.FindAll(kill => (kill.At - last.At).Duration() <= TimeSpan.FromSeconds(2));
-        var process = report.Select(kill => KilledProcess().Match(kill.Message)).LastOrDefault(match => match.Success);
-        var victim = process is null ? "a process" : $"the process {process.Groups["name"].Value}";
-        var isLimit = fault.Guest?.Type is "ct" && report.Exists(kill => CgroupLimit().IsMatch(kill.Message));
+        var process = report.Select(kill => kill.Tags.Process).LastOrDefault(name => name is not null);
+        var victim = process is null ? "a process" : $"the process {process}";
+        var isInCgroup = report.Exists(kill => kill.Has(LogTag.MemoryLimitReached));
+        var isLimit = fault.Guest?.Type is "ct" && isInCgroup;
         // A killed backup process is not one of the guest's processes.
         var owner = fault is { Guest: { } guest, Symptom: not Symptom.BackupFailed } ? $" of {guest}" : "";
         return new(
@@ -53,6 +66,7 @@ internal static partial class ProcessRules
         )
         {
             At = last.At,
+            IsMemoryLimit = isInCgroup,
         };
     }
 
@@ -67,11 +81,11 @@ internal static partial class ProcessRules
 
         var journal = GetSystemEntries(fault);
         var crashes = journal.FindAll(entry =>
-            Crash().IsMatch(entry.Message)
+            entry.Has(LogTag.ProcessCrash)
             && (
                 BelongsTo(guest, entry, journal)
                 // A KVM error halts the VM without ending its process, so no later line names the VM.
-                || guest.Status is "internal-error" && entry.Message.StartsWith("KVM", StringComparison.Ordinal)
+                || guest.Status is "internal-error" && entry.Has(LogTag.KvmError)
             )
         );
         return crashes.Count == 0
@@ -88,8 +102,6 @@ internal static partial class ProcessRules
             };
     }
 
-    public static bool IsContainerLimit(RuleMatch match) => match.Evidence.Any(e => CgroupLimit().IsMatch(e.Text));
-
     /// <summary>Other programs, such as sshd, log text that a remote client controls.</summary>
     private static List<JournalEntry> GetSystemEntries(Fault fault) =>
         [
@@ -103,14 +115,15 @@ internal static partial class ProcessRules
         if (fault.Symptom is Symptom.BackupFailed)
         {
             // A process that is killed inside a container does not affect the container's backup.
-            return BackupProcess().IsMatch(kill.Message)
+            return kill.Has(LogTag.NodeOutOfMemory) && IsBackupProcess(kill.Tags.Process!)
                 || fault.Guest is { Type: "vm" } vm && BelongsTo(vm, kill, journal);
         }
 
-        return fault.Guest is { } guest
-            ? BelongsTo(guest, kill, journal)
-            : kill.Message.StartsWith("Out of memory", StringComparison.Ordinal);
+        return fault.Guest is { } guest ? BelongsTo(guest, kill, journal) : kill.Has(LogTag.NodeOutOfMemory);
     }
+
+    private static bool IsBackupProcess(string name) =>
+        name is "tar" || BackupProcessPrefixes.Any(prefix => name.StartsWith(prefix, StringComparison.Ordinal));
 
     /// <summary>
     /// A line that names no guest belongs to the guest whose cgroup the kernel reports for the same process, or else to
@@ -118,65 +131,28 @@ internal static partial class ProcessRules
     /// </summary>
     private static bool BelongsTo(GuestFacts guest, JournalEntry entry, List<JournalEntry> journal)
     {
-        var vmid = $"{guest.Vmid}";
-        if (GuestReference().Match(entry.Message) is { Success: true } named)
+        if (entry.Has(LogTag.GuestResource))
         {
-            return named.Groups["vmid"].Value == vmid;
+            return entry.Tags.Vmid == guest.Vmid;
         }
 
-        if (KilledProcess().Match(entry.Message) is { Success: true } process)
+        if (entry.Tags is { Process: not null, ProcessId: { } pid })
         {
-            var pid = $",pid={process.Groups["pid"].Value},";
-            if (journal.Find(other => other.Message.Contains(pid, StringComparison.Ordinal)) is { } report)
+            var report = journal.Find(other => other.Tags.Process is null && other.Tags.ProcessId == pid);
+            if (report is not null)
             {
-                return GuestReference().Match(report.Message).Groups["vmid"].Value == vmid;
+                return report.Tags.Vmid == guest.Vmid;
             }
         }
 
-        if (entry.Program is not ("QEMU" or "kvm") && !GuestProcess().IsMatch(entry.Message))
+        if (!entry.Has(LogTag.GuestProcess))
         {
             return false;
         }
 
-        return journal
-                .Where(other => other.At >= entry.At && other.At - entry.At <= CleanupDelay)
-                .Select(other => GuestReference().Match(other.Message))
-                .FirstOrDefault(match => match.Success)
-                ?.Groups["vmid"]
-                .Value == vmid;
+        var cleanup = journal.Find(other =>
+            other.At >= entry.At && other.At - entry.At <= CleanupDelay && other.Has(LogTag.GuestResource)
+        );
+        return cleanup?.Tags.Vmid == guest.Vmid;
     }
-
-    [GeneratedRegex(
-        @"^oom-kill:|[Oo]ut of memory: Kill(?:ed)? process|killed by the OOM killer|result 'oom-kill'|^Task in \S+ killed"
-    )]
-    private static partial Regex OomKill();
-
-    [GeneratedRegex(@"Kill(?:ed)? process (?<pid>\d+) \((?<name>[^)]{1,32})\)")]
-    private static partial Regex KilledProcess();
-
-    [GeneratedRegex(@"CONSTRAINT_MEMCG|Memory cgroup out of memory|as a result of limit")]
-    private static partial Regex CgroupLimit();
-
-    [GeneratedRegex(
-        @"(?<!cgroup out of memory: )Killed process \d+ \((?:zstd|vma|vzdump|proxmox-backup|task UPID|pigz|lzop|tar\))"
-    )]
-    private static partial Regex BackupProcess();
-
-    [GeneratedRegex(
-        @"\((?:kvm|qemu[\w-]*|systemd|init|lxc-start)\)|(?:kvm|KVM|qemu[\w-]*|lxc-start)\[\d+\]| in qemu-system"
-    )]
-    private static partial Regex GuestProcess();
-
-    [GeneratedRegex(
-        @"(?:task_memcg=|Task in )/(?:qemu\.slice|lxc|lxc\.monitor)/(?<vmid>\d+)|^(?<vmid>\d+)\.scope: "
-            + @"|^pve-container@(?<vmid>\d+)\.service: |container (?<vmid>\d+) died|\b(?:tap|veth)(?<vmid>\d+)i\d+"
-            + @"|cleanup for (?<vmid>\d+)"
-    )]
-    private static partial Regex GuestReference();
-
-    [GeneratedRegex(
-        @"\]: segfault at|^traps: |[Aa]ssertion .* failed|^KVM(?::| internal error)(?: entry failed|\.)|died with signal"
-            + @"|dumped core|result 'core-dump'|code=dumped"
-    )]
-    private static partial Regex Crash();
 }

@@ -1,3 +1,4 @@
+using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Investigation.Diagnosis.Facts;
 using Jarvis.Server.Investigation.Diagnosis.Reboots;
 
@@ -148,8 +149,8 @@ internal static class RebootRule
         var entries = fault.History.Where(entry =>
             entry.At <= reboot.EndedAt
             && entry.Program is "kernel"
-            && !entry.Message.StartsWith("watchdog: ", StringComparison.Ordinal)
-            && !GuestMentions.NamesAny(entry.Message)
+            && !entry.Has(LogTag.KernelWatchdog)
+            && !entry.NamesAnyGuest
             && !(reboot.Kind is RebootKind.KernelCrash && reboot.Evidence.Contains(entry))
         );
         return JournalError
@@ -167,10 +168,7 @@ internal static class RebootRule
         var entries = fault.History.Where(entry =>
             entry.At >= reboot.BootedAt
             && entry.At <= reboot.BootedAt + LastMinutes
-            && (
-                JournalRule.IsAboutNetwork(entry)
-                || entry.Program is "kernel" && entry.Message.Contains("Hardware Error", StringComparison.Ordinal)
-            )
+            && (JournalRule.IsAboutNetwork(entry) || entry.Has(LogTag.HardwareError))
         );
         return JournalError.Find(fault, entries).FirstOrDefault(error => error.IsRootCause && error.IsFrequent);
     }

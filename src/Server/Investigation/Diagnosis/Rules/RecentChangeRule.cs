@@ -146,8 +146,7 @@ internal static partial class RecentChangeRule
         return GetGuestSettings(fault, change, period)
             .Any(setting =>
                 setting.Key is "hugepages"
-                || setting.Key is "memory"
-                    && (ProcessRules.IsContainerLimit(direct) ? GetGrowth(setting) < 0 : GetGrowth(setting) > 0)
+                || setting.Key is "memory" && (direct.IsMemoryLimit ? GetGrowth(setting) < 0 : GetGrowth(setting) > 0)
             );
     }
 

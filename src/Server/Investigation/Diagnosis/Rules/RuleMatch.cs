@@ -1,5 +1,5 @@
 using System.Globalization;
-using Jarvis.Server.Investigation.Diagnosis.Facts;
+using Jarvis.Server.Clusters.Queries.Journal;
 
 namespace Jarvis.Server.Investigation.Diagnosis.Rules;
 
@@ -28,6 +28,9 @@ internal sealed record RuleMatch(
 
     /// <summary>An intended event such as a clean reboot, which explains nothing but itself.</summary>
     public bool IsOrdinary { get; init; }
+
+    /// <summary>An out-of-memory kill was due to the limit of a container or service, not to the node's memory.</summary>
+    public bool IsMemoryLimit { get; init; }
 
     public static DiagnosisEvidence Quote(JournalEntry entry) => new($"journal of {entry.Node}", entry.Text, entry.At);
 

@@ -1,20 +1,17 @@
-using System.Text.RegularExpressions;
+using Jarvis.Server.Clusters.KnownErrors;
+using Jarvis.Server.Clusters.Queries.Journal;
 using Jarvis.Server.Investigation.Diagnosis.Facts;
 
 namespace Jarvis.Server.Investigation.Diagnosis.Rules;
 
 /// <summary>Finds a network storage that cannot be reached or mounted.</summary>
-internal static partial class ShareRules
+internal static class ShareRules
 {
-    private const string ServerDownPattern =
-        @"is not online|host is down|no route to host|connection (?:refused|timed out)|error trying to connect"
-        + @"|can't connect to|network is unreachable|client error \(Connect\)|not responding|has not responded in";
-
     public static RuleMatch? MatchTaskError(Fault fault)
     {
         if (
             fault.Failure is not { } failure
-            || failure.FindLine(Unreachable()) is not { } line
+            || failure.FindLine(tags => tags.HasAny(LogTag.ServerDown, LogTag.MountError)) is not { } line
             || failure.HasOtherRootCause(IsServerDown)
         )
         {
@@ -58,7 +55,7 @@ internal static partial class ShareRules
     }
 
     /// <summary>Whether an error means that the server did not respond, rather than that it refused something.</summary>
-    public static bool IsServerDown(string line) => ServerDown().IsMatch(line) || IscsiError().IsMatch(line);
+    public static bool IsServerDown(LogTags tags) => tags.HasAny(LogTag.ServerDown, LogTag.IscsiError);
 
     /// <summary>Returns the share's error lines, unless the share had recovered before the fault.</summary>
     private static List<JournalEntry> FindOutage(Fault fault, StorageFacts share)
@@ -67,11 +64,11 @@ internal static partial class ShareRules
         var ofNode = share.Available is false ? fault.SinceBoot.Union(fault.Journal) : fault.Journal;
         var journal = (fault.StorageName is null ? ofNode : fault.AllJournals)
             .Where(entry => entry.Program is "kernel" or "pvestatd" or "iscsid" or "pvedaemon" or "pvescheduler")
-            .Where(entry => Names(entry.Message, share) || share.Type is "iscsi" && IscsiError().IsMatch(entry.Message))
+            .Where(entry => Names(entry.Message, share) || share.Type is "iscsi" && entry.Has(LogTag.IscsiError))
             .ToList();
-        var recoveredAt = journal.FindLast(entry => entry.Message.EndsWith(" OK", StringComparison.Ordinal))?.At;
+        var recoveredAt = journal.FindLast(entry => entry.Has(LogTag.ShareRecovered))?.At;
         var errors = journal.FindAll(entry =>
-            (Unreachable().IsMatch(entry.Message) || IscsiError().IsMatch(entry.Message))
+            (IsServerDown(entry.Tags) || entry.Has(LogTag.MountError))
             && !(entry.At < fault.From && entry.At <= recoveredAt)
         );
         var isOver = recoveredAt < fault.At.AddMinutes(-5) && !errors.Exists(entry => entry.At > recoveredAt);
@@ -115,18 +112,4 @@ internal static partial class ShareRules
             var guest => $"Check that {guest}, which is {server}, {Checks}.",
         };
     }
-
-    [GeneratedRegex(ServerDownPattern, RegexOptions.IgnoreCase)]
-    private static partial Regex ServerDown();
-
-    [GeneratedRegex(
-        ServerDownPattern
-            + @"|(?:could not|unable to) activate storage|mount error|error fetching datastores|stale file handle"
-            + @"|cifs_mount failed",
-        RegexOptions.IgnoreCase
-    )]
-    private static partial Regex Unreachable();
-
-    [GeneratedRegex(@"connection\d+:\d+: (?:ping timeout|detected conn error)|session recovery timed out")]
-    private static partial Regex IscsiError();
 }

@@ -1,4 +1,5 @@
-using System.Text.RegularExpressions;
+using Jarvis.Server.Clusters.KnownErrors;
+using Jarvis.Server.Clusters.Queries.Journal;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Investigation.Diagnosis.Facts;
 using Jarvis.Server.Platform.Formatting;
@@ -6,7 +7,7 @@ using Jarvis.Server.Platform.Formatting;
 namespace Jarvis.Server.Investigation.Diagnosis.Rules;
 
 /// <summary>Finds full storages, thin pools and root file systems.</summary>
-internal static partial class SpaceRules
+internal static class SpaceRules
 {
     private const double FullPercent = 99;
     private const double NearlyFullPercent = 90;
@@ -25,13 +26,13 @@ internal static partial class SpaceRules
     {
         if (
             fault is not { Symptom: Symptom.BackupFailed or Symptom.StartFailed, Failure: { } failure }
-            || failure.HasOtherRootCause(line => IsNoSpace(line) || ThinPoolError().IsMatch(line))
+            || failure.HasOtherRootCause(tags => tags.IsOutOfSpace || tags.Has(LogTag.ThinPoolError))
         )
         {
             return null;
         }
 
-        if (failure.FindLine(ThinPoolError()) is { } thinLine)
+        if (failure.FindLine(tags => tags.Has(LogTag.ThinPoolError)) is { } thinLine)
         {
             var pools = fault.NodeStorages.Where(storage => storage.Type is "lvmthin").ToList();
             var named = pools.Find(s => s.Pool is not null && thinLine.Contains(s.Pool, StringComparison.Ordinal));
@@ -43,14 +44,14 @@ internal static partial class SpaceRules
             );
         }
 
-        var line = failure.Lines.FirstOrDefault(IsNoSpace);
+        var line = failure.FindLine(tags => tags.IsOutOfSpace);
         if (line is null)
         {
             return null;
         }
 
         var storage = fault.FindStorageByPath(line);
-        if (storage is null && RootPath().IsMatch(line))
+        if (storage is null && LogSubjects.NamesPathOnRoot(line))
         {
             var root = DescribeRoot(fault, [failure.Quote(line)]);
             return failure.Explanation.IsRootCause()
@@ -151,11 +152,7 @@ internal static partial class SpaceRules
     }
 
     private static List<JournalEntry> ListThinLines(Fault fault) =>
-        [
-            .. fault.Journal.Where(e =>
-                e.Program is "kernel" or "dmeventd" or "lvm" && ThinPoolFull().IsMatch(e.Message)
-            ),
-        ];
+        [.. fault.Journal.Where(e => e.Program is "kernel" or "dmeventd" or "lvm" && e.Has(LogTag.ThinPoolFull))];
 
     /// <summary>dmeventd names the pool. The kernel names only a device number, which is certain only if no other pool can be meant.</summary>
     private static List<JournalEntry> FindThinLines(Fault fault, StorageFacts storage)
@@ -213,10 +210,8 @@ internal static partial class SpaceRules
             return null;
         }
 
-        return DescribeRoot(fault, [.. RuleMatch.Quote(fault.Journal.Where(entry => IsNoSpace(entry.Message)))]);
+        return DescribeRoot(fault, [.. RuleMatch.Quote(fault.Journal.Where(entry => entry.Tags.IsOutOfSpace))]);
     }
-
-    public static bool IsNoSpace(string text) => NoSpace().IsMatch(text) && !KernelLimit().IsMatch(text);
 
     private static ThinPoolFacts? FindPool(Fault fault, StorageFacts? storage) =>
         fault.Node?.ThinPools.FirstOrDefault(pool => pool.Name == storage?.Pool);
@@ -314,26 +309,4 @@ internal static partial class SpaceRules
             evidence
         );
     }
-
-    [GeneratedRegex(@"free space in thin pool \S+ reached threshold|[Tt]hin pool.* (?:is out of|is full|read.only)")]
-    private static partial Regex ThinPoolError();
-
-    [GeneratedRegex(
-        @"switching pool to out-of-data-space|thin: .*no free (?:meta)?data space|space map metadata: unable to allocate"
-            + @"|[Tt]hin pool \S+ (?:meta)?data is now (?:100|99)\."
-    )]
-    private static partial Regex ThinPoolFull();
-
-    [GeneratedRegex(
-        @"no space left on device|ENOSPC|disk quota exceeded|out of space|not enough (?:free )?space|disk is full",
-        RegexOptions.IgnoreCase
-    )]
-    private static partial Regex NoSpace();
-
-    /// <summary>The kernel reports some exhausted limits with the error codes of a full disk.</summary>
-    [GeneratedRegex(@"inotify|keyring|cgroup|watch", RegexOptions.IgnoreCase)]
-    private static partial Regex KernelLimit();
-
-    [GeneratedRegex(@"[\s'""](?:/var/tmp|/tmp|/var/log|/etc/pve|/var/lib/(?:lxc|pve))")]
-    private static partial Regex RootPath();
 }

@@ -1,5 +1,6 @@
 using System.Collections.Frozen;
 using Jarvis.Server.Clusters.KnownErrors;
+using Jarvis.Server.Clusters.Queries.Journal;
 using Jarvis.Server.Investigation.Diagnosis.Facts;
 
 namespace Jarvis.Server.Investigation.Diagnosis.Rules;
@@ -26,7 +27,7 @@ internal static class StorageErrorRule
             let error = FindError(fault, storage)
             where
                 error is { IsRootCause: true }
-                && !(storage.IsNetworkShare() && ShareRules.IsServerDown(error.Entry.Message))
+                && !(storage.IsNetworkShare() && ShareRules.IsServerDown(error.Entry.Tags))
             select Describe(fault, storage, error)
         ).FirstOrDefault();
 

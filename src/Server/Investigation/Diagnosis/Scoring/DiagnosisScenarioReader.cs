@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Jarvis.Server.Clusters.KnownErrors;
+using Jarvis.Server.Clusters.Queries.Journal;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Investigation.Changes;
 using Jarvis.Server.Investigation.Diagnosis.Facts;

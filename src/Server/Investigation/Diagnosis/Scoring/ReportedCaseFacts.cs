@@ -1,4 +1,5 @@
 using System.Globalization;
+using Jarvis.Server.Clusters.Queries.Journal;
 using Jarvis.Server.Investigation.Diagnosis.Facts;
 
 namespace Jarvis.Server.Investigation.Diagnosis.Scoring;

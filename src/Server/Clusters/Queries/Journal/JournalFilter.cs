@@ -1,4 +1,6 @@
-namespace Jarvis.Server.Investigation.Diagnosis.Facts;
+using Jarvis.Server.Clusters.KnownErrors;
+
+namespace Jarvis.Server.Clusters.Queries.Journal;
 
 /// <summary>Lines of a journal, oldest first. <c>LacksStart</c> is set if the oldest lines were cut off.</summary>
 internal sealed record FilteredJournal(IReadOnlyList<string> Lines, bool LacksStart);

@@ -3,18 +3,46 @@ using System.Text.RegularExpressions;
 using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Facts;
+namespace Jarvis.Server.Clusters.Queries.Journal;
 
-/// <summary>A line of a node's journal. <c>Text</c> is the whole line, and <c>Message</c> follows the program's name.</summary>
-internal sealed partial record JournalEntry(string Node, DateTimeOffset At, string Program, string Message, string Text)
+/// <summary>A line of a node's journal. The catalog tags it on first use.</summary>
+internal sealed partial class JournalEntry
 {
     /// <summary>The <see cref="Program"/> of the separator between two boots.</summary>
     public const string BootSeparator = "--";
     private const int MaxLineLength = 1_000;
 
+    public required string Node { get; init; }
+
+    public required DateTimeOffset At { get; init; }
+
+    /// <summary>Empty if the line does not start with a program's name.</summary>
+    public required string Program { get; init; }
+
+    /// <summary>Whether process 1 wrote the line. Each user session has a systemd of its own.</summary>
+    public bool IsFromInit { get; private init; }
+
+    /// <summary>The part of <see cref="Text"/> that follows the program's name.</summary>
+    public required string Message { get; init; }
+
+    /// <summary>The whole line, shortened and without line breaks.</summary>
+    public required string Text { get; init; }
+
+    /// <summary>The line as the node returned it.</summary>
+    public required string OriginalText { get; init; }
+
+    /// <summary>Text that a remote client chooses can imitate any error, and gets no tags.</summary>
+    public LogTags Tags => field ??= HasRemoteText ? LogTags.None : LogTagger.Tag($"{Program}: {Message}");
+
     public bool IsBootSeparator => Program is BootSeparator;
 
     public bool HasRemoteText => RemoteText.Remove(Text) != Text;
+
+    public bool NamesAnyGuest => GuestMentions.NamesAny(Message);
+
+    public bool NamesGuest(int vmid) => GuestMentions.Names(Message, vmid);
+
+    public bool Has(LogTag tag) => Tags.Has(tag);
 
     /// <summary>Whether a line is from the kernel, systemd, QEMU or a Proxmox service, or separates two boots.</summary>
     public static bool IsFromSystem(string line) => SystemLine().IsMatch(line);
@@ -33,11 +61,32 @@ internal sealed partial record JournalEntry(string Node, DateTimeOffset At, stri
             var match = ShortFormat().Match(line);
             if (match.Success && ParseTime(match.Groups["time"].Value, reference) is { } at)
             {
-                entries.Add(new(node, at, match.Groups["program"].Value, match.Groups["message"].Value, line));
+                entries.Add(
+                    new()
+                    {
+                        Node = node,
+                        At = at,
+                        Program = match.Groups["program"].Value,
+                        IsFromInit = match.Groups["pid"].ValueSpan is "1",
+                        Message = match.Groups["message"].Value,
+                        Text = line,
+                        OriginalText = fullLine,
+                    }
+                );
             }
             else if (entries.Count > 0 && BootLine().IsMatch(line))
             {
-                entries.Add(new(node, entries[^1].At, BootSeparator, line, line));
+                entries.Add(
+                    new()
+                    {
+                        Node = node,
+                        At = entries[^1].At,
+                        Program = BootSeparator,
+                        Message = line,
+                        Text = line,
+                        OriginalText = fullLine,
+                    }
+                );
             }
         }
 
@@ -68,7 +117,8 @@ internal sealed partial record JournalEntry(string Node, DateTimeOffset At, stri
     }
 
     [GeneratedRegex(
-        @"^(?<time>[A-Z][a-z]{2} +\d{1,2} \d\d:\d\d:\d\d) \S+ (?<program>[^\s\[:]+)(?:\[\d+\])?: (?:\[ *\d+\.\d+\] )?(?<message>.*)$"
+        @"^(?<time>[A-Z][a-z]{2} +\d{1,2} \d\d:\d\d:\d\d) \S+ "
+            + @"(?:(?<program>[^\s\[:]+)(?:\[(?<pid>\d+)\])?: (?:\[ *\d+\.\d+\] )?|(?=\S+ ))(?<message>.*)$"
     )]
     private static partial Regex ShortFormat();
 

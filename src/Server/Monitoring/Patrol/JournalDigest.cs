@@ -1,5 +1,7 @@
 using Jarvis.Proxmox;
 using Jarvis.Server.Clusters.KnownErrors;
+using Jarvis.Server.Clusters.Queries.Journal;
+using Jarvis.Server.Hosts.Journal;
 
 namespace Jarvis.Server.Monitoring.Patrol;
 
@@ -13,10 +15,7 @@ internal sealed record JournalDigest(
     IReadOnlyDictionary<int, int> LineHashes,
     IReadOnlyList<ErrorExplanation> Known,
     IReadOnlyList<UnknownError> Unknown
-);
-
-/// <summary>Reads the new lines of a node's journal with one call.</summary>
-internal static class JournalReader
+)
 {
     private const int FallbackLines = 2_000;
     private const int MaxRememberedLines = 50_000;
@@ -30,6 +29,7 @@ internal static class JournalReader
     /// <summary>Reads overlap, so that no line is missed if the node's clock differs.</summary>
     private static readonly TimeSpan ClockTolerance = TimeSpan.FromMinutes(5);
 
+    /// <summary>Reads the new lines of a node's journal with one call.</summary>
     public static async Task<JournalDigest> ReadAsync(
         ProxmoxClient client,
         ErrorCatalog catalog,
@@ -40,17 +40,22 @@ internal static class JournalReader
     {
         var period = previous is null ? FirstPeriod : now - previous.ReadAt + ClockTolerance;
         var since = now - TimeSpan.FromTicks(Math.Clamp(period.Ticks, ClockTolerance.Ticks, MaxPeriod.Ticks));
-        IReadOnlyList<string> lines;
-        try
-        {
-            lines = await client.GetJournalBetweenAsync(node, since, now + ClockTolerance, CancellationToken.None);
-        }
-        catch (ProxmoxException e) when (e.Kind is not ProxmoxFailure.Forbidden)
-        {
-            // A flood of lines can exceed the size limit or the timeout.
-            lines = await client.GetJournalAsync(node, FallbackLines, CancellationToken.None);
-        }
+        var part = await JournalReader.ReadPeriodOrLatestAsync(
+            client,
+            new(node, since, now + ClockTolerance),
+            FallbackLines
+        );
+        return Create(part.Entries, catalog, previous, now);
+    }
 
+    public static JournalDigest Create(
+        IEnumerable<JournalEntry> entries,
+        ErrorCatalog catalog,
+        JournalDigest? previous,
+        DateTimeOffset now
+    )
+    {
+        var lines = entries.Select(entry => entry.OriginalText).ToList();
         var newLines = SelectNew(lines, previous).Select(RemoteText.Remove).ToList();
         return new(
             now,
@@ -61,7 +66,7 @@ internal static class JournalReader
     }
 
     /// <summary>Lines of one second can be identical, and a read can fall between them.</summary>
-    private static IEnumerable<string> SelectNew(IReadOnlyList<string> lines, JournalDigest? previous)
+    private static IEnumerable<string> SelectNew(List<string> lines, JournalDigest? previous)
     {
         var seen = previous?.LineHashes.ToDictionary() ?? [];
         foreach (var line in lines)
