@@ -250,7 +250,7 @@ internal sealed class CameraSettingsService(
     private static string? TrimToNull(string? text) => text?.Trim() is { Length: > 0 } trimmed ? trimmed : null;
 
     /// <summary>Reads the stored password only to keep it, so that an unreadable one can be replaced.</summary>
-    private (string? Password, string? Error) ResolvePassword(
+    private Result<string?, string> ResolvePassword(
         string key,
         string? entered,
         Uri? previous,
@@ -260,22 +260,20 @@ internal sealed class CameraSettingsService(
     {
         if (current is null)
         {
-            return default;
+            return new(value: null);
         }
 
         if (entered is not null || !secrets.Exists(key))
         {
-            return (entered, null);
+            return new(value: entered);
         }
 
         if (ExternalAddress.HasSameOrigin(previous, current))
         {
-            return (secrets.ReadPassword(key), null);
+            return new(value: secrets.ReadPassword(key));
         }
 
-        return (
-            null,
-            $"The stored password belongs to a different address of {serviceName}. "
+        return new(error: $"The stored password belongs to a different address of {serviceName}. "
                 + "Enter it again, or enter an empty password."
         );
     }

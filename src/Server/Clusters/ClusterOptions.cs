@@ -155,7 +155,7 @@ public sealed class ClusterOptions : IValidatableObject
     {
         try
         {
-            return ApiToken.TryParse(ReadTokenFile(TokenFile), out _, out var error) ? null : error;
+            return ApiToken.Parse(ReadTokenFile(TokenFile)).Error;
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {

@@ -1,6 +1,7 @@
 using System.Security.Claims;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Jarvis.Safety;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -74,9 +75,10 @@ public static class EventsApi
         CancellationToken cancellationToken
     )
     {
-        if (filter.ToQuery(out var query) is { } error)
+        var (query, error) = filter.ToQuery();
+        if (query is null)
         {
-            return ApiError.BadRequest("EVENTS_FILTER", error).ToProblem();
+            return error!.ToProblem();
         }
 
         query = query with { Audience = EventAudience.From(user) };
@@ -131,9 +133,9 @@ internal sealed record EventFilter
     public DateTimeOffset? To { get; init; }
 
     /// <summary>Converts the filter to a query. Returns an error message, or null if the filter is valid.</summary>
-    public string? ToQuery(out EventQuery query)
+    public Result<EventQuery, ApiError> ToQuery()
     {
-        query = new EventQuery
+        var query = new EventQuery
         {
             Limit = Limit ?? 100,
             Before = Before,
@@ -149,7 +151,7 @@ internal sealed record EventFilter
         };
         if (Limit is < 1 or > EventQuery.MaxLimit)
         {
-            return $"limit must be 1 to {EventQuery.MaxLimit}.";
+            return Invalid($"limit must be 1 to {EventQuery.MaxLimit}.");
         }
 
         if (Severity is not null)
@@ -159,7 +161,7 @@ internal sealed record EventFilter
                 || !Enum.IsDefined(minSeverity)
             )
             {
-                return "severity must be info, warning, error or critical. It sets the minimum severity.";
+                return Invalid("severity must be info, warning, error or critical. It sets the minimum severity.");
             }
 
             query = query with { MinSeverity = minSeverity };
@@ -169,13 +171,15 @@ internal sealed record EventFilter
         {
             if (!Enum.TryParse<Source>(Source, ignoreCase: true, out var source) || !Enum.IsDefined(source))
             {
-                return "source must be monitor, user, assistant, system or mcp.";
+                return Invalid("source must be monitor, user, assistant, system or mcp.");
             }
 
             query = query with { Source = source };
         }
 
-        return null;
+        return query;
+
+        static ApiError Invalid(string detail) => ApiError.BadRequest("EVENTS_FILTER", detail);
     }
 }
 

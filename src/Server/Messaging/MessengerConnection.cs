@@ -1,11 +1,9 @@
 using System.Text.Json;
+using Jarvis.Safety;
 using Jarvis.Server.Notifications.Channels;
 using Jarvis.Server.Notifications.Routing;
 
 namespace Jarvis.Server.Messaging;
-
-/// <summary>The bot, or why it cannot be used. Both are null while the chat is off.</summary>
-internal sealed record BotLookup(MessengerBot? Bot, string? Error);
 
 /// <summary>Finds the bot from the current settings and notification channels, and holds the state of its connection.</summary>
 internal sealed class MessengerConnection(
@@ -47,42 +45,39 @@ internal sealed class MessengerConnection(
         }
     }
 
-    public async Task<BotLookup> FindBotAsync(CancellationToken cancellationToken)
+    /// <summary>Returns the bot, which is null while the chat is off, or the reason why it cannot be used.</summary>
+    public async Task<Result<MessengerBot?, string>> FindBotAsync(CancellationToken cancellationToken)
     {
         var settings = await store.GetSettingsAsync(cancellationToken);
         if (!settings.Enabled)
         {
-            return new(null, null);
+            return new(value: null);
         }
 
         var channel = (await channels.ReadAsync(cancellationToken)).FirstOrDefault(c => c.Id == settings.ChannelId);
         if (channel is null || FindMessenger(channel) is not { } messenger)
         {
-            return new(null, "The notification channel of the bot was removed. Select another channel.");
+            return "The notification channel of the bot was removed. Select another channel.";
         }
 
         if (FindValues(channel) is not { } values)
         {
-            return new(null, DescribeUnreadableToken(channel));
+            return DescribeUnreadableToken(channel);
         }
 
         // A channel can be edited without a recent sign-in, and its server's operator can act as any linked user.
         if (messenger.GetBotKey(values) != settings.BotKey)
         {
-            return new(
-                null,
-                $"The channel {channel.Name} now has another bot or server. Save these settings to use it. Users must then link their accounts again."
-            );
+            return $"The channel {channel.Name} now has another bot or server. Save these settings to use it. Users must then link their accounts again.";
         }
 
         var notifications = await channels.ReadSettingsAsync(cancellationToken);
-        var bot = new MessengerBot(messenger, values, time)
+        return new MessengerBot(messenger, values, time)
         {
             AllowsRedApprovals = settings.AllowRedApprovals,
             Address = notifications.Address,
             TimeZone = NotificationRouter.GetTimeZone(notifications),
         };
-        return new(bot, null);
     }
 
     /// <summary>Returns the chats to which a notification channel sends through this bot.</summary>

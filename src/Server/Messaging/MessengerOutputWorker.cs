@@ -49,8 +49,8 @@ internal sealed partial class MessengerOutputWorker(
     private async Task<TimeSpan> SendAsync(CancellationToken cancellationToken)
     {
         var lookup = await connection.FindBotAsync(cancellationToken);
-        _isOn = lookup.Bot is not null || lookup.Error is not null;
-        if (lookup.Bot is not { } bot)
+        _isOn = lookup.Value is not null || lookup.Error is not null;
+        if (lookup.Value is not { } bot)
         {
             return _isOn ? RetryDelay : Timeout.InfiniteTimeSpan;
         }

@@ -58,7 +58,7 @@ internal sealed partial class MessengerPoller(
     private async Task<TimeSpan> PollAsync(CancellationToken settingsToken, CancellationToken stoppingToken)
     {
         var lookup = await connection.FindBotAsync(stoppingToken);
-        if (lookup.Bot is not { } bot)
+        if (lookup.Value is not { } bot)
         {
             return lookup.Error is null ? Timeout.InfiniteTimeSpan : RecordFailure(lookup.Error);
         }

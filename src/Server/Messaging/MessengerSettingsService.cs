@@ -28,7 +28,7 @@ internal sealed class MessengerSettingsService(
             settings.ChannelId,
             settings.AllowRedApprovals,
             settings.Enabled ? settings.BotName : null,
-            lookup.Bot is null ? lookup.Error : connection.PollError,
+            lookup.Value is null ? lookup.Error : connection.PollError,
             [.. candidates.Select(c => new MessengerChannelView(c.Id, c.Name))]
         );
     }
@@ -42,7 +42,7 @@ internal sealed class MessengerSettingsService(
         }
 
         var settings = await store.GetSettingsAsync(cancellationToken);
-        return (await connection.FindBotAsync(cancellationToken)).Bot is null
+        return (await connection.FindBotAsync(cancellationToken)).Value is null
             || request.ChannelId != settings.ChannelId
             || (request.AllowRedApprovals && !settings.AllowRedApprovals);
     }

@@ -22,7 +22,7 @@ internal sealed class UpdateDispatcher(
     public async Task DispatchAsync(MessengerUpdate update, CancellationToken cancellationToken)
     {
         // The settings and the channel can change during a long poll.
-        if ((await connection.FindBotAsync(cancellationToken)).Bot is not { } bot)
+        if ((await connection.FindBotAsync(cancellationToken)).Value is not { } bot)
         {
             return;
         }

@@ -175,7 +175,8 @@ internal sealed partial class SpeechServerClient(
         using var request = new HttpRequestMessage(HttpMethod.Post, url) { Content = form.CreateContent() };
         if (keySource.IsConfigured)
         {
-            if (!keySource.TryRead(out var key, out var error))
+            var (key, error) = keySource.Read();
+            if (key is null)
             {
                 throw new HttpRequestException($"Cannot send the request to {address.Authority}: {error}.");
             }

@@ -22,7 +22,8 @@ internal sealed class WatcherTokenVerifier(ClusterClients clients, TimeProvider 
     )
     {
         var name = cluster.Entry.Name;
-        if (!ApiToken.TryParse(text, out var token, out var formatError))
+        var (token, formatError) = ApiToken.Parse(text);
+        if (token is null)
         {
             return ApiError.Unprocessable("TOKEN_FORMAT", $"Cannot read the token for {name}. {formatError}");
         }

@@ -84,7 +84,7 @@ internal sealed class WebSearchClient(
             );
         }
 
-        if (!engine.Key.TryRead(out var key, out _))
+        if (engine.Key.Read().Value is not { } key)
         {
             throw new ReadFailedException("Cannot read the search engine's API key (Egress:BraveKeyFile).");
         }

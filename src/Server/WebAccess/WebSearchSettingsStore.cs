@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Jarvis.Safety;
 using Jarvis.Server.Platform.Editing;
 using Jarvis.Server.Platform.Secrets;
 using Jarvis.Server.Search;
@@ -19,7 +20,7 @@ internal sealed class WebSearchSettingsStore(ConnectionFiles files, IOptions<Egr
 {
     private readonly SearchEngine? _configured = FromConfiguration(options.Value);
     private readonly Lock _lock = new();
-    private StoredConnection<WebSearchSettings>? _stored;
+    private Result<WebSearchSettings?, string>? _stored;
     private SearchEngine? _saved;
 
     public Integration Integration => Integration.WebSearch;
@@ -31,7 +32,7 @@ internal sealed class WebSearchSettingsStore(ConnectionFiles files, IOptions<Egr
     /// <summary>Null if none is set up.</summary>
     public SearchEngine? Engine => _configured ?? Load().Engine;
 
-    public StoredConnection<WebSearchSettings> Stored => Load().Stored;
+    public Result<WebSearchSettings?, string> Stored => Load().Stored;
 
     /// <summary>Saves and activates an engine. Null for both deletes it.</summary>
     public async Task SaveAsync(WebSearchSettings? settings, SearchEngine? engine)
@@ -39,7 +40,7 @@ internal sealed class WebSearchSettingsStore(ConnectionFiles files, IOptions<Egr
         await files.SaveAsync(ConnectionFiles.WebSearch, settings, WebSearchJson.Default.WebSearchSettings);
         lock (_lock)
         {
-            _stored = new(settings, null);
+            _stored = new(value: settings);
             _saved = engine;
         }
     }
@@ -57,11 +58,11 @@ internal sealed class WebSearchSettingsStore(ConnectionFiles files, IOptions<Egr
     }
 
     // A file that could not be read is tried again.
-    private (StoredConnection<WebSearchSettings> Stored, SearchEngine? Engine) Load()
+    private (Result<WebSearchSettings?, string> Stored, SearchEngine? Engine) Load()
     {
         lock (_lock)
         {
-            if (_stored is null || _stored.Error is not null)
+            if (_stored is null || _stored.Failed)
             {
                 _stored = files.Load(ConnectionFiles.WebSearch, WebSearchJson.Default.WebSearchSettings);
                 _saved = _stored.Value?.CreateEngine();

@@ -26,8 +26,8 @@ public sealed class PasswordFileTests : IDisposable
             SavedFiles.GetUnreadableEncodings(Password).Append(Encoding.Unicode.GetBytes("длинныйпароль")),
             content =>
                 Assert.Equal(
-                    (null, "the password file is not valid UTF-8; save it as UTF-8"),
-                    new AdminPasswordFile(_folder.Save("password", content), "admin").Read()
+                    "the password file is not valid UTF-8; save it as UTF-8",
+                    new AdminPasswordFile(_folder.Save("password", content), "admin").Read().Error
                 )
         );
 

@@ -34,14 +34,14 @@ internal sealed class ChatRequestHandler(
     public string? GetUserName(ClaimsPrincipal? user) => callerResolver.ResolveModel(user)?.User;
 
     /// <summary>Starts an answer for a client that follows the conversation.</summary>
-    public Task<(ChatRun? Run, ApiError? Refused)> SendAsync(
+    public Task<Result<ChatRun, ApiError>> SendAsync(
         ClaimsPrincipal? user,
         ChatRequest request,
         string channel,
         CancellationToken cancellationToken
     ) => SendAsync(user, request, channel, singleResponse: false, cancellationToken);
 
-    public async Task<(ChatRun? Run, ApiError? Refused)> SendAsync(
+    public async Task<Result<ChatRun, ApiError>> SendAsync(
         ClaimsPrincipal? user,
         ChatRequest request,
         string channel,
@@ -51,14 +51,14 @@ internal sealed class ChatRequestHandler(
     {
         if (callerResolver.ResolveModel(user) is not { } caller)
         {
-            return (null, new(403, "CHAT_PERSON", "Sign in to use the chat."));
+            return ApiError.Forbidden("CHAT_PERSON", "Sign in to use the chat.");
         }
 
         return await SendAsUserAsync(caller, request, channel, singleResponse, cancellationToken);
     }
 
     /// <summary>Starts an answer for a user whom the transport has already identified.</summary>
-    public async Task<(ChatRun? Run, ApiError? Refused)> SendAsUserAsync(
+    public async Task<Result<ChatRun, ApiError>> SendAsUserAsync(
         Caller.Model caller,
         ChatRequest request,
         string channel,
@@ -69,15 +69,12 @@ internal sealed class ChatRequestHandler(
         var message = request.Message?.Trim() ?? "";
         if (message.Length is 0 or > ChatApi.MaxMessageLength)
         {
-            return (
-                null,
-                new(400, "CHAT_MESSAGE", $"The message must be 1 to {ChatApi.MaxMessageLength:N0} characters.")
-            );
+            return ApiError.BadRequest("CHAT_MESSAGE", $"The message must be 1 to {ChatApi.MaxMessageLength:N0} characters.");
         }
 
         if (request.From is < 1 || request.From is not null && request.SessionId is null)
         {
-            return (null, new(400, "CHAT_FROM", "from must be a line number of an existing conversation."));
+            return ApiError.BadRequest("CHAT_FROM", "from must be a line number of an existing conversation.");
         }
 
         if (
@@ -86,7 +83,7 @@ internal sealed class ChatRequestHandler(
             && last != from
         )
         {
-            return (null, new(409, "CHAT_MOVED_ON", StaleEditMessage));
+            return ApiError.Conflict("CHAT_MOVED_ON", StaleEditMessage);
         }
 
         PageContext? page = null;
@@ -95,7 +92,7 @@ internal sealed class ChatRequestHandler(
             (page, var error) = PageContext.Resolve(context, clusters.All.Select(c => c.Current.View));
             if (error is not null)
             {
-                return (null, error);
+                return error;
             }
         }
 
@@ -108,14 +105,8 @@ internal sealed class ChatRequestHandler(
             provider = names.FirstOrDefault(n => n.Equals(requested, StringComparison.OrdinalIgnoreCase));
             if (provider is null)
             {
-                return (
-                    null,
-                    new(
-                        400,
-                        "CHAT_PROVIDER",
-                        $"Unknown provider {PlainText.Shown(requested, 60)}. Available providers: {string.Join(", ", names)}."
-                    )
-                );
+                return ApiError.BadRequest("CHAT_PROVIDER",
+                        $"Unknown provider {PlainText.Shown(requested, 60)}. Available providers: {string.Join(", ", names)}.");
             }
         }
 
@@ -129,11 +120,11 @@ internal sealed class ChatRequestHandler(
                 },
                 cancellationToken
             );
-            return run is null ? (null, new(404, "CHAT_UNKNOWN", "The conversation was not found.")) : (run, null);
+            return run is null ? ApiError.NotFound("CHAT_UNKNOWN", "The conversation was not found.") : run;
         }
         catch (ChatBusyException busy)
         {
-            return (null, new(409, "CHAT_BUSY", busy.Message));
+            return ApiError.Conflict("CHAT_BUSY", busy.Message);
         }
     }
 }

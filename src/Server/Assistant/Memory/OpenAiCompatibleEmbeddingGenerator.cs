@@ -137,8 +137,9 @@ internal sealed class OpenAiCompatibleEmbeddingGenerator : IEmbeddingGenerator<s
     private string Truncate(string text) =>
         Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(text, 0, Math.Min(text.Length, _server.MaxInputLength)));
 
-    private string ReadKey() =>
-        _key.TryRead(out var secret, out var error) || !_key.IsConfigured
-            ? secret
-            : throw new ProviderException(Name, ProviderErrorKind.Key, $"{Name} has no API key: {error}.");
+    private string ReadKey()
+    {
+        var (secret, error) = _key.ReadIfConfigured();
+        return secret ?? throw new ProviderException(Name, ProviderErrorKind.Key, $"{Name} has no API key: {error}.");
+    }
 }

@@ -297,7 +297,7 @@ internal sealed class ModelConfigService(
         // Changes to prices and token limits need no test, and must remain possible when the budget is used up.
         if (!request.SkipTest && (key is not null || GetTarget(before) != GetTarget(model)))
         {
-            (var testError, reportedContext) = await TestUnsavedAsync(model, key, cancellationToken);
+            (reportedContext, var testError) = await TestUnsavedAsync(model, key, cancellationToken);
             if (testError is not null)
             {
                 return testError;
@@ -408,7 +408,8 @@ internal sealed class ModelConfigService(
             : model;
     }
 
-    private async Task<(ApiError? Refusal, int? ReportedContext)> TestUnsavedAsync(
+    /// <summary>Returns the context size that the model reports, if any.</summary>
+    private async Task<Result<int?, ApiError>> TestUnsavedAsync(
         ModelSettings model,
         string? key,
         CancellationToken cancellationToken
@@ -418,17 +419,17 @@ internal sealed class ModelConfigService(
         try
         {
             await tester.TestAsync(provider, cancellationToken);
-            return (null, provider.ReportedContextTokens);
+            return provider.ReportedContextTokens;
         }
         catch (ProviderException e)
         {
-            return (e.Kind is ProviderErrorKind.Budget ? null : TestFailed(e), null);
+            return e.Kind is ProviderErrorKind.Budget ? new(value: null) : new(error: TestFailed(e));
         }
     }
 
     private static ApiError? Validate(ModelSettings model, ModelSettings? before, string? key)
     {
-        if (key is { Length: > 0 } && !new ApiKeySource("", "typed", _ => key).TryRead(out _, out _))
+        if (key is { Length: > 0 } && ApiKeySource.FromValue(key).Read().Failed)
         {
             return ApiError.BadRequest("MODEL_KEY", "The API key must be a single line without spaces.");
         }

@@ -1,3 +1,4 @@
+using Jarvis.Safety;
 using Jarvis.Server.Platform.Inputs;
 
 namespace Jarvis.Server.Auth.Accounts;
@@ -10,44 +11,37 @@ public sealed record AdminPasswordFile(string? File, string User)
     internal const int MinLength = 8;
     internal const string LengthMessage = "The password must be 8 to 1024 characters long.";
 
-    /// <summary>Returns the first line of the file, or the reason why it cannot be used.</summary>
-    public (string? Password, string? Error) Read()
-    {
-        var (password, error) = ReadText();
-        return (password?.Value, error);
-    }
-
-    internal (PasswordText? Password, string? Error) ReadText()
+    /// <summary>Returns the first line of the file, or the reason why it cannot be used. The value is null without a file.</summary>
+    internal Result<PasswordText?, string> Read()
     {
         if (File is null)
         {
-            return (null, null);
+            return new(value: null);
         }
 
         try
         {
             var password = PasswordText.FromFile(File);
-            var line = password.Value;
-            return line.Length is >= MinLength and <= LoginRequest.MaxPasswordLength
-                ? (password, null)
-                : (
-                    null,
-                    $"the first line of the password file has {line.Length} characters; "
-                        + $"it must have {MinLength} to {LoginRequest.MaxPasswordLength}"
-                );
+            var length = password.Value.Length;
+            if (length is < MinLength or > LoginRequest.MaxPasswordLength)
+            {
+                return $"the first line of the password file has {length} characters; "
+                    + $"it must have {MinLength} to {LoginRequest.MaxPasswordLength}";
+            }
+
+            return password;
         }
         catch (TextEncodingException)
         {
-            return (null, "the password file is not valid UTF-8; save it as UTF-8");
+            return "the password file is not valid UTF-8; save it as UTF-8";
+        }
+        catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
+        {
+            return "the password file does not exist";
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            return (
-                null,
-                e is FileNotFoundException or DirectoryNotFoundException
-                    ? "the password file does not exist"
-                    : "the password file cannot be read"
-            );
+            return "the password file cannot be read";
         }
     }
 }

@@ -94,7 +94,7 @@ public sealed partial class PasswordAuthenticator(
     /// <summary>Prints an emergency sign-in code if there is no other way to sign in.</summary>
     public void PrepareForEmergency()
     {
-        if (store.DatabaseError is not null && (admin.Read().Password is null || emergencyGuard.RequiresConsoleCode))
+        if (store.DatabaseError is not null && (admin.Read().Value is null || emergencyGuard.RequiresConsoleCode))
         {
             emergencyCode.PrintIfNeeded();
         }
@@ -119,7 +119,7 @@ public sealed partial class PasswordAuthenticator(
                 return;
             }
 
-            var (password, error) = admin.ReadText();
+            var (password, error) = admin.Read();
             if (error is not null)
             {
                 LogNoPassword(error);
@@ -281,7 +281,7 @@ public sealed partial class PasswordAuthenticator(
 
     private PasswordCheckResult CheckEmergencySignIn(string name, string password)
     {
-        if (emergencyGuard.RequiresConsoleCode || admin.ReadText().Password is not { } expected)
+        if (emergencyGuard.RequiresConsoleCode || admin.Read().Value is not { } expected)
         {
             if (name == admin.User && emergencyCode.TryConsume(password))
             {

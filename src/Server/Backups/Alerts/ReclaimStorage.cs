@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Monitoring.Incidents;
@@ -164,7 +165,7 @@ internal sealed class ReclaimStorage(ManagedSnapshotStore restorePoints, LiveClu
         var arguments = StorageEvidence.CreateArguments(storage);
         arguments["content"] = "backup";
         var result = await context.ReadAsync("get_storage_content", arguments, cancellationToken);
-        return result.GetProperty("items") is { } items
+        return result.Value.ReadElement("items") is { } items
             ? new(value: [.. items.EnumerateArray().Select(Backup.FromJson)])
             : new(error: result.Error ?? "The list was missing.");
     }

@@ -6,6 +6,7 @@ using Jarvis.Server.Backups.Evaluation;
 using Jarvis.Server.Backups.Inventory;
 using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Runbooks;
@@ -247,7 +248,7 @@ internal sealed partial class RetryFailedBackup : Runbook
             new JsonObject { ["upid"] = upid, ["limit"] = MaxLogLines },
             cancellationToken
         );
-        if (log.GetProperty("lines") is not { ValueKind: JsonValueKind.Array } lines)
+        if (log.Value.ReadElement("lines") is not { ValueKind: JsonValueKind.Array } lines)
         {
             return null;
         }

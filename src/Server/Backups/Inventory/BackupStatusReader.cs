@@ -79,9 +79,10 @@ internal sealed class BackupStatusReader(
     public async Task<BackupStatus> GetAsync(LiveCluster cluster, TimeSpan maxAge, CancellationToken cancellationToken)
     {
         using var unscoped = AmbientScope.Enter(null);
-        if (FindConnection(cluster, out var reason) is not { } connection)
+        var (connection, reason) = FindConnection(cluster);
+        if (connection is null)
         {
-            return BackupStatus.Unknown(reason);
+            return BackupStatus.Unknown(reason!);
         }
 
         connection.Budget.MarkAsBurst();
@@ -105,7 +106,7 @@ internal sealed class BackupStatusReader(
     /// <summary>For the monitor: lists one storage at a time, and waits for the call budget.</summary>
     public async Task RefreshAsync(LiveCluster cluster, CancellationToken cancellationToken)
     {
-        if (FindConnection(cluster, out _) is not { } connection)
+        if (FindConnection(cluster).Value is not { } connection)
         {
             return;
         }
@@ -128,9 +129,10 @@ internal sealed class BackupStatusReader(
     /// <summary>Returns the result of the last read by any caller, or null before the first. Makes no call.</summary>
     public BackupStatus? GetLatest(LiveCluster cluster)
     {
-        if (FindConnection(cluster, out var reason) is not { } connection)
+        var (connection, reason) = FindConnection(cluster);
+        if (connection is null)
         {
-            return BackupStatus.Unknown(reason);
+            return BackupStatus.Unknown(reason!);
         }
 
         return _latest.TryGetValue(connection, out var status) ? status : null;
@@ -153,11 +155,14 @@ internal sealed class BackupStatusReader(
         }
     }
 
-    private ClusterConnection? FindConnection(LiveCluster cluster, out string reason)
+    private Result<ClusterConnection, string> FindConnection(LiveCluster cluster)
     {
-        var unavailable = DescribeUnavailable(cluster, cluster.Entry.Name);
-        reason = unavailable ?? $"{cluster.Entry.Name} is not connected.";
-        return unavailable is null ? clients.Find(cluster) : null;
+        if (DescribeUnavailable(cluster, cluster.Entry.Name) is { } reason)
+        {
+            return reason;
+        }
+
+        return clients.Find(cluster) is { } connection ? connection : $"{cluster.Entry.Name} is not connected.";
     }
 
     /// <summary>Returns why the backups cannot be read, or null. <paramref name="subject"/> names the cluster.</summary>

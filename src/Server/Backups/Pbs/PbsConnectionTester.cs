@@ -15,12 +15,13 @@ internal sealed class PbsConnectionTester(ClusterConnectionTester clusterTester,
     /// <summary>Extracts <c>USER@REALM!TOKENID:SECRET</c> from pasted text.</summary>
     public static Result<string, ApiError> ParseToken(string text)
     {
-        if (!ApiToken.TryParse(text, out var token, out var error, separator: ':'))
+        var token = ApiToken.Parse(text, separator: ':');
+        if (token.Failed)
         {
-            return ApiError.Unprocessable("TOKEN_FORMAT", error);
+            return ApiError.Unprocessable("TOKEN_FORMAT", token.Error);
         }
 
-        return string.Join(':', token.Split('=', 2));
+        return string.Join(':', token.Value.Split('=', 2));
     }
 
     public static string GetTokenId(string token) => token.Split(':')[0];

@@ -19,7 +19,7 @@ internal static class PasswordFileCheck
             yield break;
         }
 
-        var (password, error) = new AdminPasswordFile(file, "").ReadText();
+        var (password, error) = new AdminPasswordFile(file, "").Read();
         if ((error ?? password?.Warning) is { } problem)
         {
             yield return new(

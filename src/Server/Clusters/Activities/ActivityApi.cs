@@ -1,7 +1,6 @@
 using System.Security.Claims;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Callers;
-using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Jarvis.Server.Clusters.Activities;
@@ -28,9 +27,10 @@ internal static class ActivityApi
         CancellationToken cancellationToken
     )
     {
-        if (filter.ToQuery(out var query) is { } error)
+        var (query, error) = filter.ToQuery();
+        if (query is null)
         {
-            return ApiError.BadRequest("EVENTS_FILTER", error).ToProblem();
+            return error!.ToProblem();
         }
 
         try

@@ -1,5 +1,5 @@
-using System.Diagnostics.CodeAnalysis;
 using System.Text.RegularExpressions;
+using Jarvis.Safety;
 using Jarvis.Server.Platform.Inputs;
 
 namespace Jarvis.Server.Clusters.Registry;
@@ -12,35 +12,25 @@ internal static partial class ApiToken
 
     /// <summary>On success, the token is <c>USER@REALM!TOKENID=SECRET</c>. The error never contains the text.</summary>
     /// <remarks>The separator is only for the format in the error. Proxmox Backup Server uses a colon.</remarks>
-    public static bool TryParse(
-        string text,
-        [NotNullWhen(true)] out string? token,
-        out string error,
-        char separator = '='
-    )
+    public static Result<string, string> Parse(string text, char separator = '=')
     {
         var expected = $"Expected USER@REALM!TOKENID{separator}SECRET.";
-        token = null;
-        error = "";
         if (text.Length > MaxTextLength)
         {
-            error = $"The text is longer than {MaxTextLength} characters. {expected}";
-            return false;
+            return new(error: $"The text is longer than {MaxTextLength} characters. {expected}");
         }
 
         var line = PastedText.Clean(HeaderPrefix().Replace(PastedText.Clean(text), ""));
         if (SingleLine().IsMatch(line))
         {
-            token = line;
-            return true;
+            return new(value: line);
         }
 
         var ids = FindDistinct(TokenId(), line);
         var secrets = FindDistinct(Uuid(), TokenId().Replace(line, " "));
         if (ids is [var id] && secrets is [var secret])
         {
-            token = $"{id}={secret}";
-            return true;
+            return new(value: $"{id}={secret}");
         }
 
         var cause = (ids.Count, secrets.Count) switch
@@ -51,16 +41,16 @@ internal static partial class ApiToken
             (1, 0) => "The secret is missing or incomplete.",
             _ => "The text contains more than one token.",
         };
-        error = $"{cause} {expected}";
-        return false;
+        return new(error: $"{cause} {expected}");
     }
 
     /// <exception cref="IOException">The file cannot be read or contains no token.</exception>
     /// <exception cref="UnauthorizedAccessException">The file cannot be opened.</exception>
-    public static string ReadFile(string path, Func<string, string>? read = null) =>
-        TryParse((read ?? TextFile.Read)(path), out var token, out var error)
-            ? token
-            : throw new IOException($"{path}: {error}");
+    public static string ReadFile(string path, Func<string, string>? read = null)
+    {
+        var (token, error) = Parse((read ?? TextFile.Read)(path));
+        return token ?? throw new IOException($"{path}: {error}");
+    }
 
     /// <summary>Returns <c>USER@REALM!TOKENID</c> of a parsed token.</summary>
     public static string GetId(string token) => token[..token.IndexOf('=', StringComparison.Ordinal)];

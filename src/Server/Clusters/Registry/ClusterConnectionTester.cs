@@ -142,9 +142,10 @@ internal sealed class ClusterConnectionTester(TimeProvider clock) : IDisposable
             return ApiError.BadRequest("ADDRESS", AddressFormatHint);
         }
 
-        if (!ApiToken.TryParse(token, out var parsedToken, out var tokenError))
+        var parsedToken = ApiToken.Parse(token);
+        if (parsedToken.Failed)
         {
-            return ApiError.Unprocessable("TOKEN_FORMAT", tokenError);
+            return ApiError.Unprocessable("TOKEN_FORMAT", parsedToken.Error);
         }
 
         if (CheckRateLimit() is { } rateLimitError)
@@ -159,7 +160,7 @@ internal sealed class ClusterConnectionTester(TimeProvider clock) : IDisposable
             new()
             {
                 Endpoints = [address],
-                Credential = ProxmoxCredential.FromToken(parsedToken),
+                Credential = ProxmoxCredential.FromToken(parsedToken.Value),
                 Fingerprints = fingerprints,
                 Timeout = TestTimeout,
                 ConnectTimeout = TestTimeout / 2,
@@ -168,11 +169,11 @@ internal sealed class ClusterConnectionTester(TimeProvider clock) : IDisposable
         );
         try
         {
-            return await InspectAsync(client, address, ApiToken.GetId(parsedToken), timeout.Token);
+            return await InspectAsync(client, address, ApiToken.GetId(parsedToken.Value), timeout.Token);
         }
         catch (ProxmoxException failure)
         {
-            return ToApiError(address, fingerprints, ApiToken.GetId(parsedToken), failure);
+            return ToApiError(address, fingerprints, ApiToken.GetId(parsedToken.Value), failure);
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
@@ -182,7 +183,7 @@ internal sealed class ClusterConnectionTester(TimeProvider clock) : IDisposable
 
     /// <summary>Extracts the token from pasted text.</summary>
     public static string NormalizeToken(string token) =>
-        ApiToken.TryParse(token, out var parsed, out _) ? parsed : token;
+        ApiToken.Parse(token).Value ?? token;
 
     /// <summary>Chooses between port 8006 and a reverse proxy on port 443 for a URL without a port.</summary>
     public static Task<Uri> ResolveAsync(ProxmoxAddress address, CancellationToken cancellationToken) =>

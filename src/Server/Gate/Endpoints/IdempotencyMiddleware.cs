@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Jarvis.Safety;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.Extensions;
@@ -23,17 +24,17 @@ internal sealed class IdempotencyMiddleware(RequestDelegate next, TimeProvider t
     private long _totalBytes;
 
     /// <summary>Returns the request's key, which is null without the header, or the reason why it is invalid.</summary>
-    public static (string? Key, string? Error) ReadKey(HttpRequest request) =>
+    public static Result<string?, string> ReadKey(HttpRequest request) =>
         request.Headers["Idempotency-Key"].ToString() switch
         {
-            "" => (null, null),
-            { Length: > MaxKeyLength } => (null, $"Idempotency-Key must have at most {MaxKeyLength} characters."),
-            var key => (key, null),
+            "" => new(value: null),
+            { Length: > MaxKeyLength } => new(error: $"Idempotency-Key must have at most {MaxKeyLength} characters."),
+            var key => new(value: key),
         };
 
     public async Task InvokeAsync(HttpContext context)
     {
-        var (key, error) = WriteRoutes.Find(context) is null ? default : ReadKey(context.Request);
+        var (key, error) = WriteRoutes.Find(context) is null ? new(value: null) : ReadKey(context.Request);
         if (error is not null)
         {
             await ApiError.BadRequest("BAD_REQUEST", error).ToProblem().ExecuteAsync(context);

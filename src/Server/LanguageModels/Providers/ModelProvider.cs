@@ -83,7 +83,7 @@ internal sealed class ModelProvider(
     {
         get
         {
-            if (key.IsConfigured && !key.TryRead(out _, out var error))
+            if (key.ReadIfConfigured().Error is { } error)
             {
                 return $"{Name} has no API key: {error}.";
             }
@@ -213,10 +213,13 @@ internal sealed class ModelProvider(
     private HttpClient CreateStreamingHttp(Func<string, string>? transform = null) =>
         CreateHttp(new EventStreamHandler(_connection, transform));
 
-    private HttpClient CreateHttp(HttpMessageHandler handler) =>
-        key.TryRead(out var secret, out var error) || !key.IsConfigured
-            ? ProviderHeaders.CreateClient(handler, secret, Preset.Api, settings.WorkspaceId)
-            : throw new ProviderException(Name, ProviderErrorKind.Key, $"{Name} has no API key: {error}.");
+    private HttpClient CreateHttp(HttpMessageHandler handler)
+    {
+        var secret = key.ReadIfConfigured();
+        return secret.Failed
+            ? throw new ProviderException(Name, ProviderErrorKind.Key, $"{Name} has no API key: {secret.Error}.")
+            : ProviderHeaders.CreateClient(handler, secret.Value, Preset.Api, settings.WorkspaceId);
+    }
 
     private Price GetPrice()
     {

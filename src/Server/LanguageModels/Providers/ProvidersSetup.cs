@@ -76,7 +76,7 @@ internal static class ProvidersSetup
             .GetRequiredService<IOptions<ConfiguredProviders>>()
             .Value.OpenAiCompatible;
         // Without a key, Claude counts as not configured and can be added in Settings.
-        if (claude.KeyFile.Length > 0 || CreateKeySource(claude).TryRead(out _, out _))
+        if (claude.KeyFile.Length > 0 || !CreateKeySource(claude).Read().Failed)
         {
             all = all.Prepend(claude);
         }

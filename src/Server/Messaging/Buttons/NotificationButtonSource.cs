@@ -36,7 +36,7 @@ internal sealed partial class NotificationButtonSource(
         try
         {
             if (
-                (await Connection.FindBotAsync(cancellationToken)).Bot is not { } bot
+                (await Connection.FindBotAsync(cancellationToken)).Value is not { } bot
                 || !bot.IsUsedBy(kind, channel)
                 || await links.FindByChatAsync(bot.Messenger.GetChatId(channel), cancellationToken) is not { } user
             )

@@ -33,7 +33,7 @@ internal sealed class LinkService(
 
     public async Task<IReadOnlyList<MessengerLinkView>> ListAsync(CancellationToken cancellationToken)
     {
-        var notified = (await connection.FindBotAsync(cancellationToken)).Bot is { } bot
+        var notified = (await connection.FindBotAsync(cancellationToken)).Value is { } bot
             ? await connection.ListNotifiedChatsAsync(bot, cancellationToken)
             : [];
         return
@@ -62,7 +62,7 @@ internal sealed class LinkService(
         CancellationToken cancellationToken
     )
     {
-        if ((await connection.FindBotAsync(cancellationToken)).Bot is not { } bot)
+        if ((await connection.FindBotAsync(cancellationToken)).Value is not { } bot)
         {
             return ApiError.Conflict(
                 "MESSENGER_OFF",

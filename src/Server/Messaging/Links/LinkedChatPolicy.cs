@@ -40,7 +40,7 @@ internal sealed class LinkedChatPolicy(IServiceProvider services, MessengerLinkS
             return null;
         }
 
-        var isRelayed = !user.IsSuspended && (await Connection.FindBotAsync(cancellationToken)).Bot is not null;
+        var isRelayed = !user.IsSuspended && (await Connection.FindBotAsync(cancellationToken)).Value is not null;
         return new(user.Name, isRelayed ? user.Link.ConversationId : null);
     }
 

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
+using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.Runbooks;
@@ -168,7 +169,7 @@ internal sealed class EvidenceCollector(EventLog events, MetricHistory history, 
             new() { ["upid"] = failed.Upid, ["limit"] = 20 },
             cancellationToken
         );
-        var lines = log.GetProperty("lines") is { ValueKind: JsonValueKind.Array } logLines
+        var lines = log.Value.ReadElement("lines") is { ValueKind: JsonValueKind.Array } logLines
             ? logLines
                 .EnumerateArray()
                 .Select(l => l.GetString() ?? "")

@@ -1,4 +1,6 @@
 using System.Data.Common;
+using System.Text.Json;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
@@ -86,7 +88,7 @@ internal sealed class RunbookResolver(
             Snapshot = snapshot,
             UnprovenStops = UnprovenStops.Find(snapshot, alerts.Active),
             WritesPerIncident = invoker.WritesPerIncident,
-            ReadAsync = static (_, _, _) => Task.FromResult(new ToolReadResult(null, null)),
+            ReadAsync = static (_, _, _) => Task.FromResult<Result<JsonElement, string>>("Nothing can be read yet."),
         };
         // Reads are made as the built-in runbook for the alert. Custom runbooks read nothing.
         var callerRunbook = FindBuiltIn(context) ?? _builtIn[0];

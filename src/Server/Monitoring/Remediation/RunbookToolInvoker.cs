@@ -22,7 +22,7 @@ internal sealed class RunbookToolInvoker(SafetyKernel kernel)
 
     public int WritesPerIncident => kernel.Policy.Current.WritesPerIncident;
 
-    public async Task<ToolReadResult> ReadAsync(
+    public async Task<Result<JsonElement, string>> ReadAsync(
         string tool,
         JsonObject arguments,
         string cluster,
@@ -53,10 +53,10 @@ internal sealed class RunbookToolInvoker(SafetyKernel kernel)
 
         return outcome switch
         {
-            ToolOutcome.Completed { Output: { IsJson: true } output } => new(JsonElement.Parse(output.Text), null),
-            ToolOutcome.Failed failed => new(null, failed.Why),
-            ToolOutcome.Completed => new(null, "the result is too large to read"),
-            _ => new(null, outcome.Verdict.Why),
+            ToolOutcome.Completed { Output: { IsJson: true } output } => JsonElement.Parse(output.Text),
+            ToolOutcome.Failed failed => failed.Why,
+            ToolOutcome.Completed => "the result is too large to read",
+            _ => outcome.Verdict.Why,
         };
     }
 

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Remediation;
 
@@ -67,7 +68,7 @@ internal sealed class RestartFailedService : Runbook
             new() { ["node"] = context.TargetNode!.Name },
             cancellationToken
         );
-        return result.GetProperty("items") is { } services
+        return result.Value.ReadElement("items") is { } services
             ? new(
                 value: [.. services.EnumerateArray().Where(HasFailed).Select(s => s.GetProperty("name").GetString()!)]
             )

@@ -7,16 +7,6 @@ using Jarvis.Server.Monitoring.Incidents;
 
 namespace Jarvis.Server.Monitoring.Runbooks;
 
-/// <summary>The result of a read-only tool, or the reason why it failed.</summary>
-internal readonly record struct ToolReadResult(JsonElement? Value, string? Error)
-{
-    /// <summary>Returns a property of the result, or null if there is none with this name.</summary>
-    public JsonElement? GetProperty(string name) =>
-        Value is { ValueKind: JsonValueKind.Object } root && root.TryGetProperty(name, out var property)
-            ? property
-            : null;
-}
-
 /// <summary>The problem that a runbook should fix, and the current state of the cluster.</summary>
 internal sealed record RunbookContext
 {
@@ -50,7 +40,7 @@ internal sealed record RunbookContext
     public int WritesPerIncident { get; init; } = int.MaxValue;
 
     /// <summary>Calls a read-only tool.</summary>
-    public required Func<string, JsonObject, CancellationToken, Task<ToolReadResult>> ReadAsync { get; init; }
+    public required Func<string, JsonObject, CancellationToken, Task<Result<JsonElement, string>>> ReadAsync { get; init; }
 
     /// <summary>Returns the gate's verdict for the runbook's tool with these arguments. Changes nothing.</summary>
     public Func<JsonObject, CancellationToken, Task<Preview>> PreviewAsync { get; init; } =

@@ -31,9 +31,12 @@ internal static class StorageEvidence
     )
     {
         var result = await context.ReadAsync("get_storage_usage", CreateArguments(storage), cancellationToken);
-        return result.Value?.Deserialize(StorageUsageJson.Default.StorageUsage) is { } usage
-            ? usage
-            : result.Error ?? "The usage was missing.";
+        if (result.Value.ValueKind is not JsonValueKind.Object)
+        {
+            return result.Error ?? "The usage was missing.";
+        }
+
+        return result.Value.Deserialize(StorageUsageJson.Default.StorageUsage)!;
     }
 
     /// <summary>Returns no evidence unless the problem is a storage's space and its content can be read.</summary>

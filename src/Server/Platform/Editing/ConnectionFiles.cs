@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
+using Jarvis.Safety;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Secrets;
 
@@ -15,16 +16,17 @@ internal sealed class ConnectionFiles(SecretProtector protector) : SecretFiles(p
     public const string TextToSpeech = "text-to-speech";
     public const string WebSearch = "web-search";
 
-    public StoredConnection<T> Load<T>(string name, JsonTypeInfo<T> type)
+    /// <summary>Returns the connection, which is null if none is set up, or the reason why it cannot be read.</summary>
+    public Result<T?, string> Load<T>(string name, JsonTypeInfo<T> type)
         where T : class
     {
         try
         {
-            return new(Exists(name) ? JsonSerializer.Deserialize(Read(name), type) : null, null);
+            return new(value: Exists(name) ? JsonSerializer.Deserialize(Read(name), type) : null);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or JsonException)
         {
-            return new(null, $"Cannot read the saved connection in connections/{name}.secret. Set it up again.");
+            return $"Cannot read the saved connection in connections/{name}.secret. Set it up again.";
         }
     }
 
@@ -39,7 +41,3 @@ internal sealed class ConnectionFiles(SecretProtector protector) : SecretFiles(p
         change.Commit();
     }
 }
-
-/// <summary>A connection, or the reason why it cannot be read. Both are null if none is set up.</summary>
-internal sealed record StoredConnection<T>(T? Value, string? Error)
-    where T : class;

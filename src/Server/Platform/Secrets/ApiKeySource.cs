@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Text.RegularExpressions;
+using Jarvis.Safety;
 using Jarvis.Server.Platform.Inputs;
 
 namespace Jarvis.Server.Platform.Secrets;
@@ -40,49 +41,35 @@ internal sealed partial class ApiKeySource(
     /// <summary>A key that was entered in the dashboard. Null for none.</summary>
     public static ApiKeySource FromValue(string? key) => new("", key is null ? "" : "key", _ => key, "the field");
 
-    public bool TryRead(out string key, out string error)
+    /// <summary>Returns the key, or a clause that says why there is none. The error never contains the key.</summary>
+    public Result<string, string> Read()
     {
-        key = "";
-        error = $"there is no key in {Location}";
+        string key;
         try
         {
-            var text = "";
-            if (file.Length > 0)
-            {
-                text = ReadFile(file);
-            }
-            else if (variable.Length > 0)
-            {
-                text = environment(variable) ?? "";
-            }
-
-            key = PastedText.Clean(KeyPrefix().Replace(PastedText.Clean(text), ""));
+            key = PastedText.Clean(KeyPrefix().Replace(PastedText.Clean(ReadText()), ""));
         }
         catch (TextEncodingException)
         {
-            error = $"{Location} is not valid UTF-8; save it as UTF-8";
-            return false;
+            return new(error: $"{Location} is not valid UTF-8; save it as UTF-8");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            error = $"{Location} cannot be read";
-            return false;
+            return new(error: $"{Location} cannot be read");
         }
 
         if (key.Length == 0)
         {
-            return false;
+            return new(error: $"there is no key in {Location}");
         }
 
-        if (FindProblem(key) is not { } problem)
-        {
-            return true;
-        }
-
-        key = "";
-        error = $"{Location} must contain only the key, on one line: {problem}";
-        return false;
+        return FindProblem(key) is { } problem
+            ? new(error: $"{Location} must contain only the key, on one line: {problem}")
+            : new(value: key);
     }
+
+    /// <summary>Like <see cref="Read"/>, but returns an empty key if no file or variable is configured.</summary>
+    public Result<string, string> ReadIfConfigured() => IsConfigured ? Read() : new(value: "");
 
     /// <summary>
     /// Returns the problem with a key file, or null. The path is not echoed, because it may be a key that was pasted
@@ -96,13 +83,23 @@ internal sealed partial class ApiKeySource(
         }
 
         var source = new ApiKeySource(file, "", _ => null, "the file");
-        return source.TryRead(out _, out var cause)
-            ? null
-            : $"it must name a file that the server can read and that contains only the key, on one line. Cause: {cause}.";
+        return source.Read().Error is { } cause
+            ? $"it must name a file that the server can read and that contains only the key, on one line. Cause: {cause}."
+            : null;
     }
 
     /// <summary>Whether a key may be sent to this address. Plain HTTP is allowed only for this machine.</summary>
     public static bool IsSecureAddress(Uri address) => address.Scheme == Uri.UriSchemeHttps || address.IsLoopback;
+
+    private string ReadText()
+    {
+        if (file.Length > 0)
+        {
+            return ReadFile(file);
+        }
+
+        return variable.Length > 0 ? environment(variable) ?? "" : "";
+    }
 
     private static string? FindProblem(string key) =>
         key switch

@@ -1,3 +1,4 @@
+using Jarvis.Safety;
 using Jarvis.Server.Platform.Editing;
 using Jarvis.Server.Platform.Secrets;
 
@@ -10,7 +11,7 @@ internal sealed record ActiveSpeechServer(SpeechServerSettings Settings, bool Ha
 internal abstract class SpeechServerStore(ConnectionFiles files)
 {
     private readonly Lock _lock = new();
-    private StoredConnection<ActiveSpeechServer>? _state;
+    private Result<ActiveSpeechServer?, string>? _state;
 
     /// <summary>The name in routes, file names and messages, such as <c>speech-to-text</c>.</summary>
     public abstract string Name { get; }
@@ -27,13 +28,13 @@ internal abstract class SpeechServerStore(ConnectionFiles files)
     public bool IsFromConfiguration => ConfiguredSettings is not null;
 
     /// <summary>The server in use. A file that could not be read is tried again.</summary>
-    public StoredConnection<ActiveSpeechServer> Current
+    public Result<ActiveSpeechServer?, string> Current
     {
         get
         {
             lock (_lock)
             {
-                if (_state is null || _state.Error is not null)
+                if (_state is null || _state.Failed)
                 {
                     _state = Load();
                 }
@@ -57,7 +58,7 @@ internal abstract class SpeechServerStore(ConnectionFiles files)
         await files.SaveAsync(Name, server?.Settings, SpeechServerJson.Default.SpeechServerSettings);
         lock (_lock)
         {
-            _state = new(server, null);
+            _state = new(value: server);
         }
     }
 
@@ -66,14 +67,19 @@ internal abstract class SpeechServerStore(ConnectionFiles files)
     private ActiveSpeechServer Create(SpeechServerSettings settings, ApiKeySource key) =>
         new(settings, key.IsConfigured, CreateClient(settings, key));
 
-    private StoredConnection<ActiveSpeechServer> Load()
+    private Result<ActiveSpeechServer?, string> Load()
     {
         if (ConfiguredSettings is { } configured)
         {
-            return new(Create(configured, ApiKeySource.FromFile(ConfiguredKeyFile)), null);
+            return Create(configured, ApiKeySource.FromFile(ConfiguredKeyFile));
         }
 
-        var (saved, error) = files.Load(Name, SpeechServerJson.Default.SpeechServerSettings);
-        return new(saved is null ? null : Create(saved), error);
+        var (saved, error) = files.Load<SpeechServerSettings>(Name, SpeechServerJson.Default.SpeechServerSettings);
+        if (error is not null)
+        {
+            return error;
+        }
+
+        return new(value: saved is null ? null : Create(saved));
     }
 }

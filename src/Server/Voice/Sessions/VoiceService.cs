@@ -234,7 +234,7 @@ internal sealed partial class VoiceService : IDisposable
     public ChatRun? FindRun(VoiceUser user, string runId) => _chat.FindRun(runId, user.Principal);
 
     /// <summary>Sends a message to the assistant in this device's conversation.</summary>
-    public async Task<(ChatRun? Run, ApiError? Refused)> AskAsync(
+    public async Task<Result<ChatRun, ApiError>> AskAsync(
         VoiceUser user,
         RecognitionResult transcript,
         CancellationToken cancellationToken
@@ -246,7 +246,7 @@ internal sealed partial class VoiceService : IDisposable
             IsGuessed = transcript.Engine == EmbeddedSpeechRecognizer.Name,
         };
         var result = await _chat.SendAsync(user.Principal, request, Channel, cancellationToken);
-        if (result.Refused is { Status: 404 } && _conversations.TryRemove(user.Caller.Session, out _))
+        if (result.Error is { Status: 404 } && _conversations.TryRemove(user.Caller.Session, out _))
         {
             result = await _chat.SendAsync(
                 user.Principal,
@@ -259,7 +259,7 @@ internal sealed partial class VoiceService : IDisposable
             );
         }
 
-        if (result.Run is not { } run)
+        if (result.Value is not { } run)
         {
             return result;
         }

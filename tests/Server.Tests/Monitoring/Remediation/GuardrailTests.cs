@@ -1,3 +1,5 @@
+using System.Text.Json;
+using Jarvis.Safety;
 using Jarvis.Server.Backups.Alerts;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
@@ -240,7 +242,7 @@ public sealed class GuardrailTests
                 Kind = AlertKinds.GuestCrashed,
                 Target = "guest/102",
                 Snapshot = CreateSnapshot(quorate: true),
-                ReadAsync = static (_, _, _) => Task.FromResult(new ToolReadResult(null, null)),
+                ReadAsync = static (_, _, _) => Task.FromResult<Result<JsonElement, string>>("Nothing can be read yet."),
             },
         };
     }

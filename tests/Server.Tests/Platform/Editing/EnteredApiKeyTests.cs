@@ -22,7 +22,7 @@ public sealed class EnteredApiKeyTests
     {
         var result = EnteredApiKey.Resolve(entered, new(address), "old", new("https://speech.test"));
 
-        Assert.Equal(key, result.Key);
+        Assert.Equal(key, result.Value);
         Assert.Equal(error is null, result.Error is null);
         Assert.Contains(error ?? "", result.Error ?? "", StringComparison.Ordinal);
     }

@@ -37,8 +37,8 @@ public sealed class SecretFileTests : IDisposable
     public void An_API_key_file_gives_the_same_key_however_it_was_saved(string text) =>
         Assert.All(SavedFiles.GetVariants(text), content =>
         {
-            Assert.True(new ApiKeySource(_folder.Save("key", content), "", _ => null).TryRead(out var key, out _));
-            Assert.Equal("sk-abc_KEY==", key);
+            var source = new ApiKeySource(_folder.Save("key", content), "", _ => null);
+            Assert.Equal("sk-abc_KEY==", source.Read().Value);
         });
 
     [Theory]

@@ -67,16 +67,12 @@ public sealed class ValueParserTests
     [InlineData($"Token ID:\troot@pam!jarvis\r\nSecret:\t{Secret}\r\n")]
     [InlineData($"│ full-tokenid │ root@pam!jarvis │\n│ value │ {Secret} │")]
     [InlineData("{\"full-tokenid\":\"root@pam!jarvis\",\"value\":\"" + Secret + "\"}")]
-    public void A_token_is_parsed(string text)
-    {
-        Assert.True(ApiToken.TryParse(text, out var token, out _));
-        Assert.Equal(Token, token);
-    }
+    public void A_token_is_parsed(string text) => Assert.Equal(Token, ApiToken.Parse(text).Value);
 
     [Fact]
     public void An_apostrophe_in_a_user_name_is_kept()
     {
-        Assert.True(ApiToken.TryParse($"'o'hara@ad!api'\n{Secret}", out var token, out _));
+        var token = ApiToken.Parse($"'o'hara@ad!api'\n{Secret}").Value;
         Assert.Equal($"o'hara@ad!api={Secret}", token);
     }
 
@@ -87,7 +83,7 @@ public sealed class ValueParserTests
     [InlineData($"{Token}\nroot@pam!old={Secret}", "more than one token")]
     public void A_token_error_names_the_cause_without_the_secret(string text, string cause)
     {
-        Assert.False(ApiToken.TryParse(text, out _, out var error));
+        var error = ApiToken.Parse(text).Error;
         Assert.Contains(cause, error, StringComparison.Ordinal);
         Assert.DoesNotContain(Secret, error, StringComparison.Ordinal);
     }
