@@ -5,7 +5,7 @@ using Jarvis.Server.Platform.References;
 namespace Jarvis.Server.Apps;
 
 /// <summary>The pool that app discovery is limited to.</summary>
-internal sealed class AppReferences(AppDiscoveryStore store, LiveClusters clusters) : IReferenceSource
+internal sealed class AppReferences(AppDiscoveryStore store, LiveClusters clusters) : IReferenceSource<AppDiscoveryRequest>
 {
     public async Task<IEnumerable<Reference>> ListAsync(CancellationToken cancellationToken)
     {
@@ -15,9 +15,6 @@ internal sealed class AppReferences(AppDiscoveryStore store, LiveClusters cluste
             select new Reference(pool, "App discovery", "It will find no apps.");
     }
 
-    public IEnumerable<ReferenceTarget> Read(object request)
-    {
-        var settings = (AppDiscoveryRequest)request;
-        return ReferenceTarget.From(ReferenceKind.Pool, [settings.Selector?.Pool], settings.Cluster);
-    }
+    public IEnumerable<ReferenceTarget> Read(AppDiscoveryRequest request) =>
+        ReferenceTarget.From(ReferenceKind.Pool, [request.Selector?.Pool], request.Cluster);
 }

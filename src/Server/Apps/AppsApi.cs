@@ -48,7 +48,7 @@ internal static class AppsApi
             .RequireAuthorization("admin")
             .WithSummary("Returns the discovery settings of all clusters, and the script that discovery runs.");
         apps.MapPut("/settings", SaveSettingsAsync)
-            .CheckReferences<AppReferences>()
+            .CheckReferences<AppReferences, AppDiscoveryRequest>()
             .RequireAuthorization("admin")
             .ProducesProblem(400)
             .WithSummary("Turns app discovery on or off for a cluster.");

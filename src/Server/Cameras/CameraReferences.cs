@@ -3,7 +3,7 @@ using Jarvis.Server.Platform.References;
 namespace Jarvis.Server.Cameras;
 
 /// <summary>The model that analyzes images. It stays, so that no image goes to a model that nobody chose.</summary>
-internal sealed class CameraReferences(CameraSettingsStore store) : IReferenceSource
+internal sealed class CameraReferences(CameraSettingsStore store) : IReferenceSource<CameraRules>
 {
     private const string Effect = "It will analyze no images until you choose another model.";
 
@@ -11,6 +11,6 @@ internal sealed class CameraReferences(CameraSettingsStore store) : IReferenceSo
         Read(await store.GetRulesAsync(cancellationToken))
             .Select(model => new Reference(model, "Camera analysis", Effect));
 
-    public IEnumerable<ReferenceTarget> Read(object request) =>
-        ReferenceTarget.From(ReferenceKind.Model, [((CameraRules)request).Model]);
+    public IEnumerable<ReferenceTarget> Read(CameraRules request) =>
+        ReferenceTarget.From(ReferenceKind.Model, [request.Model]);
 }

@@ -52,7 +52,7 @@ internal static class CamerasApi
             .WithSummary("Disconnects from Frigate and deletes its stored passwords.");
         settings
             .MapPut("/rules", UpdateRulesAsync)
-            .CheckReferences<CameraReferences>()
+            .CheckReferences<CameraReferences, CameraRules>()
             .WithSummary("Sets the rules for visitor notifications and for sending images outside the local network.");
     }
 

@@ -8,7 +8,7 @@ namespace Jarvis.Server.Gate;
 
 /// <summary>The scopes and grants of API keys, and the scopes of connected apps.</summary>
 internal sealed class KeyReferences(ApiKeyStore keys, OAuthGrantStore apps, OAuthRevocationService revocation)
-    : IReferenceSource
+    : IReferenceSource<ApiKeyRequest>, IReferenceSource<OAuthConsentRequest>
 {
     public async Task<IEnumerable<Reference>> ListAsync(CancellationToken cancellationToken)
     {
@@ -31,12 +31,13 @@ internal sealed class KeyReferences(ApiKeyStore keys, OAuthGrantStore apps, OAut
     }
 
     /// <summary>The route of the keys checks the clusters of grants itself.</summary>
-    public IEnumerable<ReferenceTarget> Read(object request) =>
-        request is ApiKeyRequest key
-            ? ReferenceTarget
-                .From(key.Scope)
-                .Concat(ListGranted(key.Grants).Where(t => t.Kind is ReferenceKind.Storage))
-            : ReferenceTarget.From(((OAuthConsentRequest)request).Scope);
+    public IEnumerable<ReferenceTarget> Read(ApiKeyRequest request)
+    {
+        var storages = ListGranted(request.Grants).Where(target => target.Kind is ReferenceKind.Storage);
+        return ReferenceTarget.From(request.Scope).Concat(storages);
+    }
+
+    public IEnumerable<ReferenceTarget> Read(OAuthConsentRequest request) => ReferenceTarget.From(request.Scope);
 
     public async Task ReleaseAsync(ReferenceTarget removed)
     {

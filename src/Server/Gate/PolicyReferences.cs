@@ -4,7 +4,7 @@ using Jarvis.Server.Platform.References;
 namespace Jarvis.Server.Gate;
 
 /// <summary>The protections and two-person rules. Only an administrator lifts one, so they outlive their targets.</summary>
-internal sealed class PolicyReferences(SafetyKernel kernel) : IReferenceSource
+internal sealed class PolicyReferences(SafetyKernel kernel) : IReferenceSource<Policy>
 {
     private const string Effect = "It is kept, and would apply to a later cluster with this ID.";
 
@@ -22,15 +22,12 @@ internal sealed class PolicyReferences(SafetyKernel kernel) : IReferenceSource
                 .Select(target => new Reference(target, "A rule under Settings → Safety", Effect))
         );
 
-    public IEnumerable<ReferenceTarget> Read(object request)
-    {
-        var policy = (Policy)request;
-        return (policy.Protected ?? [])
-            .Concat(policy.TwoPersons ?? [])
+    public IEnumerable<ReferenceTarget> Read(Policy request) =>
+        (request.Protected ?? [])
+            .Concat(request.TwoPersons ?? [])
             .OfType<TargetRule>()
             .SelectMany(rule =>
                 ListTargets(rule.Kind, rule.Cluster, rule.Id)
                     .Concat(ReferenceTarget.From(ReferenceKind.Pool, [rule.Pool], [rule.Cluster]))
             );
-    }
 }

@@ -72,7 +72,7 @@ internal static class HomeApi
             .WithSummary("Disconnects from Home Assistant and deletes the stored token.");
         write
             .MapPut("/settings", UpdateSettingsAsync)
-            .CheckReferences<HomeReferences>()
+            .CheckReferences<HomeReferences, HomeSettings>()
             .ProducesProblem(409)
             .WithSummary("Sets the exposed entities, the temperature limits and the residents.");
     }

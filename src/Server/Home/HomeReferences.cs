@@ -3,7 +3,7 @@ using Jarvis.Server.Platform.References;
 namespace Jarvis.Server.Home;
 
 /// <summary>The cluster whose node looks for the residents' phones. It stays, because phones need a node.</summary>
-internal sealed class HomeReferences(HomeSettingsStore store) : IReferenceSource
+internal sealed class HomeReferences(HomeSettingsStore store) : IReferenceSource<HomeSettings>
 {
     private const string Effect = "It will detect no phones until you choose another node.";
 
@@ -13,6 +13,6 @@ internal sealed class HomeReferences(HomeSettingsStore store) : IReferenceSource
         return Read(store.Settings).Select(cluster => new Reference(cluster, "Presence detection", Effect));
     }
 
-    public IEnumerable<ReferenceTarget> Read(object request) =>
-        ReferenceTarget.From(ReferenceKind.Cluster, [((HomeSettings)request).Presence?.Cluster]);
+    public IEnumerable<ReferenceTarget> Read(HomeSettings request) =>
+        ReferenceTarget.From(ReferenceKind.Cluster, [request.Presence?.Cluster]);
 }

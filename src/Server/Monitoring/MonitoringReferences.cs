@@ -10,7 +10,7 @@ internal sealed class MonitoringReferences(
     MonitorSettingsStore thresholds,
     RemediationRuleStore rules,
     TimeProvider time
-) : IReferenceSource
+) : IReferenceSource<MonitorSettings>
 {
     private const string Effect = "It will be deleted.";
 
@@ -26,8 +26,8 @@ internal sealed class MonitoringReferences(
             .Concat(ofWindows);
     }
 
-    public IEnumerable<ReferenceTarget> Read(object request) =>
-        ((MonitorSettings)request)
+    public IEnumerable<ReferenceTarget> Read(MonitorSettings request) =>
+        request
             .Targets.Keys.Select(key => key.Split(' '))
             .Where(parts => parts.Length == 2)
             .SelectMany(parts => ListStorage(parts[0], parts[1]).Prepend(new(ReferenceKind.Cluster, parts[0])));

@@ -10,7 +10,7 @@ internal sealed class NotificationReferences(
     ChannelStore store,
     NotificationConfigService config,
     LiveClusters clusters
-) : IReferenceSource, IReferenceLookup
+) : IReferenceSource<NotificationSettings>, IReferenceLookup
 {
     public IReadOnlyList<ReferenceKind> Kinds => [ReferenceKind.Channel];
 
@@ -43,8 +43,8 @@ internal sealed class NotificationReferences(
     }
 
     /// <summary>The service checks the channels, which a rule names by ID.</summary>
-    public IEnumerable<ReferenceTarget> Read(object request) =>
-        (((NotificationSettings)request).Routes ?? []).OfType<NotificationRoute>().SelectMany(ListClusters);
+    public IEnumerable<ReferenceTarget> Read(NotificationSettings request) =>
+        (request.Routes ?? []).OfType<NotificationRoute>().SelectMany(ListClusters);
 
     /// <summary><see cref="ChannelStore.ReadSettings"/> leaves out a removed channel by itself.</summary>
     public Task ReleaseAsync(ReferenceTarget removed) =>

@@ -100,7 +100,7 @@ internal static class NotificationsApi
             .WithSummary("Sends a test message and returns the service's response.");
         write
             .MapPut("/settings", SaveSettingsAsync)
-            .CheckReferences<NotificationReferences>()
+            .CheckReferences<NotificationReferences, NotificationSettings>()
             .WithSummary("Sets the routing rules and the schedule of notifications.");
         write.MapPut("/heartbeat", SetHeartbeatAsync).WithSummary("Sets the heartbeat URL.");
     }

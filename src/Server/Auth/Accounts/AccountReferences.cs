@@ -3,7 +3,7 @@ using Jarvis.Server.Platform.References;
 namespace Jarvis.Server.Auth.Accounts;
 
 /// <summary>The scopes of users. Those of single sign-on accounts follow their group mappings.</summary>
-internal sealed class AccountReferences(AccountStore store, UserService users) : IReferenceSource
+internal sealed class AccountReferences(AccountStore store, UserService users) : IReferenceSource<CreateUserRequest>, IReferenceSource<UpdateUserRequest>
 {
     public async Task<IEnumerable<Reference>> ListAsync(CancellationToken cancellationToken) =>
         from account in await store.ListAccountsAsync(cancellationToken)
@@ -14,8 +14,9 @@ internal sealed class AccountReferences(AccountStore store, UserService users) :
             PublicSetting = "The scope of a user",
         };
 
-    public IEnumerable<ReferenceTarget> Read(object request) =>
-        ReferenceTarget.From((request as CreateUserRequest)?.Scope ?? (request as UpdateUserRequest)?.Scope);
+    public IEnumerable<ReferenceTarget> Read(CreateUserRequest request) => ReferenceTarget.From(request.Scope);
+
+    public IEnumerable<ReferenceTarget> Read(UpdateUserRequest request) => ReferenceTarget.From(request.Scope);
 
     public async Task ReleaseAsync(ReferenceTarget removed)
     {

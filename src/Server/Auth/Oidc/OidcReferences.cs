@@ -3,7 +3,7 @@ using Jarvis.Server.Platform.References;
 namespace Jarvis.Server.Auth.Oidc;
 
 /// <summary>The scopes of the group mappings. They stay, because without one a later, wider mapping could apply.</summary>
-internal sealed class OidcReferences(OidcStore store) : IReferenceSource
+internal sealed class OidcReferences(OidcStore store) : IReferenceSource<OidcSettingsRequest>
 {
     private const string Effect = "It is kept, and would give access to a later cluster with this ID.";
 
@@ -15,6 +15,6 @@ internal sealed class OidcReferences(OidcStore store) : IReferenceSource
             PublicSetting = "A group mapping of single sign-on",
         };
 
-    public IEnumerable<ReferenceTarget> Read(object request) =>
-        (((OidcSettingsRequest)request).Settings?.Mappings ?? []).SelectMany(m => ReferenceTarget.From(m?.Scope));
+    public IEnumerable<ReferenceTarget> Read(OidcSettingsRequest request) =>
+        (request.Settings?.Mappings ?? []).SelectMany(m => ReferenceTarget.From(m?.Scope));
 }

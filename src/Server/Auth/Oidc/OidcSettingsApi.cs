@@ -26,7 +26,7 @@ internal static class OidcSettingsApi
         oidc.MapGet("", GetAsync).WithSummary("Returns the single sign-on settings.");
         oidc.MapPut("", SaveAsync)
             .RequireRecentSignIn()
-            .CheckReferences<OidcReferences>()
+            .CheckReferences<OidcReferences, OidcSettingsRequest>()
             .ProducesProblem(400)
             .WithSummary("Saves the single sign-on settings and applies the mappings to existing accounts.");
         oidc.MapDelete("", RemoveAsync)

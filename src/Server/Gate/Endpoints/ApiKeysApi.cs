@@ -35,7 +35,7 @@ internal static class ApiKeysApi
         keys.MapGet("", ListAsync).WithSummary("Lists all API keys, without their secrets.");
         keys.MapPost("", AddAsync)
             .RequireRecentSignIn()
-            .CheckReferences<KeyReferences>()
+            .CheckReferences<KeyReferences, ApiKeyRequest>()
             .ProducesProblem(400)
             .ProducesProblem(409)
             .WithSummary("Creates an API key. Its secret is returned only in this response.");

@@ -22,7 +22,7 @@ internal static class PolicyApi
         policy.MapGet("", Get).RequireAuthorization(Policies.Operator).WithSummary("Returns the active safety policy.");
         policy
             .MapPut("", SetAsync)
-            .CheckReferences<PolicyReferences>()
+            .CheckReferences<PolicyReferences, Policy>()
             .RequireAuthorization(Policies.Admin)
             .WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes))
             .ProducesProblem(400)

@@ -29,7 +29,7 @@ internal static class OAuthManagementApi
         consent
             .MapPost("", ApproveAsync)
             .RequireRecentSignIn()
-            .CheckReferences<KeyReferences>()
+            .CheckReferences<KeyReferences, OAuthConsentRequest>()
             .ProducesProblem(400)
             .ProducesProblem(409)
             .WithSummary("Approves the OAuth authorization request in the query string with the given permissions.");

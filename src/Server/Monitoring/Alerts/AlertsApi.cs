@@ -92,7 +92,7 @@ internal static class AlertsApi
         monitor
             .MapPut("/settings", ChangeSettingsAsync)
             .RequireAuthorization("admin")
-            .CheckReferences<MonitoringReferences>()
+            .CheckReferences<MonitoringReferences, MonitorSettings>()
             .ProducesProblem(400)
             .WithSummary("Sets the global and per-target alert thresholds. Omitted thresholds use their defaults.");
         monitor

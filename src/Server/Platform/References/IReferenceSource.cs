@@ -8,11 +8,15 @@ internal interface IReferenceSource
 {
     Task<IEnumerable<Reference>> ListAsync(CancellationToken cancellationToken);
 
-    /// <summary>Returns what a request would refer to. The request has not been validated yet.</summary>
-    IEnumerable<ReferenceTarget> Read(object request) => [];
-
     /// <summary>Does what <see cref="Reference.Effect"/> has announced, after the target was removed.</summary>
     Task ReleaseAsync(ReferenceTarget removed) => Task.CompletedTask;
+}
+
+/// <summary>Settings that a route changes with a request of this type.</summary>
+internal interface IReferenceSource<in TRequest> : IReferenceSource
+{
+    /// <summary>Returns what a request would refer to. The request has not been validated yet.</summary>
+    IEnumerable<ReferenceTarget> Read(TRequest request);
 }
 
 /// <summary>Finds a feature's objects that settings can refer to. It is created like an <see cref="IReferenceSource"/>.</summary>

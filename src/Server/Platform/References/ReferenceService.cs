@@ -28,13 +28,14 @@ internal sealed partial class ReferenceService(IServiceProvider services, ILogge
 
     /// <summary>Returns the error for the first unknown object that a request refers to, or null.</summary>
     /// <typeparam name="TSource">The settings that the request changes.</typeparam>
+    /// <typeparam name="TRequest">The body of the route.</typeparam>
     /// <param name="request">The request.</param>
     /// <param name="isUpdate">Whether it can repeat stored references, which must not block its other changes.</param>
     /// <param name="cancellationToken">Cancels the check.</param>
-    public async Task<ApiError?> CheckAsync<TSource>(object request, bool isUpdate, CancellationToken cancellationToken)
-        where TSource : IReferenceSource
+    public async Task<ApiError?> CheckAsync<TSource, TRequest>(TRequest request, bool isUpdate, CancellationToken cancellationToken)
+        where TSource : IReferenceSource<TRequest>
     {
-        IReferenceSource source = Sources.OfType<TSource>().Single();
+        var source = Sources.OfType<TSource>().Single();
         List<Reference> stored = isUpdate ? [.. await source.ListAsync(cancellationToken)] : [];
         foreach (var target in source.Read(request))
         {

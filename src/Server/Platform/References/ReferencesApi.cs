@@ -5,7 +5,6 @@ using Jarvis.Safety;
 using Jarvis.Server.Platform.Editing;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Http.Metadata;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Jarvis.Server.Platform.References;
@@ -26,14 +25,15 @@ internal static class ReferencesApi
 
     /// <summary>Refuses a request that refers to an object that does not exist.</summary>
     /// <typeparam name="TSource">The settings that the route changes.</typeparam>
-    public static RouteHandlerBuilder CheckReferences<TSource>(this RouteHandlerBuilder route)
-        where TSource : IReferenceSource =>
+    /// <typeparam name="TRequest">The body of the route.</typeparam>
+    public static RouteHandlerBuilder CheckReferences<TSource, TRequest>(this RouteHandlerBuilder route)
+        where TSource : IReferenceSource<TRequest> =>
         route.AddEndpointFilter(
-            async (context, next) => (await FindErrorAsync<TSource>(context))?.ToProblem() ?? await next(context)
+            async (context, next) => (await FindErrorAsync<TSource, TRequest>(context))?.ToProblem() ?? await next(context)
         );
 
-    private static async Task<ApiError?> FindErrorAsync<TSource>(EndpointFilterInvocationContext context)
-        where TSource : IReferenceSource
+    private static async Task<ApiError?> FindErrorAsync<TSource, TRequest>(EndpointFilterInvocationContext context)
+        where TSource : IReferenceSource<TRequest>
     {
         // A caller with a scope must not learn what exists outside it.
         if (AmbientScope.Current is not null)
@@ -42,13 +42,12 @@ internal static class ReferencesApi
         }
 
         var http = context.HttpContext;
-        var type = http.GetEndpoint()!.Metadata.GetRequiredMetadata<IAcceptsMetadata>().RequestType!;
         try
         {
             return await http
                 .RequestServices.GetRequiredService<ReferenceService>()
-                .CheckAsync<TSource>(
-                    context.Arguments.First(type.IsInstanceOfType)!,
+                .CheckAsync<TSource, TRequest>(
+                    context.Arguments.OfType<TRequest>().First(),
                     isUpdate: !HttpMethods.IsPost(http.Request.Method),
                     http.RequestAborted
                 );

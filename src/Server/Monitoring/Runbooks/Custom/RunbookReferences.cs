@@ -3,7 +3,7 @@ using Jarvis.Server.Platform.References;
 namespace Jarvis.Server.Monitoring.Runbooks.Custom;
 
 /// <summary>The selectors and arguments of custom runbooks. Only their authors change their text.</summary>
-internal sealed class RunbookReferences(CustomRunbookRegistry registry) : IReferenceSource
+internal sealed class RunbookReferences(CustomRunbookRegistry registry) : IReferenceSource<RunbookDefinition>
 {
     public async Task<IEnumerable<Reference>> ListAsync(CancellationToken cancellationToken)
     {
@@ -16,18 +16,16 @@ internal sealed class RunbookReferences(CustomRunbookRegistry registry) : IRefer
             select new Reference(target, $"Runbook {runbook.Name}", effect);
     }
 
-    public IEnumerable<ReferenceTarget> Read(object request)
+    public IEnumerable<ReferenceTarget> Read(RunbookDefinition request)
     {
-        var definition = (RunbookDefinition)request;
-        var selector = definition.Trigger.Selector;
+        var selector = request.Trigger.Selector;
         var clusters = selector?.Clusters ?? [];
         return
         [
             .. ReferenceTarget.From(ReferenceKind.Cluster, clusters),
             .. ReferenceTarget.From(ReferenceKind.Pool, selector?.Pools, clusters),
             .. ReferenceTarget.From(ReferenceKind.Storage, selector?.Storages, clusters),
-            .. definition.Steps.SelectMany(step =>
-                ArgumentReferences.Read(step.Args?.ToJsonString() ?? "{}", clusters)
+            .. request.Steps.SelectMany(step => ArgumentReferences.Read(step.Args?.ToJsonString() ?? "{}", clusters)
             ),
         ];
     }
