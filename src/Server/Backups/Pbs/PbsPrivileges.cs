@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using System.Text.RegularExpressions;
 using Jarvis.Proxmox.Wire;
 
@@ -10,47 +11,51 @@ internal sealed partial class PbsPrivileges(IReadOnlyDictionary<string, IReadOnl
     private const string DatastorePath = "/datastore";
     private const string RemotePath = "/remote";
 
-    /// <summary>Each privilege that Jarvis uses, with the smallest built-in role that has it.</summary>
-    private static readonly (PbsMissingPrivilege Privilege, string Role)[] Required =
+    private static readonly Requirement DatastoreAudit = new(Audit, DatastorePath, "list datastores, snapshots and jobs", "DatastoreAudit");
+    private static readonly Requirement RemoteAudit = new("Remote.Audit", RemotePath, "list sync jobs that use a remote", "RemoteAudit");
+
+    /// <summary>The privileges that Jarvis uses.</summary>
+    private static readonly Requirement[] Required =
     [
-        (new(Audit, DatastorePath, "list datastores, snapshots and jobs"), "DatastoreAudit"),
-        (new("Remote.Audit", RemotePath, "list sync jobs that use a remote"), "RemoteAudit"),
-        (new("Datastore.Verify", DatastorePath, "run verify jobs"), "DatastoreReader"),
-        (new("Datastore.Modify", DatastorePath, "run prune, sync and garbage collection jobs"), "DatastoreAdmin"),
-        (new("Datastore.Backup", DatastorePath, "run sync jobs"), "DatastoreAdmin"),
-        (new("Remote.Read", RemotePath, "run sync jobs that pull from a remote"), "RemoteSyncOperator"),
+        DatastoreAudit,
+        RemoteAudit,
+        new("Datastore.Verify", DatastorePath, "run verify jobs", "DatastoreReader"),
+        new("Datastore.Modify", DatastorePath, "run prune, sync and garbage collection jobs", "DatastoreAdmin"),
+        new("Datastore.Backup", DatastorePath, "run sync jobs", "DatastoreAdmin"),
+        new("Remote.Read", RemotePath, "run sync jobs that pull from a remote", "RemoteSyncOperator"),
     ];
 
     /// <summary>The privileges that are reported as missing only if a job needs them.</summary>
-    private static readonly (PbsMissingPrivilege Privilege, string Role)[] RequiredByJobs =
+    private static readonly Requirement[] RequiredByJobs =
     [
-        (new("Datastore.Prune", DatastorePath, "run sync jobs that remove vanished snapshots"), "DatastoreAdmin"),
-        (new("Remote.DatastoreBackup", RemotePath, "run sync jobs that push to a remote"), "RemoteSyncPushOperator"),
-        (
-            new("Remote.DatastorePrune", RemotePath, "run push jobs that remove vanished snapshots"),
-            "RemoteDatastorePowerUser"
-        ),
+        new("Datastore.Prune", DatastorePath, "run sync jobs that remove vanished snapshots", "DatastoreAdmin"),
+        new("Remote.DatastoreBackup", RemotePath, "run sync jobs that push to a remote", "RemoteSyncPushOperator"),
+        new("Remote.DatastorePrune", RemotePath, "run push jobs that remove vanished snapshots", "RemoteDatastorePowerUser"),
     ];
+
+    private static readonly FrozenDictionary<string, Requirement> ByPrivilege = Required
+        .Concat(RequiredByJobs)
+        .ToFrozenDictionary(requirement => requirement.Privilege, StringComparer.Ordinal);
 
     /// <summary>The commands that create a read-only token.</summary>
     public static IReadOnlyList<string> SetupCommands =>
         [
             "proxmox-backup-manager user create jarvis@pbs",
             "proxmox-backup-manager user generate-token jarvis@pbs jarvis",
-            .. GetGrantCommands("jarvis@pbs!jarvis", [Required[0].Privilege, Required[1].Privilege]),
+            .. GetGrantCommands("jarvis@pbs!jarvis", [DatastoreAudit.MissingOnTop, RemoteAudit.MissingOnTop]),
         ];
 
     /// <summary>A token has only the privileges that its user also has, so each role is granted to both.</summary>
-    public static IReadOnlyList<string> GetGrantCommands(string tokenId, IReadOnlyList<PbsMissingPrivilege> missing) =>
-        [
-            .. (
-                from privilege in missing
-                join required in Required.Concat(RequiredByJobs)
-                    on privilege.Privilege equals required.Privilege.Privilege
-                from authId in (string[])[tokenId.Split('!')[0], tokenId]
-                select $"proxmox-backup-manager acl update {Quote(privilege.Path)} {required.Role} --auth-id {Quote(authId)}"
-            ).Distinct(StringComparer.Ordinal),
-        ];
+    public static IReadOnlyList<string> GetGrantCommands(string tokenId, IReadOnlyList<PbsMissingPrivilege> missing)
+    {
+        string[] authIds = [tokenId.Split('!')[0], tokenId];
+        var commands =
+            from privilege in missing
+            let role = ByPrivilege[privilege.Privilege].Role
+            from authId in authIds
+            select $"proxmox-backup-manager acl update {Quote(privilege.Path)} {role} --auth-id {Quote(authId)}";
+        return [.. commands.Distinct(StringComparer.Ordinal)];
+    }
 
     public static string GetPath(string datastore, string ns) => $"{DatastorePath}/{datastore}/{ns}".TrimEnd('/');
 
@@ -85,41 +90,46 @@ internal sealed partial class PbsPrivileges(IReadOnlyDictionary<string, IReadOnl
     public IEnumerable<PbsMissingPrivilege> FindLacking(PbsJobType type, PbsJobRow job) =>
         from needed in GetNeeded(type, job)
         where !Has(needed.Path, needed.Privilege)
-        join required in Required.Concat(RequiredByJobs) on needed.Privilege equals required.Privilege.Privilege
-        select required.Privilege with
-        {
-            Path = needed.Path,
-        };
+        select ByPrivilege[needed.Privilege].MissingOn(needed.Path);
 
     /// <summary>
     /// Returns what <see cref="FindMissing"/> leaves out for a job. A role on a deeper path replaces the inherited ones,
     /// so the privilege is reported on the top path if the token has its roles there.
     /// </summary>
-    public IEnumerable<PbsMissingPrivilege> FindMissingToRun(PbsJobType type, PbsJobRow job) =>
-        from lacking in FindLacking(type, job)
-        join required in RequiredByJobs on lacking.Privilege equals required.Privilege.Privilege
-        let top = required.Privilege.Path
-        let hasRolesOnTop = Has(top, top == RemotePath ? "Remote.Audit" : Audit)
-        select hasRolesOnTop && !Has(top, lacking.Privilege) ? required.Privilege : lacking;
+    public IEnumerable<PbsMissingPrivilege> FindMissingToRun(PbsJobType type, PbsJobRow job)
+    {
+        foreach (var lacking in FindLacking(type, job))
+        {
+            var required = ByPrivilege[lacking.Privilege];
+            if (!RequiredByJobs.Contains(required))
+            {
+                continue;
+            }
+
+            var top = required.TopPath;
+            var hasRolesOnTop = Has(top, top == RemotePath ? RemoteAudit.Privilege : Audit);
+            yield return hasRolesOnTop && !Has(top, required.Privilege) ? required.MissingOnTop : lacking;
+        }
+    }
 
     /// <summary>A datastore privilege is reported for the visible datastores that lack it.</summary>
     public IReadOnlyList<PbsMissingPrivilege> FindMissing(IReadOnlyList<string> datastores)
     {
         List<PbsMissingPrivilege> missing = [];
-        foreach (var (required, _) in Required)
+        foreach (var required in Required)
         {
             var paths =
-                required.Path == DatastorePath && datastores.Count > 0
+                required.TopPath == DatastorePath && datastores.Count > 0
                     ? datastores.Select(name => GetPath(name, "")).ToList()
-                    : [required.Path];
+                    : [required.TopPath];
             var lacking = paths.FindAll(path => !Has(path, required.Privilege));
             if (lacking.Count == paths.Count)
             {
-                missing.Add(required);
+                missing.Add(required.MissingOnTop);
             }
             else
             {
-                missing.AddRange(lacking.Select(path => required with { Path = path }));
+                missing.AddRange(lacking.Select(required.MissingOn));
             }
         }
 
@@ -163,4 +173,12 @@ internal sealed partial class PbsPrivileges(IReadOnlyDictionary<string, IReadOnl
 
     [GeneratedRegex(@"\A[A-Za-z0-9_./@-]+\z")]
     private static partial Regex PlainWord();
+
+    /// <summary>A privilege, with the smallest built-in role that has it.</summary>
+    private sealed record Requirement(string Privilege, string TopPath, string Purpose, string Role)
+    {
+        public PbsMissingPrivilege MissingOnTop => MissingOn(TopPath);
+
+        public PbsMissingPrivilege MissingOn(string path) => new(Privilege, path, Purpose);
+    }
 }
