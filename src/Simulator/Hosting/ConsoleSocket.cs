@@ -20,18 +20,16 @@ internal sealed partial class ConsoleSocket(ILogger<ConsoleSocket> log)
     {
         var path = ConsolePath(call);
         var ticket = call.GetRequired("vncticket");
-        var error = !call.Context.Tickets.VerifyConsole(ticket, call.User, path)
-            ? new PveException(401, "permission denied - invalid PVEVNC ticket")
-            : null;
-        if (
-            error is not null
-            || call.Context.Consoles.Claim(call.GetInt("port") ?? 0, path, ticket) is not { } reservation
-            || reservation.VncPassword is not null && !call.Cluster.Read(_ => reservation.Worker.Running)
-        )
+        if (!call.Context.Tickets.VerifyConsole(ticket, call.User, path))
         {
-            await PveResponse
-                .From(error ?? new PveException(500, "Connection refused"), false)
-                .SendAsync(http, call.Cluster.Now, true);
+            await RefuseAsync(http, call, new PveException(401, "permission denied - invalid PVEVNC ticket"));
+            return;
+        }
+
+        var reservation = call.Context.Consoles.Claim(call.GetInt("port") ?? 0, path, ticket);
+        if (reservation is null || HasVncProxyEnded(call, reservation))
+        {
+            await RefuseAsync(http, call, new PveException(500, "Connection refused"));
             return;
         }
 
@@ -92,6 +90,12 @@ internal sealed partial class ConsoleSocket(ILogger<ConsoleSocket> log)
             });
         }
     }
+
+    private static bool HasVncProxyEnded(ApiCall call, ConsolePorts.Reservation reservation) =>
+        reservation.VncPassword is not null && !call.Cluster.Read(_ => reservation.Worker.Running);
+
+    private static async Task RefuseAsync(HttpContext http, ApiCall call, PveException error) =>
+        await PveResponse.From(error, false).SendAsync(http, call.Cluster.Now, true);
 
     private static async Task ServeShellAsync(WebSocket socket, byte[] buffer, CancellationToken cancellationToken)
     {
