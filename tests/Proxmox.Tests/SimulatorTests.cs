@@ -344,6 +344,20 @@ public sealed class SimulatorTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_root_login_removes_the_lock_of_a_VM()
+    {
+        var fault = new Dictionary<string, string> { ["lock"] = "migrate" };
+        await Host.AddFaultAsync("stale-lock", "104", fault, Cancellation);
+        var credential = ProxmoxCredential.FromLogin("root@pam", "simulated");
+        using var root = new ProxmoxClient(Options with { Credential = credential }, TimeProvider.System);
+        Assert.Equal("migrate", (await root.GetGuestStatusNowAsync("pve3", GuestType.Qemu, 104, Cancellation)).Lock);
+
+        await root.UnlockVmAsync("pve3", 104, Cancellation);
+
+        Assert.Null((await root.GetGuestStatusNowAsync("pve3", GuestType.Qemu, 104, Cancellation)).Lock);
+    }
+
+    [Fact]
     public async Task A_wrong_token_is_unauthorized()
     {
         using var invalidClient = new ProxmoxClient(

@@ -114,8 +114,17 @@ public sealed class ScheduleOwnershipTests(SharedServers shared) : IClassFixture
         await rig.ScheduleAsync("restart_vm", Db, Yearly, await AddUserAsync(rig, "mats"));
     }
 
-    [Fact]
-    public void The_migration_disowns_the_stored_schedules_of_deleted_accounts()
+    [Theory]
+    [InlineData("existing", "existing", false, false)]
+    [InlineData("recreated", "existing", true, true)]
+    [InlineData("deleted", "existing", true, true)]
+    [InlineData("existing", "recreated", false, true)]
+    public void The_migration_disowns_the_stored_schedules_of_deleted_accounts(
+        string owner,
+        string approver,
+        bool isOwnerDeleted,
+        bool isPaused
+    )
     {
         using var connection = new SqliteConnection("Data Source=:memory:");
         connection.Open();
@@ -123,22 +132,28 @@ public sealed class ScheduleOwnershipTests(SharedServers shared) : IClassFixture
             !m.Id.EndsWith("_ScheduleQueue", StringComparison.Ordinal)
         );
         AppDbMigrator.Migrate(connection, [.. earlier], TimeProvider.System);
+        // The account "recreated" is newer than the schedule.
         connection.Run(
-            """
+            $"""
             INSERT INTO accounts (name, role, password_hash, created_at, password_at)
-            VALUES ('old', 'Operator', '', 1, 1), ('new', 'Operator', '', 9, 9);
+            VALUES ('existing', 'Operator', '', 1, 1), ('recreated', 'Operator', '', 9, 9);
             INSERT INTO schedules (id, owner, approval, cluster, tool, targets, schedule, time_zone, created_at, next_run_at, paused)
-            SELECT column1, column2, json_object('approvedBy', column3), '', '', '', '', '', 5, 99, 0
-            FROM (VALUES ('a', 'old', 'old'), ('b', 'new', 'old'), ('c', 'gone', 'old'), ('d', 'old', 'new'))
+            VALUES ('a', '{owner}', json_object('approvedBy', '{approver}'), '', '', '', '', '', 5, 99, 0)
             """
         );
 
         AppDbMigrator.Migrate(connection, AppDbMigrator.Migrations, TimeProvider.System);
 
-        using var query = connection.Command(
-            "SELECT group_concat(concat(id, owner_deleted, paused, paused_reason IS NOT NULL, next_run_at), ' ') FROM schedules"
-        );
-        Assert.Equal("a00099 b111 c111 d011", query.ExecuteScalar());
+        Assert.Equal(isOwnerDeleted, Holds("owner_deleted"));
+        Assert.Equal(isPaused, Holds("paused"));
+        Assert.Equal(isPaused, Holds("paused_reason IS NOT NULL"));
+        Assert.True(Holds(isPaused ? "next_run_at IS NULL" : "next_run_at = 99"));
+
+        bool Holds(string condition)
+        {
+            using var query = connection.Command($"SELECT {condition} FROM schedules");
+            return query.ExecuteScalar() is 1L;
+        }
     }
 
     private static async Task<string> AddUserAsync(ToolRig rig, string name)

@@ -1,7 +1,4 @@
 using System.Net;
-using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Registry;
-using Jarvis.Simulator;
 
 namespace Jarvis.Server.Tests.Operations.Power;
 
@@ -72,51 +69,6 @@ public sealed class UnlockToolsTests
                 StringComparison.Ordinal
             );
         }
-    }
-
-    [Fact]
-    public async Task Root_login_removes_the_lock_through_the_API()
-    {
-        await using var rig = await ToolRig.StartAsync();
-        var simulator = await SimulatorHost.StartAsync(
-            new()
-            {
-                Scenario = "three-nodes",
-                Seed = 2,
-                Listen = new(IPAddress.Loopback, 0),
-                UnauthorizedDelay = TimeSpan.Zero,
-                KeepAliveTimeout = TestTimeout.Hang,
-                User = "root@pam",
-                Password = "simulated",
-            },
-            rig.Cluster.Server.Time,
-            ToolRig.Cancellation
-        );
-        rig.Cluster.Simulators.Add(simulator);
-        await simulator.AddFaultAsync(
-            "stale-lock",
-            "104",
-            new Dictionary<string, string> { ["lock"] = "migrate" },
-            ToolRig.Cancellation
-        );
-        using var root = new ProxmoxClient(
-            new()
-            {
-                Endpoints = [.. simulator.Endpoints],
-                Credential = ProxmoxCredential.FromLogin("root@pam", "simulated"),
-                Fingerprints = [.. simulator.Fingerprints.Values],
-                Transport = rig.Cluster.Server.Time.Transport.ForProxmox(),
-            },
-            TimeProvider.System
-        );
-        Assert.Equal(
-            "migrate",
-            (await root.GetGuestStatusNowAsync("pve3", GuestType.Qemu, 104, ToolRig.Cancellation)).Lock
-        );
-
-        await rig.WithClockAsync(root.UnlockVmAsync("pve3", 104, ToolRig.Cancellation));
-
-        Assert.Null((await root.GetGuestStatusNowAsync("pve3", GuestType.Qemu, 104, ToolRig.Cancellation)).Lock);
     }
 
     [Fact]
