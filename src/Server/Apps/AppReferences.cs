@@ -5,7 +5,8 @@ using Jarvis.Server.Platform.References;
 namespace Jarvis.Server.Apps;
 
 /// <summary>The pool that app discovery is limited to.</summary>
-internal sealed class AppReferences(AppDiscoveryStore store, LiveClusters clusters) : IReferenceSource<AppDiscoveryRequest>
+internal sealed class AppReferences(AppDiscoveryStore store, LiveClusters clusters)
+    : IReferenceSource<AppDiscoveryRequest>
 {
     public async Task<IEnumerable<Reference>> ListAsync(CancellationToken cancellationToken)
     {

@@ -273,7 +273,8 @@ internal sealed class CameraSettingsService(
             return new(value: secrets.ReadPassword(key));
         }
 
-        return new(error: $"The stored password belongs to a different address of {serviceName}. "
+        return new(
+            error: $"The stored password belongs to a different address of {serviceName}. "
                 + "Enter it again, or enter an empty password."
         );
     }

@@ -8,7 +8,8 @@ namespace Jarvis.Server.Gate;
 
 /// <summary>The scopes and grants of API keys, and the scopes of connected apps.</summary>
 internal sealed class KeyReferences(ApiKeyStore keys, OAuthGrantStore apps, OAuthRevocationService revocation)
-    : IReferenceSource<ApiKeyRequest>, IReferenceSource<OAuthConsentRequest>
+    : IReferenceSource<ApiKeyRequest>,
+        IReferenceSource<OAuthConsentRequest>
 {
     public async Task<IEnumerable<Reference>> ListAsync(CancellationToken cancellationToken)
     {

@@ -69,7 +69,10 @@ internal sealed class ChatRequestHandler(
         var message = request.Message?.Trim() ?? "";
         if (message.Length is 0 or > ChatApi.MaxMessageLength)
         {
-            return ApiError.BadRequest("CHAT_MESSAGE", $"The message must be 1 to {ChatApi.MaxMessageLength:N0} characters.");
+            return ApiError.BadRequest(
+                "CHAT_MESSAGE",
+                $"The message must be 1 to {ChatApi.MaxMessageLength:N0} characters."
+            );
         }
 
         if (request.From is < 1 || request.From is not null && request.SessionId is null)
@@ -105,8 +108,10 @@ internal sealed class ChatRequestHandler(
             provider = names.FirstOrDefault(n => n.Equals(requested, StringComparison.OrdinalIgnoreCase));
             if (provider is null)
             {
-                return ApiError.BadRequest("CHAT_PROVIDER",
-                        $"Unknown provider {PlainText.Shown(requested, 60)}. Available providers: {string.Join(", ", names)}.");
+                return ApiError.BadRequest(
+                    "CHAT_PROVIDER",
+                    $"Unknown provider {PlainText.Shown(requested, 60)}. Available providers: {string.Join(", ", names)}."
+                );
             }
         }
 

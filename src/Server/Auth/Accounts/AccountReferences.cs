@@ -3,7 +3,9 @@ using Jarvis.Server.Platform.References;
 namespace Jarvis.Server.Auth.Accounts;
 
 /// <summary>The scopes of users. Those of single sign-on accounts follow their group mappings.</summary>
-internal sealed class AccountReferences(AccountStore store, UserService users) : IReferenceSource<CreateUserRequest>, IReferenceSource<UpdateUserRequest>
+internal sealed class AccountReferences(AccountStore store, UserService users)
+    : IReferenceSource<CreateUserRequest>,
+        IReferenceSource<UpdateUserRequest>
 {
     public async Task<IEnumerable<Reference>> ListAsync(CancellationToken cancellationToken) =>
         from account in await store.ListAccountsAsync(cancellationToken)

@@ -24,7 +24,11 @@ internal static class UsersApi
             async (CurrentUser currentUser, UserService userService, CancellationToken cancellationToken) =>
                 TypedResults.Ok(await userService.ListAsync(currentUser, cancellationToken))
         );
-        users.MapPost("/", AddAsync).RequireRecentSignIn().CheckReferences<AccountReferences, CreateUserRequest>().ProducesProblem(409);
+        users
+            .MapPost("/", AddAsync)
+            .RequireRecentSignIn()
+            .CheckReferences<AccountReferences, CreateUserRequest>()
+            .ProducesProblem(409);
         users
             .MapPatch("/{name}", UpdateAsync)
             .RequireRecentSignIn()

@@ -11,8 +11,18 @@ internal sealed partial class PbsPrivileges(IReadOnlyDictionary<string, IReadOnl
     private const string DatastorePath = "/datastore";
     private const string RemotePath = "/remote";
 
-    private static readonly Requirement DatastoreAudit = new(Audit, DatastorePath, "list datastores, snapshots and jobs", "DatastoreAudit");
-    private static readonly Requirement RemoteAudit = new("Remote.Audit", RemotePath, "list sync jobs that use a remote", "RemoteAudit");
+    private static readonly Requirement DatastoreAudit = new(
+        Audit,
+        DatastorePath,
+        "list datastores, snapshots and jobs",
+        "DatastoreAudit"
+    );
+    private static readonly Requirement RemoteAudit = new(
+        "Remote.Audit",
+        RemotePath,
+        "list sync jobs that use a remote",
+        "RemoteAudit"
+    );
 
     /// <summary>The privileges that Jarvis uses.</summary>
     private static readonly Requirement[] Required =
@@ -30,7 +40,12 @@ internal sealed partial class PbsPrivileges(IReadOnlyDictionary<string, IReadOnl
     [
         new("Datastore.Prune", DatastorePath, "run sync jobs that remove vanished snapshots", "DatastoreAdmin"),
         new("Remote.DatastoreBackup", RemotePath, "run sync jobs that push to a remote", "RemoteSyncPushOperator"),
-        new("Remote.DatastorePrune", RemotePath, "run push jobs that remove vanished snapshots", "RemoteDatastorePowerUser"),
+        new(
+            "Remote.DatastorePrune",
+            RemotePath,
+            "run push jobs that remove vanished snapshots",
+            "RemoteDatastorePowerUser"
+        ),
     ];
 
     private static readonly FrozenDictionary<string, Requirement> ByPrivilege = Required

@@ -182,8 +182,7 @@ internal sealed class ClusterConnectionTester(TimeProvider clock) : IDisposable
     }
 
     /// <summary>Extracts the token from pasted text.</summary>
-    public static string NormalizeToken(string token) =>
-        ApiToken.Parse(token).Value ?? token;
+    public static string NormalizeToken(string token) => ApiToken.Parse(token).Value ?? token;
 
     /// <summary>Chooses between port 8006 and a reverse proxy on port 443 for a URL without a port.</summary>
     public static Task<Uri> ResolveAsync(ProxmoxAddress address, CancellationToken cancellationToken) =>

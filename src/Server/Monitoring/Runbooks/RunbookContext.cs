@@ -40,7 +40,12 @@ internal sealed record RunbookContext
     public int WritesPerIncident { get; init; } = int.MaxValue;
 
     /// <summary>Calls a read-only tool.</summary>
-    public required Func<string, JsonObject, CancellationToken, Task<Result<JsonElement, string>>> ReadAsync { get; init; }
+    public required Func<
+        string,
+        JsonObject,
+        CancellationToken,
+        Task<Result<JsonElement, string>>
+    > ReadAsync { get; init; }
 
     /// <summary>Returns the gate's verdict for the runbook's tool with these arguments. Changes nothing.</summary>
     public Func<JsonObject, CancellationToken, Task<Preview>> PreviewAsync { get; init; } =

@@ -32,7 +32,11 @@ internal sealed partial class ReferenceService(IServiceProvider services, ILogge
     /// <param name="request">The request.</param>
     /// <param name="isUpdate">Whether it can repeat stored references, which must not block its other changes.</param>
     /// <param name="cancellationToken">Cancels the check.</param>
-    public async Task<ApiError?> CheckAsync<TSource, TRequest>(TRequest request, bool isUpdate, CancellationToken cancellationToken)
+    public async Task<ApiError?> CheckAsync<TSource, TRequest>(
+        TRequest request,
+        bool isUpdate,
+        CancellationToken cancellationToken
+    )
         where TSource : IReferenceSource<TRequest>
     {
         var source = Sources.OfType<TSource>().Single();

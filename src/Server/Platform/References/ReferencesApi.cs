@@ -29,7 +29,8 @@ internal static class ReferencesApi
     public static RouteHandlerBuilder CheckReferences<TSource, TRequest>(this RouteHandlerBuilder route)
         where TSource : IReferenceSource<TRequest> =>
         route.AddEndpointFilter(
-            async (context, next) => (await FindErrorAsync<TSource, TRequest>(context))?.ToProblem() ?? await next(context)
+            async (context, next) =>
+                (await FindErrorAsync<TSource, TRequest>(context))?.ToProblem() ?? await next(context)
         );
 
     private static async Task<ApiError?> FindErrorAsync<TSource, TRequest>(EndpointFilterInvocationContext context)

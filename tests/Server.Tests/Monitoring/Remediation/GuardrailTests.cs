@@ -242,7 +242,8 @@ public sealed class GuardrailTests
                 Kind = AlertKinds.GuestCrashed,
                 Target = "guest/102",
                 Snapshot = CreateSnapshot(quorate: true),
-                ReadAsync = static (_, _, _) => Task.FromResult<Result<JsonElement, string>>("Nothing can be read yet."),
+                ReadAsync = static (_, _, _) =>
+                    Task.FromResult<Result<JsonElement, string>>("Nothing can be read yet."),
             },
         };
     }

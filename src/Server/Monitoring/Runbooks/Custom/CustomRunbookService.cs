@@ -47,7 +47,14 @@ internal sealed class CustomRunbookService(
         }
 
         var isUpdate = existingName is not null;
-        if (await references.CheckAsync<RunbookReferences, RunbookDefinition>(definition, isUpdate, cancellationToken) is { } unknown)
+        if (
+            await references.CheckAsync<RunbookReferences, RunbookDefinition>(
+                definition,
+                isUpdate,
+                cancellationToken
+            ) is
+            { } unknown
+        )
         {
             return unknown;
         }

@@ -25,8 +25,7 @@ internal sealed class RunbookReferences(CustomRunbookRegistry registry) : IRefer
             .. ReferenceTarget.From(ReferenceKind.Cluster, clusters),
             .. ReferenceTarget.From(ReferenceKind.Pool, selector?.Pools, clusters),
             .. ReferenceTarget.From(ReferenceKind.Storage, selector?.Storages, clusters),
-            .. request.Steps.SelectMany(step => ArgumentReferences.Read(step.Args?.ToJsonString() ?? "{}", clusters)
-            ),
+            .. request.Steps.SelectMany(step => ArgumentReferences.Read(step.Args?.ToJsonString() ?? "{}", clusters)),
         ];
     }
 }

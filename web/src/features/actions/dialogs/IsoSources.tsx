@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { useEffectEvent, useLayoutEffect, useState } from 'react'
 import { TitledDialog } from '../../../components/overlays/TitledDialog.tsx'
 import { ErrorMessage } from '../../../components/status/ErrorMessage.tsx'
 import type { MediaOption } from '../../../contract/rest.gen.ts'
@@ -21,10 +21,18 @@ export function useIsoUpload(form: FormModel, isos: readonly MediaOption[]) {
   const upload = useToolRunStore(
     ({ runs }) => started && [...runs.values()].find(({ args }) => args.upload === started.id),
   )
-  if (started && isos.some(({ volume }) => volume === started.volume) && upload?.outcome === 'completed') {
-    form.set('iso', started.volume)
+  const isListed = isos.some(({ volume }) => volume === started?.volume)
+  const uploadedVolume = isListed && upload?.outcome === 'completed' ? started?.volume : undefined
+  const select = useEffectEvent((volume: string) => {
+    form.set('iso', volume)
     setStarted(undefined)
-  }
+  })
+  // Before the browser paints, so that the form never offers to create the VM with the previous image.
+  useLayoutEffect(() => {
+    if (uploadedVolume !== undefined) {
+      select(uploadedVolume)
+    }
+  }, [uploadedVolume])
   return { upload, setStarted }
 }
 
