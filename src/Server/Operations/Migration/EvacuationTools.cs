@@ -27,8 +27,7 @@ internal sealed class EvacuationTools(
         Tier.Red,
         Outside = true,
         Scope = ScopeAccess.WholeClusters,
-        TimeoutSeconds = Day,
-        Plan = nameof(PlanEvacuateNodeAsync)
+        TimeoutSeconds = Day
     )]
     [Description(
         "Drains a node for maintenance: migrates all its guests to other nodes, one at a time. "
@@ -49,37 +48,45 @@ internal sealed class EvacuationTools(
     [Traits(ToolTraits.PublicPlan | ToolTraits.AffectsAllGuests)]
     [OfferedTo(Audiences.SmallChat)]
     [NeedsPrivileges(AclPaths.AnyGuest, "VM.Migrate")]
-    public async Task<EvacuationReport> EvacuateNodeAsync(
+    public async Task<Planned<EvacuationReport>> EvacuateNodeAsync(
         [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
-        ToolRun run,
         [Description("default: any online node"), MaxLength(50)] IReadOnlyList<NodeName>? targetNodes = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
-        var (liveCluster, _) = resolver.GetNode(node, cluster);
+        var (liveCluster, _) = GetOnlineNode(node, cluster, "off");
         var guests = TargetAssigner.GetGuests(liveCluster, node.Value);
+        if (guests.Count == 0)
+        {
+            throw StateErrors.AlreadyDone($"{node} has no guests to migrate.");
+        }
+
         var targets = TargetAssigner.GetTargetNodes(liveCluster, node.Value, targetNodes);
-        var (batch, migrations) = await BeginAsync(
-            node,
-            new(liveCluster, guests, targets, SnapshotDeletionPolicy.ForRun(snapshots, run))
-            {
-                HasNamedTargets = targetNodes?.Count > 0,
-            },
-            run,
-            cancellationToken
-        );
-        log.Record(liveCluster, node.Value, migrations, run);
-        await sequencer.MigrateAsync(batch, migrations, cancellationToken);
-        return Conclude(batch) with { Undo = CreateUndo(batch) };
+        var policy = SnapshotDeletionPolicy.ForPlan(snapshots);
+        var request = new AssignmentRequest(liveCluster, guests, targets, policy)
+        {
+            HasNamedTargets = targetNodes?.Count > 0,
+        };
+        var assignment = await assigner.AssignAsync(request, cancellationToken);
+        var plan = CreatePlan(assignment, $"from {node} to other nodes", $"No guest on {node} can be migrated.");
+        var client = resolver.GetClient(liveCluster);
+        var balancer = await HaMigrationRules.WarnOfBalancerAsync(liveCluster, client, node.Value, cancellationToken);
+        plan = plan with
+        {
+            Touches = [.. plan.Touches, .. MigrationPlanText.GetReceivers(assignment.Migrations)],
+            WarningDetails = [.. plan.WarningDetails, .. balancer],
+            Undo = $"migrate the guests back to {node}",
+        };
+        plan = SnapshotDeletionPolicy.AddToPlan(plan, assignment.Migrations);
+        return new(plan, (run, cancellationToken) => EvacuateAsync(node, request, assignment, run, cancellationToken));
     }
 
     [Tool(
         Tier.Red,
         Outside = true,
         Scope = ScopeAccess.WholeClusters,
-        TimeoutSeconds = Day,
-        Plan = nameof(PlanReturnGuestsAsync)
+        TimeoutSeconds = Day
     )]
     [Description(
         "Migrates guests back to a node after maintenance, one at a time. "
@@ -97,56 +104,57 @@ internal sealed class EvacuationTools(
     [Title("Migrate guests back")]
     [Phrase("migrate {guests} back to {node}", "migrate the guests back to {node}")]
     [Traits(ToolTraits.PublicPlan)]
-    public async Task<EvacuationReport> ReturnGuestsAsync(
+    public async Task<Planned<EvacuationReport>> ReturnGuestsAsync(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
-        ToolRun run,
         [Description("VMIDs or exact names; default: those that Jarvis migrated off it"), MaxLength(MaxNamedGuests)]
             IReadOnlyList<GuestRef>? guests = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
-        var (liveCluster, view) = resolver.GetNode(node, cluster);
+        var (liveCluster, view) = GetOnlineNode(node, cluster, "to");
+        if (guests is { Count: 0 })
+        {
+            throw new WrongStateException("Specify at least one guest.");
+        }
+
         var away = await FindReturningAsync(liveCluster, node, guests, cancellationToken);
-        var (batch, migrations) = await BeginAsync(
-            node,
-            new(liveCluster, away, [view], SnapshotDeletionPolicy.ForRun(snapshots, run)) { HasNamedTargets = true },
-            run,
-            cancellationToken
+        if (away.Count == 0)
+        {
+            throw StateErrors.AlreadyDone(
+                guests is null ? $"No guest is waiting to return to {node}." : $"The guests are already on {node}."
+            );
+        }
+
+        var policy = SnapshotDeletionPolicy.ForPlan(snapshots);
+        var request = new AssignmentRequest(liveCluster, away, [view], policy) { HasNamedTargets = true };
+        var assignment = await assigner.AssignAsync(request, cancellationToken);
+        var plan = CreatePlan(assignment, $"to {node}", $"No guest can be migrated to {node}.");
+        plan = SnapshotDeletionPolicy.AddToPlan(
+            plan with
+            {
+                Undo = "migrate each guest back to its previous node",
+            },
+            assignment.Migrations
         );
-        await sequencer.MigrateAsync(batch, migrations, cancellationToken);
-        return Conclude(batch);
+        return new(plan, (run, cancellationToken) => ReturnAsync(node, request, assignment, run, cancellationToken));
     }
 
-    /// <summary>Assigns the approved guests to the approved nodes again, and reports the other guests as left behind.</summary>
-    private async Task<(MigrationBatch Batch, IReadOnlyList<PreparedMigration> Migrations)> BeginAsync(
-        NodeName node,
-        AssignmentRequest request,
-        ToolRun run,
-        CancellationToken cancellationToken
-    )
+    /// <summary>Declares the guests as the run's targets, and reports those that cannot move as left behind.</summary>
+    private MigrationBatch BeginBatch(NodeName node, AssignmentRequest request, Assignment assignment, ToolRun run)
     {
-        var approved = request.LimitToApproved(run);
-        var batch = new MigrationBatch(request.Cluster, node.Value, request.Policy, run)
+        var batch = new MigrationBatch(request.Cluster, node.Value, SnapshotDeletionPolicy.ForRun(snapshots, run), run)
         {
             Total = request.Guests.Count,
             ReportsTargets = true,
         };
         run.Expect("Migrated", "guest", request.Guests.Select(guest => guest.DisplayName));
-        foreach (var guest in request.Guests.Except(approved.Guests))
+        foreach (var (guest, reason, _) in assignment.Unmovable)
         {
-            var planned = run.Plan!.WarningDetails.FirstOrDefault(warning => warning.Skipped?.Vmid == guest.Vmid);
-            var reason = planned?.Skipped?.Reason ?? "not part of the approved plan";
             batch.Add(new(guest.Vmid, guest.Name, null, EvacuationStep.Skipped, reason));
         }
 
-        var (migrations, unmovable) = await assigner.AssignAsync(approved, cancellationToken);
-        foreach (var (guest, reason, _) in unmovable)
-        {
-            batch.Add(new(guest.Vmid, guest.Name, null, EvacuationStep.Failed, reason));
-        }
-
-        return (batch, migrations);
+        return batch;
     }
 
     /// <summary>Replaces the read-backs of the single migrations with their sum.</summary>
@@ -179,71 +187,31 @@ internal sealed class EvacuationTools(
         return moved.Count == 0 ? null : UndoCall.Create("return_guests", batch.Cluster, arguments);
     }
 
-    private async Task<Plan> PlanEvacuateNodeAsync(
+    private async Task<EvacuationReport> EvacuateAsync(
         NodeName node,
-        IReadOnlyList<NodeName>? targetNodes,
-        ClusterKey? cluster,
+        AssignmentRequest request,
+        Assignment assignment,
+        ToolRun run,
         CancellationToken cancellationToken
     )
     {
-        var (liveCluster, _) = GetOnlineNode(node, cluster, "off");
-        var guests = TargetAssigner.GetGuests(liveCluster, node.Value);
-        if (guests.Count == 0)
-        {
-            throw StateErrors.AlreadyDone($"{node} has no guests to migrate.");
-        }
-
-        var targets = TargetAssigner.GetTargetNodes(liveCluster, node.Value, targetNodes);
-        var policy = SnapshotDeletionPolicy.ForPlan(snapshots);
-        var request = new AssignmentRequest(liveCluster, guests, targets, policy)
-        {
-            HasNamedTargets = targetNodes?.Count > 0,
-        };
-        var assignment = await assigner.AssignAsync(request, cancellationToken);
-        var plan = CreatePlan(assignment, $"from {node} to other nodes", $"No guest on {node} can be migrated.");
-        var client = resolver.GetClient(liveCluster);
-        var balancer = await HaMigrationRules.WarnOfBalancerAsync(liveCluster, client, node.Value, cancellationToken);
-        plan = plan with
-        {
-            Touches = [.. plan.Touches, .. MigrationPlanText.GetReceivers(assignment.Migrations)],
-            WarningDetails = [.. plan.WarningDetails, .. balancer],
-            Undo = $"migrate the guests back to {node}",
-        };
-        return SnapshotDeletionPolicy.AddToPlan(plan, assignment.Migrations);
+        var batch = BeginBatch(node, request, assignment, run);
+        log.Record(request.Cluster, node.Value, assignment.Migrations, run);
+        await sequencer.MigrateAsync(batch, assignment.Migrations, cancellationToken);
+        return Conclude(batch) with { Undo = CreateUndo(batch) };
     }
 
-    private async Task<Plan> PlanReturnGuestsAsync(
+    private async Task<EvacuationReport> ReturnAsync(
         NodeName node,
-        IReadOnlyList<GuestRef>? guests,
-        ClusterKey? cluster,
+        AssignmentRequest request,
+        Assignment assignment,
+        ToolRun run,
         CancellationToken cancellationToken
     )
     {
-        var (liveCluster, view) = GetOnlineNode(node, cluster, "to");
-        if (guests is { Count: 0 })
-        {
-            throw new WrongStateException("Specify at least one guest.");
-        }
-
-        var away = await FindReturningAsync(liveCluster, node, guests, cancellationToken);
-        if (away.Count == 0)
-        {
-            throw StateErrors.AlreadyDone(
-                guests is null ? $"No guest is waiting to return to {node}." : $"The guests are already on {node}."
-            );
-        }
-
-        var policy = SnapshotDeletionPolicy.ForPlan(snapshots);
-        var request = new AssignmentRequest(liveCluster, away, [view], policy) { HasNamedTargets = true };
-        var assignment = await assigner.AssignAsync(request, cancellationToken);
-        var plan = CreatePlan(assignment, $"to {node}", $"No guest can be migrated to {node}.");
-        return SnapshotDeletionPolicy.AddToPlan(
-            plan with
-            {
-                Undo = "migrate each guest back to its previous node",
-            },
-            assignment.Migrations
-        );
+        var batch = BeginBatch(node, request, assignment, run);
+        await sequencer.MigrateAsync(batch, assignment.Migrations, cancellationToken);
+        return Conclude(batch);
     }
 
     /// <exception cref="WrongStateException">No guest can be migrated.</exception>
