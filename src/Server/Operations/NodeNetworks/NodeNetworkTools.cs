@@ -44,7 +44,6 @@ internal sealed class NodeNetworkTools(
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = 480,
         PlansManyGuests = true,
-        Plan = nameof(PlanChangeNodeNetworkAsync),
         Outline = nameof(OutlineChangeNodeNetwork)
     )]
     [Description(
@@ -67,41 +66,53 @@ internal sealed class NodeNetworkTools(
     // Without these, Proxmox silently leaves out bridges and the guests on them.
     [NeedsPrivileges("/sdn/zones/localnetwork", "SDN.Audit", Or = "SDN.Use", MinVersion = 8)]
     [NeedsPrivileges("/vms", "VM.Audit")]
-    public async Task<NodeNetworkReport> ChangeNodeNetworkAsync(
+    public async Task<Planned<NodeNetworkReport>> ChangeNodeNetworkAsync(
         [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
         [Description("One entry per interface"), Length(1, MaxChanges)] IReadOnlyList<InterfaceChange> changes,
-        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
         var (live, view) = resolver.GetNode(node, cluster);
-        using var exclusive = runs.TryBeginExclusive(RunKind, live.Key, run) ?? throw RefuseBusy("another node");
-        var (change, inspection) = await PrepareAsync(live, view.Name, changes, cancellationToken);
-        if (run.Plan?.Binds.Contains(inspection.Digest) is not true)
+        if (runs.IsRunning(RunKind, live.Key))
         {
-            throw new WrongStateException($"The network of {view.Name} was changed after the plan was made.");
+            throw RefuseBusy("a node");
         }
 
-        await using var edit = await changeLog.BeginAsync(live, view.Name, run.Caller, cancellationToken);
-        var runner = new NetworkChangeRunner(program, live, resolver.GetClient(live), change, run, time);
-        await runner.RunAsync(inspection.Digest, cancellationToken);
-        run.Report(
-            Verification.Verified(
-                $"{view.Name} has the new configuration, accepts new connections, and has lost no guest, storage or quorum"
-            )
+        var (change, inspection) = await PrepareAsync(live, view.Name, changes, cancellationToken);
+        var (guestWarnings, guests) = await NetworkImpact.CheckGuestsAsync(resolver, live, change, cancellationToken);
+        NetworkImpact.RequireUnused(change, inspection.Links);
+        await guard.RequireAddressesAsync(live, change, inspection.Rewrite.Addresses, cancellationToken);
+        await guard.RequireNoFencingAsync(live, view.Name, cancellationToken);
+        var conflicts = await owners.FindForNodeAsync(
+            live,
+            view.Name,
+            [.. change.Before.Interfaces.Select(item => item.ToRow())],
+            [.. change.After.Interfaces.Select(item => item.ToRow())],
+            cancellationToken
         );
-        var record = new SettingChangeRecord($"{change.Verb.Done} {change.Subject}.", change.ListRows())
+        // Refuses a change that Proxmox cannot stage.
+        NetworkWrite.Order(change);
+        var outline = OutlineChangeNodeNetwork();
+        var plan = new Plan
         {
-            Node = view.Name,
+            Summary = $"{change.Verb.Proposed} {change.Subject}.",
+            Changes = change.ListRows(),
+            Touches = guests,
+            WarningDetails =
+            [
+                .. conflicts.RequireFree(isOnline: true, "changes"),
+                .. NetworkLosses.ListForNode(change),
+                .. guestWarnings,
+                .. NetworkImpact.ListWarnings(change, inspection.Rewrite),
+                .. outline.Warnings,
+            ],
+            Duration = "about 30 seconds",
+            Undo = change.CanUndo ? outline.Undo : null,
+            Binds = [inspection.Digest],
+            BindsOnlyState = true,
         };
-        await changeLog.RecordAsync(live, record, run.Caller, CancellationToken.None);
-        return new(live.Key, view.Name, change.Names)
-        {
-            Undo = change.CanUndo
-                ? UndoCall.Create(ChangeTool, live, new() { ["node"] = view.Name, ["changes"] = change.BuildUndo() })
-                : null,
-        };
+        return new(plan, (run, cancellationToken) => ApplyAsync(live, change, inspection.Digest, run, cancellationToken));
     }
 
     /// <summary>Reads the interfaces that an undo would overwrite.</summary>
@@ -144,52 +155,44 @@ internal sealed class NodeNetworkTools(
             Cause = CauseCode.RunInProgress,
         };
 
-    private async Task<Plan> PlanChangeNodeNetworkAsync(
-        NodeName node,
-        IReadOnlyList<InterfaceChange> changes,
-        ClusterKey? cluster,
+    /// <summary>The node starts its timer only if its configuration still has the plan's digest.</summary>
+    private async Task<NodeNetworkReport> ApplyAsync(
+        LiveCluster live,
+        NetworkChange change,
+        string digest,
+        ToolRun run,
         CancellationToken cancellationToken
     )
     {
-        var (live, view) = resolver.GetNode(node, cluster);
-        if (runs.IsRunning(RunKind, live.Key))
-        {
-            throw RefuseBusy("a node");
-        }
-
-        var (change, inspection) = await PrepareAsync(live, view.Name, changes, cancellationToken);
-        var (guestWarnings, guests) = await NetworkImpact.CheckGuestsAsync(resolver, live, change, cancellationToken);
-        NetworkImpact.RequireUnused(change, inspection.Links);
-        await guard.RequireAddressesAsync(live, change, inspection.Rewrite.Addresses, cancellationToken);
-        await guard.RequireNoFencingAsync(live, view.Name, cancellationToken);
-        var conflicts = await owners.FindForNodeAsync(
-            live,
-            view.Name,
-            [.. change.Before.Interfaces.Select(item => item.ToRow())],
-            [.. change.After.Interfaces.Select(item => item.ToRow())],
-            cancellationToken
+        using var exclusive = runs.TryBeginExclusive(RunKind, live.Key, run) ?? throw RefuseBusy("another node");
+        RequireNoOpenChange(live);
+        await using var edit = await changeLog.BeginAsync(live, change.Node, run.Caller, cancellationToken);
+        var runner = new NetworkChangeRunner(program, live, resolver.GetClient(live), change, run, time);
+        await runner.RunAsync(digest, cancellationToken);
+        run.Report(
+            Verification.Verified(
+                $"{change.Node} has the new configuration, accepts new connections, and has lost no guest, storage or quorum"
+            )
         );
-        // Refuses a change that Proxmox cannot stage.
-        NetworkWrite.Order(change);
-        var outline = OutlineChangeNodeNetwork();
-        return new()
+        var record = new SettingChangeRecord($"{change.Verb.Done} {change.Subject}.", change.ListRows())
         {
-            Summary = $"{change.Verb.Proposed} {change.Subject}.",
-            Changes = change.ListRows(),
-            Touches = guests,
-            WarningDetails =
-            [
-                .. conflicts.RequireFree(isOnline: true, "changes"),
-                .. NetworkLosses.ListForNode(change),
-                .. guestWarnings,
-                .. NetworkImpact.ListWarnings(change, inspection.Rewrite),
-                .. outline.Warnings,
-            ],
-            Duration = "about 30 seconds",
-            Undo = change.CanUndo ? outline.Undo : null,
-            Binds = [inspection.Digest],
-            BindsOnlyState = true,
+            Node = change.Node,
         };
+        await changeLog.RecordAsync(live, record, run.Caller, CancellationToken.None);
+        return new(live.Key, change.Node, change.Names)
+        {
+            Undo = change.CanUndo
+                ? UndoCall.Create(ChangeTool, live, new() { ["node"] = change.Node, ["changes"] = change.BuildUndo() })
+                : null,
+        };
+    }
+
+    private void RequireNoOpenChange(LiveCluster cluster)
+    {
+        if (reconciler.FindOpenNode(cluster.Key) is { } node)
+        {
+            throw RefuseBusy(node);
+        }
     }
 
     /// <summary>The digest is read before the configuration, so that starting the timer fails after any change since.</summary>
@@ -200,11 +203,7 @@ internal sealed class NodeNetworkTools(
         CancellationToken cancellationToken
     )
     {
-        if (reconciler.FindOpenNode(cluster.Key) is { } busy)
-        {
-            throw RefuseBusy(busy);
-        }
-
+        RequireNoOpenChange(cluster);
         var (inspection, refusal) = await program.InspectAsync(cluster, node, cancellationToken);
         if (inspection is null)
         {

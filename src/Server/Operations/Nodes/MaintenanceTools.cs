@@ -2,7 +2,6 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Operations.Migration;
@@ -15,7 +14,6 @@ namespace Jarvis.Server.Operations.Nodes;
 
 /// <summary>The tool that runs a node's whole maintenance under a single approval.</summary>
 internal sealed class MaintenanceTools(
-    TargetResolver resolver,
     NodeShellService shellService,
     PackageUpgrader upgrader,
     DrainPlanner drains,
@@ -35,8 +33,7 @@ internal sealed class MaintenanceTools(
         Outside = true,
         Scope = ScopeAccess.WholeClusters,
         CanIncludeProtected = true,
-        TimeoutSeconds = Day,
-        Plan = nameof(PlanMaintainNodeAsync)
+        TimeoutSeconds = Day
     )]
     [Description(
         "Runs node maintenance: migrates running guests away, upgrades packages, reboots, and "
@@ -57,9 +54,9 @@ internal sealed class MaintenanceTools(
     [Traits(
         ToolTraits.PublicPlan | ToolTraits.AffectsAllGuests | ToolTraits.RestartsNodes | ToolTraits.StaysInSimulator
     )]
-    public async Task<MaintenanceReport> MaintainNodeAsync(
+    public async Task<Planned<MaintenanceReport>> MaintainNodeAsync(
         [Target(Kind.Node, Effect = Effect.Interrupts)] NodeName node,
-        ToolRun run,
+        CallOrigin origin,
         [Description("upgrade the packages")] bool upgrade = true,
         bool restart = true,
         [Description(UpgradeOptions.SecurityOnlyDescription)] bool securityOnly = false,
@@ -72,66 +69,21 @@ internal sealed class MaintenanceTools(
         CancellationToken cancellationToken = default
     )
     {
-        var pending = PendingReboot.Find(run);
-        var liveCluster = pending is null ? resolver.GetNode(node, cluster).Cluster : rebootRunner.GetCluster(pending);
-        var policy = SnapshotDeletionPolicy.ForRun(snapshots, run);
         var options = new UpgradeOptions(securityOnly, skipFailedRepositories) { Refresh = true };
-        var request = pending is null
-            ? CreateRequest(liveCluster, node, targetNodes, policy).LimitToApproved(run)
-            : new(liveCluster, [], [], policy);
-        var steps = await runner.RunAsync(
-            new(node, cluster, request, upgrade ? options : null, restart, run, pending),
-            cancellationToken
-        );
-        return new(liveCluster.Key, node.Value, steps);
-    }
-
-    /// <summary>Returns the time for the upgrade, the reboot, and the migrations in both directions.</summary>
-    internal static TimeSpan EstimateDuration(IEnumerable<PreparedMigration> migrations, bool upgrade, bool restart) =>
-        (2 * MigrationPlanText.GetDuration(migrations))
-        + (upgrade ? UpgradeDuration : TimeSpan.Zero)
-        + (restart ? RebootTools.TypicalDuration : TimeSpan.Zero);
-
-    /// <exception cref="WrongStateException">A target node is misspelled or offline, which must not turn migrations into an outage.</exception>
-    private static AssignmentRequest CreateRequest(
-        LiveCluster cluster,
-        NodeName node,
-        IReadOnlyList<NodeName>? targetNodes,
-        SnapshotDeletionPolicy policy
-    ) =>
-        new(
-            cluster,
-            TargetAssigner.GetGuests(cluster, node.Value).FindAll(guest => guest.MayBeRunning()),
-            TargetAssigner.GetTargetNodes(cluster, node.Value, targetNodes),
-            policy
-        )
+        var requestedUpgrade = upgrade ? options : null;
+        if (origin is CallOrigin.Restart)
         {
-            HasNamedTargets = targetNodes?.Count > 0,
-        };
+            return new(PendingReboot.ContinuationPlan, (run, cancellationToken) => ContinueAsync(node, cluster, requestedUpgrade, restart, run, cancellationToken));
+        }
 
-    private async Task<Plan> PlanMaintainNodeAsync(
-        NodeName node,
-        bool upgrade,
-        bool restart,
-        bool securityOnly,
-        bool skipFailedRepositories,
-        IReadOnlyList<NodeName>? targetNodes,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
         var (liveCluster, _) = reboots.GetOnlineNode(node, cluster);
         var policy = SnapshotDeletionPolicy.ForPlan(snapshots);
-        var drain = await drains.PlanAsync(
-            node.Value,
-            CreateRequest(liveCluster, node, targetNodes, policy),
-            cancellationToken
-        );
+        var request = CreateRequest(liveCluster, node, targetNodes, policy);
+        var drain = await drains.PlanAsync(node.Value, request, cancellationToken);
         var migrations = drain.Migrations;
         var staying = drain.Unmovable.Select(u => u.Guest).OrderBy(guest => guest.Vmid).ToList();
         var reboot = restart ? await reboots.PlanAsync(liveCluster, node, staying, 0, cancellationToken) : null;
 
-        var options = new UpgradeOptions(securityOnly, skipFailedRepositories) { Refresh = true };
         var packages = (PendingUpgrade?)null;
         List<PlanWarning> warnings = [];
         if (upgrade && shellService.GetUpgradeBlocker(liveCluster, node.Value) is { } blocker)
@@ -177,7 +129,8 @@ internal sealed class MaintenanceTools(
             Binds = [.. packages?.Binds ?? [], .. reboot?.Binds ?? [], .. drain.Binds],
             Undo = migrations.Count > 0 ? $"migrate the guests back to {node}" : null,
         };
-        return SnapshotDeletionPolicy.AddToPlan(plan, migrations);
+        plan = SnapshotDeletionPolicy.AddToPlan(plan, migrations);
+        return new(plan, (run, cancellationToken) => StartAsync(node, cluster, request, requestedUpgrade, restart, run, cancellationToken));
 
         IEnumerable<string> DescribeSteps()
         {
@@ -205,6 +158,61 @@ internal sealed class MaintenanceTools(
                 yield return "bring the migrated guests back";
             }
         }
+    }
+
+    /// <summary>Returns the time for the upgrade, the reboot, and the migrations in both directions.</summary>
+    internal static TimeSpan EstimateDuration(IEnumerable<PreparedMigration> migrations, bool upgrade, bool restart) =>
+        (2 * MigrationPlanText.GetDuration(migrations))
+        + (upgrade ? UpgradeDuration : TimeSpan.Zero)
+        + (restart ? RebootTools.TypicalDuration : TimeSpan.Zero);
+
+    /// <exception cref="WrongStateException">A target node is misspelled or offline, which must not turn migrations into an outage.</exception>
+    private static AssignmentRequest CreateRequest(
+        LiveCluster cluster,
+        NodeName node,
+        IReadOnlyList<NodeName>? targetNodes,
+        SnapshotDeletionPolicy policy
+    ) =>
+        new(
+            cluster,
+            TargetAssigner.GetGuests(cluster, node.Value).FindAll(guest => guest.MayBeRunning()),
+            TargetAssigner.GetTargetNodes(cluster, node.Value, targetNodes),
+            policy
+        )
+        {
+            HasNamedTargets = targetNodes?.Count > 0,
+        };
+
+    private async Task<MaintenanceReport> StartAsync(
+        NodeName node,
+        ClusterKey? cluster,
+        AssignmentRequest request,
+        UpgradeOptions? upgrade,
+        bool restart,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var approved = request.LimitToApproved(run) with { Policy = SnapshotDeletionPolicy.ForRun(snapshots, run) };
+        var steps = await runner.RunAsync(new(node, cluster, approved, upgrade, restart, run, null), cancellationToken);
+        return new(request.Cluster.Key, node.Value, steps);
+    }
+
+    /// <summary>Continues a maintenance whose reboot has stopped Jarvis.</summary>
+    private async Task<MaintenanceReport> ContinueAsync(
+        NodeName node,
+        ClusterKey? cluster,
+        UpgradeOptions? upgrade,
+        bool restart,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var pending = PendingReboot.Find(run)!;
+        var liveCluster = rebootRunner.GetCluster(pending);
+        var request = new AssignmentRequest(liveCluster, [], [], SnapshotDeletionPolicy.ForRun(snapshots, run));
+        var steps = await runner.RunAsync(new(node, cluster, request, upgrade, restart, run, pending), cancellationToken);
+        return new(liveCluster.Key, node.Value, steps);
     }
 }
 

@@ -22,6 +22,9 @@ internal sealed record PendingReboot
     /// <summary>Whether the run has put the node into HA maintenance mode.</summary>
     public bool IsInHaMode { get; init; }
 
+    /// <summary>The plan of a call with <see cref="CallOrigin.Restart"/>, which the gate ignores.</summary>
+    public static Plan ContinuationPlan => new() { Summary = "Continue after the reboot." };
+
     /// <summary>Returns the reboot that stopped Jarvis during this run, or null.</summary>
     public static PendingReboot? Find(ToolRun run) =>
         run.Checkpoint is { } json ? JsonSerializer.Deserialize(json, PendingRebootJson.Default.PendingReboot) : null;

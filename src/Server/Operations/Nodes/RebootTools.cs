@@ -35,8 +35,7 @@ internal sealed class RebootTools(
         Outside = false,
         Scope = ScopeAccess.WholeClusters,
         CanIncludeProtected = true,
-        TimeoutSeconds = TwoHours,
-        Plan = nameof(PlanRebootNodeAsync)
+        TimeoutSeconds = TwoHours
     )]
     [Description(
         "Shuts down a node's guests, reboots the node, and waits for it and its start-at-boot guests. "
@@ -58,9 +57,9 @@ internal sealed class RebootTools(
     )]
     [OfferedTo(Audiences.SmallChat)]
     [NeedsPrivileges(AclPaths.Node, "Sys.PowerMgmt")]
-    public async Task<RebootReport> RebootNodeAsync(
+    public async Task<Planned<RebootReport>> RebootNodeAsync(
         [Target(Kind.Node, Effect = Effect.Interrupts)] NodeName node,
-        ToolRun run,
+        CallOrigin origin,
         [Description("seconds"), Range(0, 300)] int delayS = 0,
         [Description(OwnNodeRules.IncludeDescription), Format(ValueFormat.Resource)]
             IReadOnlyList<string>? includeProtected = null,
@@ -68,13 +67,15 @@ internal sealed class RebootTools(
         CancellationToken cancellationToken = default
     )
     {
-        if (PendingReboot.Find(run) is { } pending)
+        if (origin is CallOrigin.Restart)
         {
-            return await runner.ContinueAsync(pending, run, cancellationToken);
+            return new(PendingReboot.ContinuationPlan, (run, cancellationToken) => runner.ContinueAsync(PendingReboot.Find(run)!, run, cancellationToken));
         }
 
-        var otherNodes = GetOtherOnlineNodes(GetOnlineNode(node, cluster).Cluster, node);
-        return await CheckAndRebootAsync(node, run, otherNodes, [], new(), delayS, cluster, cancellationToken);
+        var (liveCluster, _) = GetOnlineNode(node, cluster);
+        var otherNodes = GetOtherOnlineNodes(liveCluster, node);
+        var plan = await PlanAsync(liveCluster, node, GetRunningGuests(liveCluster, node), delayS, cancellationToken);
+        return new(plan, (run, cancellationToken) => CheckAndRebootAsync(node, run, otherNodes, [], new(), delayS, cluster, cancellationToken));
     }
 
     /// <summary>Reboots the node if the cluster still matches the approved plan, however old the approval is.</summary>
@@ -171,17 +172,6 @@ internal sealed class RebootTools(
         {
             throw new InvalidOperationException($"Did not reboot {node}: the reboot was cancelled during the delay.");
         }
-    }
-
-    internal async Task<Plan> PlanRebootNodeAsync(
-        NodeName node,
-        int delayS,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var (liveCluster, _) = GetOnlineNode(node, cluster);
-        return await PlanAsync(liveCluster, node, GetRunningGuests(liveCluster, node), delayS, cancellationToken);
     }
 
     /// <summary>Plans a reboot that shuts these guests down.</summary>
@@ -284,7 +274,7 @@ internal sealed class RebootTools(
                 .Select(n => n.Name),
         ];
 
-    private static List<GuestView> GetRunningGuests(LiveCluster liveCluster, NodeName node) =>
+    internal static List<GuestView> GetRunningGuests(LiveCluster liveCluster, NodeName node) =>
         [.. liveCluster.Current.View.Guests.Where(g => g.Node == node.Value && g.MayBeRunning()).OrderBy(g => g.Vmid)];
 
     private static async Task<IReadOnlyDictionary<GuestView, BootBehavior>> ReadBootBehaviorsAsync(

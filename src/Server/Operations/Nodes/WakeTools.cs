@@ -25,8 +25,7 @@ internal sealed class WakeTools(
         Tier.Yellow,
         Outside = false,
         Scope = ScopeAccess.WholeClusters,
-        TimeoutSeconds = 960,
-        Plan = nameof(PlanWakeNode)
+        TimeoutSeconds = 960
     )]
     [Description(
         "Powers on a node with Wake-on-LAN and waits until it is online. "
@@ -44,15 +43,36 @@ internal sealed class WakeTools(
     [Phrase("wake node {node}")]
     [Traits(ToolTraits.PublicPlan | ToolTraits.Slow | ToolTraits.RestartsNodes | ToolTraits.OnlyStarts)]
     [OfferedTo(Audiences.InvestigationFix)]
-    public async Task<WakeReport> WakeNodeAsync(
+    public Planned<WakeReport> WakeNode(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
-        ToolRun run,
         [Description("seconds to wait; 0 only sends"), Range(0, 900)] int waitS = 300,
-        ClusterKey? cluster = null,
-        CancellationToken cancellationToken = default
+        ClusterKey? cluster = null
     )
     {
         var (liveCluster, _) = resolver.GetNode(node, cluster);
+        if (IsNodeOnline(liveCluster, node.Value, DateTimeOffset.MinValue))
+        {
+            throw StateErrors.AlreadyDone($"{node} is already online.");
+        }
+
+        var plan = new Plan
+        {
+            Summary = $"Power on {node} with Wake-on-LAN.",
+            Changes = [new(node.Value, "off", "on")],
+            Duration = "a few minutes",
+            Undo = "shut the node down",
+        };
+        return new(plan, (run, cancellationToken) => WakeAsync(liveCluster, node, waitS, run, cancellationToken));
+    }
+
+    private async Task<WakeReport> WakeAsync(
+        LiveCluster liveCluster,
+        NodeName node,
+        int waitS,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
         var client = resolver.GetClient(liveCluster);
         var sentAt = time.GetUtcNow();
         var shutDown = liveCluster.PlannedDowntime.GetCoverage(liveCluster.Current, sentAt);
@@ -98,20 +118,6 @@ internal sealed class WakeTools(
         run.Report(Verification.Verified($"{node} is online{nextStep}"));
         await taskRunner.RefreshClusterAsync(liveCluster, client);
         return new(node.Value, mac, sentBy, IsOnline: true, Math.Round((time.GetUtcNow() - sentAt).TotalSeconds));
-    }
-
-    private Plan PlanWakeNode(NodeName node, ClusterKey? cluster)
-    {
-        var (liveCluster, _) = resolver.GetNode(node, cluster);
-        return IsNodeOnline(liveCluster, node.Value, DateTimeOffset.MinValue)
-            ? throw StateErrors.AlreadyDone($"{node} is already online.")
-            : new()
-            {
-                Summary = $"Power on {node} with Wake-on-LAN.",
-                Changes = [new(node.Value, "off", "on")],
-                Duration = "a few minutes",
-                Undo = "shut the node down",
-            };
     }
 
     /// <summary>

@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Platform.Tools;
 
@@ -23,8 +24,7 @@ internal sealed class PackageTools(
             Tier.Yellow,
             Outside = true,
             Scope = ScopeAccess.WholeClusters,
-            TimeoutSeconds = 900,
-            Plan = nameof(PlanRefreshUpdates)
+            TimeoutSeconds = 900
         ),
         Description("Refreshes a node's package lists (apt update). get_updates then lists the updates.")
     ]
@@ -39,26 +39,17 @@ internal sealed class PackageTools(
     [Phrase("check {node} for updates")]
     [Traits(ToolTraits.PublicPlan | ToolTraits.Slow)]
     [NeedsPrivileges(AclPaths.Node, "Sys.Modify")]
-    public Task<TaskReport> RefreshUpdatesAsync(
+    public Planned<TaskReport> RefreshUpdates(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
-        ToolRun run,
-        ClusterKey? cluster = null,
-        CancellationToken cancellationToken = default
+        ClusterKey? cluster = null
     )
     {
         var (liveCluster, view) = resolver.GetNode(node, cluster);
-        var client = resolver.GetClient(liveCluster);
-        return taskRunner.RunAsync(
-            liveCluster,
-            client,
-            $"Refreshing the package lists of {view.Name}",
-            async token => await client.RefreshUpdatesAsync(view.Name, token),
-            run,
-            cancellationToken
-        );
+        var plan = new Plan { Summary = $"Refresh the package lists of {view.Name}." };
+        return new(plan, (run, cancellationToken) => RefreshAsync(liveCluster, view.Name, run, cancellationToken));
     }
 
-    [Tool(Tier.Orange, Outside = true, TimeoutSeconds = 10_800, Plan = nameof(PlanInstallPackageAsync))]
+    [Tool(Tier.Orange, Outside = true, TimeoutSeconds = 10_800)]
     [Description(
         "Installs Debian packages on a node, or upgrades them. "
             + "Removes no packages and keeps modified configuration files."
@@ -73,17 +64,65 @@ internal sealed class PackageTools(
     [ReadBack("what apt would still install")]
     [Phrase("install {packages} on {node}")]
     [OfferedTo(Audiences.SmallChat)]
-    public async Task<PackageReport> InstallPackageAsync(
+    public async Task<Planned<PackageReport>> InstallPackageAsync(
         [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
         [Length(1, 20)] PackageName[] packages,
-        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
         var shell = shellService.GetShell(node, cluster);
+        var names = string.Join(", ", packages.Select(p => p.Value));
         var host = new SshAptHost(shellService, shell);
-        var arguments = GetInstallArguments(packages);
+        string[] arguments = ["--no-remove", "install", .. packages.Select(p => p.Value)];
+        var dryRun = await host.QueryAsync(AptCommands.Simulate(arguments), cancellationToken);
+        if (dryRun.ExitCode != 0)
+        {
+            throw new WrongStateException(
+                $"apt cannot install {names} on {shell.Node}: {NodeShellService.Tail(dryRun.Errors.Trim())}"
+            );
+        }
+
+        var pending = AptOutput.ParseSimulation(dryRun.Output);
+        var plan = new Plan
+        {
+            Summary =
+                pending.Steps.Count == 0
+                    ? $"Install {names} on {shell.Node} (no change: the newest versions are already installed)."
+                    : $"Install {names} and any dependencies on {shell.Node}.",
+            Changes = PackageUpgrader.GetChanges(pending),
+            WarningDetails = ["Services that use these packages may restart."],
+        };
+        return new(plan, (run, cancellationToken) => InstallAsync(host, packages, arguments, run, cancellationToken));
+    }
+
+    private Task<TaskReport> RefreshAsync(
+        LiveCluster liveCluster,
+        string node,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var client = resolver.GetClient(liveCluster);
+        return taskRunner.RunAsync(
+            liveCluster,
+            client,
+            $"Refreshing the package lists of {node}",
+            async token => await client.RefreshUpdatesAsync(node, token),
+            run,
+            cancellationToken
+        );
+    }
+
+    private async Task<PackageReport> InstallAsync(
+        SshAptHost host,
+        PackageName[] packages,
+        string[] arguments,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var shell = host.Shell;
         await apt.RequireConfiguredAsync(host, run, cancellationToken);
         var result = await apt.InstallAsync(host, arguments, run, cancellationToken);
         if (result.Error is not null)
@@ -95,41 +134,5 @@ internal sealed class PackageTools(
             PackageReadBacks.CheckInstalled(shell.Node, await UpgradeSelector.SimulateAsync(host, arguments, token))
         );
         return new(shell.Cluster.Key, shell.Node, [.. packages.Select(p => p.Value)], result.Output);
-    }
-
-    private static string[] GetInstallArguments(PackageName[] packages) =>
-        ["--no-remove", "install", .. packages.Select(p => p.Value)];
-
-    private Plan PlanRefreshUpdates(NodeName node, ClusterKey? cluster) =>
-        new() { Summary = $"Refresh the package lists of {resolver.GetNode(node, cluster).Node.Name}." };
-
-    private async Task<Plan> PlanInstallPackageAsync(
-        NodeName node,
-        PackageName[] packages,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var shell = shellService.GetShell(node, cluster);
-        var names = string.Join(", ", packages.Select(p => p.Value));
-        var host = new SshAptHost(shellService, shell);
-        var dryRun = await host.QueryAsync(AptCommands.Simulate(GetInstallArguments(packages)), cancellationToken);
-        if (dryRun.ExitCode != 0)
-        {
-            throw new WrongStateException(
-                $"apt cannot install {names} on {shell.Node}: {NodeShellService.Tail(dryRun.Errors.Trim())}"
-            );
-        }
-
-        var pending = AptOutput.ParseSimulation(dryRun.Output);
-        return new()
-        {
-            Summary =
-                pending.Steps.Count == 0
-                    ? $"Install {names} on {shell.Node} (no change: the newest versions are already installed)."
-                    : $"Install {names} and any dependencies on {shell.Node}.",
-            Changes = PackageUpgrader.GetChanges(pending),
-            WarningDetails = ["Services that use these packages may restart."],
-        };
     }
 }

@@ -29,7 +29,7 @@ internal sealed class UpgradeTools(
 
     private const int MaxListedPackages = 20;
 
-    [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 300, Plan = nameof(PlanGetContainerUpdates))]
+    [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 300)]
     [Description(
         "Lists available package updates in a node's running containers, from their own package "
             + "lists. Gives a reason for each container that cannot be checked."
@@ -50,26 +50,28 @@ internal sealed class UpgradeTools(
         "No container on {node} has known updates."
     )]
     [ShowTable("containers", "vmid | Updates: total??unknown | Security updates: security | Notes: reason")]
-    public async Task<ContainerUpdates> GetContainerUpdatesAsync(
+    public Planned<ContainerUpdates> GetContainerUpdates(
         [Target(Kind.Node, Effect = Effect.Reads)] NodeName node,
-        ClusterKey? cluster = null,
-        CancellationToken cancellationToken = default
+        ClusterKey? cluster = null
     )
     {
         var shell = shellService.GetShell(node, cluster);
-        var containers = GetRunningContainers(shell);
-        var rows = new ContainerUpdate[containers.Count];
-        await Parallel.ForEachAsync(
-            containers.Index(),
-            new ParallelOptions
+        if (shellService.GetUpgradeBlocker(shell.Cluster, shell.Node) is { } blocker)
+        {
+            throw new WrongStateException($"Cannot check the containers on {shell.Node}. {blocker.Reason}")
             {
-                MaxDegreeOfParallelism = MaxParallelContainers,
-                CancellationToken = cancellationToken,
-            },
-            async (container, token) =>
-                rows[container.Index] = await GetContainerUpdateAsync(shell, container.Item, isRefreshed: false, token)
-        );
-        return new(shell.Cluster.Key, shell.Node, rows);
+                Cause = blocker.Cause,
+            };
+        }
+
+        var containers = GetRunningContainers(shell);
+        var plan = new Plan
+        {
+            Summary =
+                $"Query the package manager for updates, as root, in each running container on {shell.Node} "
+                + $"({containers.Count}). Nothing will be changed.",
+        };
+        return new(plan, (_, cancellationToken) => QueryContainersAsync(shell, containers, cancellationToken));
     }
 
     [
@@ -77,8 +79,7 @@ internal sealed class UpgradeTools(
             Tier.Yellow,
             Outside = true,
             Scope = ScopeAccess.AnyScope,
-            TimeoutSeconds = 1800,
-            Plan = nameof(PlanRefreshContainerUpdates)
+            TimeoutSeconds = 1800
         ),
         Description(
             "Refreshes the package lists (apt update) of a running container. "
@@ -94,20 +95,14 @@ internal sealed class UpgradeTools(
     [NoReadBack(NoRefreshReadBack)]
     [Phrase("check {guest} for updates")]
     [Traits(ToolTraits.PublicPlan | ToolTraits.Slow)]
-    public async Task<ContainerUpdate> RefreshContainerUpdatesAsync(
+    public Planned<ContainerUpdate> RefreshContainerUpdates(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
-        ToolRun run,
-        ClusterKey? cluster = null,
-        CancellationToken cancellationToken = default
+        ClusterKey? cluster = null
     )
     {
         var (handle, host) = ResolveContainer(guest, cluster);
-        await (
-            await GuestPackageProgram.FindAsync(host, cancellationToken) is { } manager
-                ? manager.RefreshAsync(host, run, cancellationToken)
-                : apt.RefreshAsync(host, skipThirdParty: false, run, cancellationToken)
-        );
-        return await GetContainerUpdateAsync(host.Shell, handle.Guest, isRefreshed: true, cancellationToken);
+        var plan = new Plan { Summary = $"Refresh the package lists of {handle.DisplayName}." };
+        return new(plan, (run, cancellationToken) => RefreshAsync(handle, host, run, cancellationToken));
     }
 
     [Tool(
@@ -116,7 +111,6 @@ internal sealed class UpgradeTools(
         Scope = ScopeAccess.WholeClusters,
         CanIncludeProtected = true,
         TimeoutSeconds = ThreeHours,
-        Plan = nameof(PlanUpgradeNodeAsync),
         Outline = nameof(OutlineUpgrade)
     )]
     [Description(
@@ -137,9 +131,9 @@ internal sealed class UpgradeTools(
     [Phrase("install updates on {node}[{reboot_if_needed=true}, with a reboot if needed]")]
     [Traits(ToolTraits.PublicPlan | ToolTraits.AffectsAllGuests | ToolTraits.RestartsNodes)]
     [OfferedTo(Audiences.SmallChat)]
-    public async Task<UpgradeReport> UpgradeNodeAsync(
+    public async Task<Planned<UpgradeReport>> UpgradeNodeAsync(
         [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
-        ToolRun run,
+        CallOrigin origin,
         bool rebootIfNeeded = false,
         [Description(UpgradeOptions.SecurityOnlyDescription)] bool securityOnly = false,
         [Description(UpgradeOptions.SkipFailedRepositoriesDescription)] bool skipFailedRepositories = false,
@@ -150,20 +144,57 @@ internal sealed class UpgradeTools(
         CancellationToken cancellationToken = default
     )
     {
-        if (PendingReboot.Find(run) is { Earlier.Upgrade: { } upgraded } pending)
+        if (origin is CallOrigin.Restart)
         {
-            await rebootRunner.ContinueAsync(pending, run, cancellationToken);
-            return upgraded;
+            return new(PendingReboot.ContinuationPlan, (run, cancellationToken) => ContinueAsync(run, cancellationToken));
         }
 
         var shell = shellService.GetShell(node, cluster);
-        var otherNodes = RebootTools.GetOtherOnlineNodes(shell.Cluster, node);
-        var report = await upgrader.RunAsync(
-            upgrader.GetHost(shell),
-            new(securityOnly, skipFailedRepositories) { Refresh = refresh },
-            run,
-            cancellationToken
-        );
+        var host = upgrader.GetHost(shell);
+        var options = new UpgradeOptions(securityOnly, skipFailedRepositories) { Refresh = refresh };
+        var plan = await upgrader.PlanAsync(host, options, cancellationToken);
+        if (rebootIfNeeded)
+        {
+            plan = await AddRebootAsync(plan, node, cluster, cancellationToken);
+        }
+
+        return new(plan, (run, cancellationToken) => UpgradeAsync(node, cluster, host, options, rebootIfNeeded, run, cancellationToken));
+    }
+
+    private static StepOutline OutlineUpgrade() => new() { NeedsPlan = true };
+
+    private async Task<Plan> AddRebootAsync(
+        Plan plan,
+        NodeName node,
+        ClusterKey? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var (liveCluster, view) = reboots.GetOnlineNode(node, cluster);
+        var guests = RebootTools.GetRunningGuests(liveCluster, node);
+        var rebootPlan = await reboots.PlanAsync(liveCluster, node, guests, 0, cancellationToken);
+        return plan with
+        {
+            Summary = $"{plan.Summary} If the upgrade requires it: {rebootPlan.Summary}",
+            Changes = [.. plan.Changes, .. rebootPlan.Changes],
+            Touches = [new(new(Kind.Node, view.Name, liveCluster.Key), Effect.Interrupts)],
+            WarningDetails = [.. plan.WarningDetails, .. rebootPlan.WarningDetails],
+            Binds = [.. plan.Binds, .. rebootPlan.Binds],
+        };
+    }
+
+    private async Task<UpgradeReport> UpgradeAsync(
+        NodeName node,
+        ClusterKey? cluster,
+        SshAptHost host,
+        UpgradeOptions options,
+        bool rebootIfNeeded,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var otherNodes = RebootTools.GetOtherOnlineNodes(host.Shell.Cluster, node);
+        var report = await upgrader.RunAsync(host, options, run, cancellationToken);
         if (rebootIfNeeded && report.NeedsRestart is true)
         {
             report = report with { Kernel = report.NewestKernel, NeedsRestart = false, RestartNotes = [] };
@@ -194,57 +225,35 @@ internal sealed class UpgradeTools(
         return report;
     }
 
-    private static StepOutline OutlineUpgrade() => new() { NeedsPlan = true };
-
-    private async Task<Plan> PlanUpgradeNodeAsync(
-        NodeName node,
-        bool rebootIfNeeded,
-        bool securityOnly,
-        bool skipFailedRepositories,
-        bool refresh,
-        ClusterKey? cluster,
+    /// <summary>Continues an upgrade whose reboot has stopped Jarvis.</summary>
+    private async Task<UpgradeReport> ContinueAsync(
+        ToolRun run,
         CancellationToken cancellationToken
     )
     {
-        var shell = shellService.GetShell(node, cluster);
-        var plan = await upgrader.PlanAsync(
-            upgrader.GetHost(shell),
-            new(securityOnly, skipFailedRepositories) { Refresh = refresh },
-            cancellationToken
-        );
-        if (!rebootIfNeeded)
-        {
-            return plan;
-        }
-
-        var rebootPlan = await reboots.PlanRebootNodeAsync(node, 0, cluster, cancellationToken);
-        return plan with
-        {
-            Summary = $"{plan.Summary} If the upgrade requires it: {rebootPlan.Summary}",
-            Changes = [.. plan.Changes, .. rebootPlan.Changes],
-            Touches = [new(new(Kind.Node, shell.Node, shell.Cluster.Key), Effect.Interrupts)],
-            WarningDetails = [.. plan.WarningDetails, .. rebootPlan.WarningDetails],
-            Binds = [.. plan.Binds, .. rebootPlan.Binds],
-        };
+        var pending = PendingReboot.Find(run)!;
+        await rebootRunner.ContinueAsync(pending, run, cancellationToken);
+        return pending.Earlier.Upgrade!;
     }
 
-    private Plan PlanGetContainerUpdates(NodeName node, ClusterKey? cluster)
+    private async Task<ContainerUpdates> QueryContainersAsync(
+        NodeShell shell,
+        List<GuestView> containers,
+        CancellationToken cancellationToken
+    )
     {
-        var shell = shellService.GetShell(node, cluster);
-        if (shellService.GetUpgradeBlocker(shell.Cluster, shell.Node) is { } blocker)
-        {
-            throw new WrongStateException($"Cannot check the containers on {shell.Node}. {blocker.Reason}")
+        var rows = new ContainerUpdate[containers.Count];
+        await Parallel.ForEachAsync(
+            containers.Index(),
+            new ParallelOptions
             {
-                Cause = blocker.Cause,
-            };
-        }
-
-        return new()
-        {
-            Summary =
-                $"Query the package manager for updates, as root, in each running container on {shell.Node} "
-                + $"({GetRunningContainers(shell).Count}). Nothing will be changed.",
-        };
+                MaxDegreeOfParallelism = MaxParallelContainers,
+                CancellationToken = cancellationToken,
+            },
+            async (container, token) =>
+                rows[container.Index] = await GetContainerUpdateAsync(shell, container.Item, isRefreshed: false, token)
+        );
+        return new(shell.Cluster.Key, shell.Node, rows);
     }
 
     private static List<GuestView> GetRunningContainers(NodeShell shell) =>
@@ -257,8 +266,20 @@ internal sealed class UpgradeTools(
                 .OrderBy(g => g.Vmid),
         ];
 
-    private Plan PlanRefreshContainerUpdates(GuestRef guest, ClusterKey? cluster) =>
-        new() { Summary = $"Refresh the package lists of {ResolveContainer(guest, cluster).Handle.DisplayName}." };
+    private async Task<ContainerUpdate> RefreshAsync(
+        GuestHandle handle,
+        SshAptHost host,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        await (
+            await GuestPackageProgram.FindAsync(host, cancellationToken) is { } manager
+                ? manager.RefreshAsync(host, run, cancellationToken)
+                : apt.RefreshAsync(host, skipThirdParty: false, run, cancellationToken)
+        );
+        return await GetContainerUpdateAsync(host.Shell, handle.Guest, isRefreshed: true, cancellationToken);
+    }
 
     private (GuestHandle Handle, SshAptHost Host) ResolveContainer(GuestRef guest, ClusterKey? cluster)
     {

@@ -29,7 +29,6 @@ internal sealed class KernelTools(NodeShellService shellService, AptRunner apt)
         Outside = true,
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = 10_800,
-        Plan = nameof(PlanRemoveOldKernelsAsync),
         Outline = nameof(OutlineRemoveOldKernels)
     )]
     [Description(
@@ -45,34 +44,40 @@ internal sealed class KernelTools(NodeShellService shellService, AptRunner apt)
     [ReadBack("the installed kernels and their files in /boot")]
     [Phrase("remove the old kernels of {node}")]
     [Traits(ToolTraits.PublicPlan)]
-    public async Task<KernelRemovalReport> RemoveOldKernelsAsync(
+    public async Task<Planned<KernelRemovalReport>> RemoveOldKernelsAsync(
         [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
-        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
         var shell = shellService.GetShell(node, cluster);
         var removal = await FindRemovalAsync(shell, cancellationToken);
-        if (removal.Binds.Except(run.Plan?.Binds ?? []).Any())
+        var old = removal.Kernels.Old.ToList();
+        List<PlanWarning> warnings = [];
+        if (removal.Unfinished.Count > 0)
         {
-            throw new WrongStateException(
-                $"The packages of {shell.Node} have changed since the plan. Nothing was removed."
+            warnings.Add(
+                $"An interrupted upgrade left {Plural.Format(removal.Unfinished.Count, "package")} unfinished. "
+                    + "It will be finished after the removal, which can install missing packages and restart services."
             );
         }
 
-        if (await RemoveAsync(new SshAptHost(shellService, shell), removal, run, cancellationToken) is { } error)
+        if (removal.Kernels.IsRootFull)
         {
-            var advice = error.Contains("No space left on device", StringComparison.Ordinal)
-                ? " A file system is still full. Free space on / and /boot, and try again."
-                : "";
-            throw new ShellFailedException($"Do not reboot {shell.Node} yet.{advice} {error}");
+            warnings.Add(
+                PlanWarning.Note("The root file system is full, so apt's downloaded packages will be deleted first.")
+            );
         }
 
-        var before = removal.Kernels;
-        await run.VerifyAsync(async token => CheckRemoved(shell.Node, before, await ReadAsync(shell, token)));
-        await shellService.RefreshAsync(shell);
-        return new(shell.Cluster.Key, shell.Node, removal.Names, [.. before.Kept.Select(package => package.Release)]);
+        var plan = new Plan
+        {
+            Summary =
+                $"Remove {Plural.Format(old.Count, "old kernel")} from {shell.Node}, which frees about {Sizes.Format(old.Sum(package => package.Bytes))}.",
+            Changes = [.. old.Select(package => new Change(package.Name, Sizes.Format(package.Bytes), "removed"))],
+            WarningDetails = [.. warnings, PlanWarning.Note(DescribeKept(removal.Kernels))],
+            Binds = removal.Binds,
+        };
+        return new(plan, (run, cancellationToken) => RemoveAndVerifyAsync(shell, removal, run, cancellationToken));
     }
 
     /// <summary>Returns the error, or null.</summary>
@@ -198,39 +203,25 @@ internal sealed class KernelTools(NodeShellService shellService, AptRunner apt)
             ? $"Keeps {string.Join(", ", kernels.Kept.Select(package => $"{package.Release} ({package.KeptBecause})"))}."
             : "";
 
-    private async Task<Plan> PlanRemoveOldKernelsAsync(
-        NodeName node,
-        ClusterKey? cluster,
+    private async Task<KernelRemovalReport> RemoveAndVerifyAsync(
+        NodeShell shell,
+        KernelRemoval removal,
+        ToolRun run,
         CancellationToken cancellationToken
     )
     {
-        var shell = shellService.GetShell(node, cluster);
-        var removal = await FindRemovalAsync(shell, cancellationToken);
-        var old = removal.Kernels.Old.ToList();
-        List<PlanWarning> warnings = [];
-        if (removal.Unfinished.Count > 0)
+        if (await RemoveAsync(new SshAptHost(shellService, shell), removal, run, cancellationToken) is { } error)
         {
-            warnings.Add(
-                $"An interrupted upgrade left {Plural.Format(removal.Unfinished.Count, "package")} unfinished. "
-                    + "It will be finished after the removal, which can install missing packages and restart services."
-            );
+            var advice = error.Contains("No space left on device", StringComparison.Ordinal)
+                ? " A file system is still full. Free space on / and /boot, and try again."
+                : "";
+            throw new ShellFailedException($"Do not reboot {shell.Node} yet.{advice} {error}");
         }
 
-        if (removal.Kernels.IsRootFull)
-        {
-            warnings.Add(
-                PlanWarning.Note("The root file system is full, so apt's downloaded packages will be deleted first.")
-            );
-        }
-
-        return new()
-        {
-            Summary =
-                $"Remove {Plural.Format(old.Count, "old kernel")} from {shell.Node}, which frees about {Sizes.Format(old.Sum(package => package.Bytes))}.",
-            Changes = [.. old.Select(package => new Change(package.Name, Sizes.Format(package.Bytes), "removed"))],
-            WarningDetails = [.. warnings, PlanWarning.Note(DescribeKept(removal.Kernels))],
-            Binds = removal.Binds,
-        };
+        var before = removal.Kernels;
+        await run.VerifyAsync(async token => CheckRemoved(shell.Node, before, await ReadAsync(shell, token)));
+        await shellService.RefreshAsync(shell);
+        return new(shell.Cluster.Key, shell.Node, removal.Names, [.. before.Kept.Select(package => package.Release)]);
     }
 
     /// <param name="Kernels">The installed kernels.</param>

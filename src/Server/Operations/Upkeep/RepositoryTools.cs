@@ -32,7 +32,6 @@ internal sealed class RepositoryTools(TargetResolver resolver, ProxmoxTaskRunner
         Outside = true,
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = 900,
-        Plan = nameof(PlanSwitchRepositoryAsync),
         Outline = nameof(OutlineSwitchRepository)
     )]
     [Description(
@@ -49,9 +48,8 @@ internal sealed class RepositoryTools(TargetResolver resolver, ProxmoxTaskRunner
     [Phrase("change the package repositories of {node}")]
     [Traits(ToolTraits.PublicPlan)]
     [NeedsPrivileges(AclPaths.Node, "Sys.Modify")]
-    public async Task<RepositoryReport> SwitchRepositoryAsync(
+    public async Task<Planned<RepositoryReport>> SwitchRepositoryAsync(
         [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
-        ToolRun run,
         [Description("e.g. enterprise or ceph-squid-enterprise"), Format(ValueFormat.Strict), MaxLength(MaxHandles)]
             IReadOnlyList<string>? enable = null,
         [Description("e.g. test"), Format(ValueFormat.Strict), MaxLength(MaxHandles)]
@@ -61,33 +59,42 @@ internal sealed class RepositoryTools(TargetResolver resolver, ProxmoxTaskRunner
     )
     {
         var (live, view) = resolver.GetNode(node, cluster);
-        var client = resolver.GetClient(live);
-        var change = await FindChangeAsync(client, view.Name, enable, disable, cancellationToken);
-        await ApplyAsync(client, view.Name, change, cancellationToken);
-        await run.RequireAsync(async token =>
+        var change = await FindChangeAsync(resolver.GetClient(live), view.Name, enable, disable, cancellationToken);
+        var isSwitch = enable is null && disable is null;
+        List<PlanWarning> warnings = isSwitch
+            ? ["Packages in this repository have had less testing than those for subscribers."]
+            : [];
+        if (change.After.LacksPveUpdates)
         {
-            var enabled = (await NodeRepositories.ReadAsync(client, view.Name, token)).EnabledHandles.ToList();
-            var isApplied = change.Enable.TrueForAll(enabled.Contains) && !change.Disable.Exists(enabled.Contains);
-            return Verification.FromRead(
-                isApplied,
-                $"{view.Name} uses these Proxmox repositories: {PlanText.FormatList(enabled)}"
+            warnings.Add(
+                $"{view.Name} then has no Proxmox VE repository that it can use, and gets no updates of Proxmox VE."
             );
-        });
-        if (enable is null && disable is null)
-        {
-            await RefreshAsync(live, client, view.Name, run, cancellationToken);
         }
 
-        var undo = new JsonObject
+        if (change.After.LacksCephUpdates)
         {
-            ["node"] = view.Name,
-            ["enable"] = ToArray(change.Disable),
-            ["disable"] = ToArray(change.Enable),
-        };
-        return new(live.Key, view.Name, change.Enable, change.Disable)
+            warnings.Add($"{view.Name} then has no Ceph repository that it can use, and gets no updates of Ceph.");
+        }
+
+        if (live.Current.View.Nodes.Count > 1)
         {
-            Undo = UndoCall.Create("switch_repository", live, undo),
+            warnings.Add(PlanWarning.Note("Use the same repositories on all nodes of the cluster."));
+        }
+
+        var plan = new Plan
+        {
+            Summary = isSwitch
+                ? $"Switch {view.Name} to the no-subscription repository."
+                : $"Change the package repositories of {view.Name}.",
+            Changes =
+            [
+                .. change.Enable.Select(handle => new Change(handle, "off", "on")),
+                .. change.Disable.Select(handle => new Change(handle, "on", "off")),
+            ],
+            WarningDetails = warnings,
+            Undo = OutlineSwitchRepository().Undo,
         };
+        return new(plan, (run, cancellationToken) => ChangeAsync(live, view.Name, change, isSwitch, run, cancellationToken));
     }
 
     private static JsonArray ToArray(List<string> handles) => [.. handles.Select(handle => (JsonNode)handle)];
@@ -185,49 +192,40 @@ internal sealed class RepositoryTools(TargetResolver resolver, ProxmoxTaskRunner
         }
     }
 
-    private async Task<Plan> PlanSwitchRepositoryAsync(
-        NodeName node,
-        IReadOnlyList<string>? enable,
-        IReadOnlyList<string>? disable,
-        ClusterKey? cluster,
+    private async Task<RepositoryReport> ChangeAsync(
+        LiveCluster live,
+        string node,
+        RepositoryChange change,
+        bool isSwitch,
+        ToolRun run,
         CancellationToken cancellationToken
     )
     {
-        var (live, view) = resolver.GetNode(node, cluster);
-        var change = await FindChangeAsync(resolver.GetClient(live), view.Name, enable, disable, cancellationToken);
-        var isSwitch = enable is null && disable is null;
-        List<PlanWarning> warnings = isSwitch
-            ? ["Packages in this repository have had less testing than those for subscribers."]
-            : [];
-        if (change.After.LacksPveUpdates)
+        var client = resolver.GetClient(live);
+        await ApplyAsync(client, node, change, cancellationToken);
+        await run.RequireAsync(async token =>
         {
-            warnings.Add(
-                $"{view.Name} then has no Proxmox VE repository that it can use, and gets no updates of Proxmox VE."
+            var enabled = (await NodeRepositories.ReadAsync(client, node, token)).EnabledHandles.ToList();
+            var isApplied = change.Enable.TrueForAll(enabled.Contains) && !change.Disable.Exists(enabled.Contains);
+            return Verification.FromRead(
+                isApplied,
+                $"{node} uses these Proxmox repositories: {PlanText.FormatList(enabled)}"
             );
+        });
+        if (isSwitch)
+        {
+            await RefreshAsync(live, client, node, run, cancellationToken);
         }
 
-        if (change.After.LacksCephUpdates)
+        var undo = new JsonObject
         {
-            warnings.Add($"{view.Name} then has no Ceph repository that it can use, and gets no updates of Ceph.");
-        }
-
-        if (live.Current.View.Nodes.Count > 1)
+            ["node"] = node,
+            ["enable"] = ToArray(change.Disable),
+            ["disable"] = ToArray(change.Enable),
+        };
+        return new(live.Key, node, change.Enable, change.Disable)
         {
-            warnings.Add(PlanWarning.Note("Use the same repositories on all nodes of the cluster."));
-        }
-
-        return new()
-        {
-            Summary = isSwitch
-                ? $"Switch {view.Name} to the no-subscription repository."
-                : $"Change the package repositories of {view.Name}.",
-            Changes =
-            [
-                .. change.Enable.Select(handle => new Change(handle, "off", "on")),
-                .. change.Disable.Select(handle => new Change(handle, "on", "off")),
-            ],
-            WarningDetails = warnings,
-            Undo = OutlineSwitchRepository().Undo,
+            Undo = UndoCall.Create("switch_repository", live, undo),
         };
     }
 }

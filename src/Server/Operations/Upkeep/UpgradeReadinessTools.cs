@@ -43,8 +43,7 @@ internal sealed class UpgradeReadinessTools(
             Tier.Yellow,
             Outside = true,
             Scope = ScopeAccess.WholeClusters,
-            TimeoutSeconds = 300,
-            Plan = nameof(PlanCheckAsync)
+            TimeoutSeconds = 300
         ),
         Description(
             "Runs Proxmox's checker for the next major version on a node, such as pve8to9, and explains each failure. Does not upgrade."
@@ -66,14 +65,51 @@ internal sealed class UpgradeReadinessTools(
     [ShowTable("failures", "Failure: message | cause | nextStep")]
     [ShowTable("warnings", "Warning: message | cause | nextStep")]
     [ShowFacts("Upgrade guide: guide")]
-    public async Task<UpgradeReadiness> CheckUpgradeReadinessAsync(
+    public async Task<Planned<UpgradeReadiness>> CheckUpgradeReadinessAsync(
         [Target(Kind.Node, Effect = Effect.Reads)] NodeName node,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
-        var (shell, version) = await PrepareAsync(node, cluster, cancellationToken);
-        var program = GetProgram(version);
+        var shell = shellService.GetShell(node, cluster);
+        var version = (
+            await NodeRelease.GetAsync(resolver.GetClient(shell.Cluster), shell.Node, cancellationToken)
+        )?.Major
+            ?? throw new WrongStateException($"The Proxmox VE version of {shell.Node} is unknown.");
+        var program = $"pve{version}to{version + 1}";
+        var lookup = await shellService.RunAsync(
+            shell,
+            new("sh", "-c", "command -v \"$0\"", program),
+            cancellationToken
+        );
+        if (lookup.ExitCode != 0)
+        {
+            throw new WrongStateException(
+                $"{shell.Node} has no {program}. It comes with the last updates of Proxmox VE {version}, once version {version + 1} exists."
+            );
+        }
+
+        var plan = new Plan { Summary = $"Run {program} --full on {shell.Node}. It does not start the upgrade." };
+        return new(plan, (_, cancellationToken) => RunCheckerAsync(shell, program, version, cancellationToken));
+    }
+
+    private UpgradeFinding Explain(string message)
+    {
+        var known = catalog.ExplainTask(LogScopes.MajorUpgrade, [message]);
+        return new(
+            ShortText.Cut(message, MaxMessageLength),
+            known?.Cause ?? "Jarvis does not know this message of the checker.",
+            known?.NextStep ?? "Look it up in Proxmox's upgrade guide, then run the check again."
+        );
+    }
+
+    private async Task<UpgradeReadiness> RunCheckerAsync(
+        NodeShell shell,
+        string program,
+        int version,
+        CancellationToken cancellationToken
+    )
+    {
         var result = await shellService.RunAsync(
             shell,
             new(program, "--full") { AsRoot = true, Timeout = Timeout },
@@ -95,50 +131,5 @@ internal sealed class UpgradeReadinessTools(
             [.. findings[false].Take(MaxFindings).Select(Explain)],
             $"https://pve.proxmox.com/wiki/Upgrade_from_{version}_to_{version + 1}"
         );
-    }
-
-    private static string GetProgram(int version) => $"pve{version}to{version + 1}";
-
-    private UpgradeFinding Explain(string message)
-    {
-        var known = catalog.ExplainTask(LogScopes.MajorUpgrade, [message]);
-        return new(
-            ShortText.Cut(message, MaxMessageLength),
-            known?.Cause ?? "Jarvis does not know this message of the checker.",
-            known?.NextStep ?? "Look it up in Proxmox's upgrade guide, then run the check again."
-        );
-    }
-
-    private async Task<(NodeShell Shell, int Version)> PrepareAsync(
-        NodeName node,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var shell = shellService.GetShell(node, cluster);
-        var version = (
-            await NodeRelease.GetAsync(resolver.GetClient(shell.Cluster), shell.Node, cancellationToken)
-        )?.Major
-            ?? throw new WrongStateException($"The Proxmox VE version of {shell.Node} is unknown.");
-        var program = GetProgram(version);
-        var lookup = await shellService.RunAsync(
-            shell,
-            new("sh", "-c", "command -v \"$0\"", program),
-            cancellationToken
-        );
-        if (lookup.ExitCode != 0)
-        {
-            throw new WrongStateException(
-                $"{shell.Node} has no {program}. It comes with the last updates of Proxmox VE {version}, once version {version + 1} exists."
-            );
-        }
-
-        return (shell, version);
-    }
-
-    private async Task<Plan> PlanCheckAsync(NodeName node, ClusterKey? cluster, CancellationToken cancellationToken)
-    {
-        var (shell, version) = await PrepareAsync(node, cluster, cancellationToken);
-        return new() { Summary = $"Run {GetProgram(version)} --full on {shell.Node}. It does not start the upgrade." };
     }
 }
