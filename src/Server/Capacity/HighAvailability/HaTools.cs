@@ -34,7 +34,6 @@ internal sealed class HaTools(TargetResolver resolver, DependencyService depende
             Tier.Red,
             Outside = false,
             Scope = ScopeAccess.WholeClusters,
-            Plan = nameof(PlanAddAsync),
             Outline = nameof(OutlineAdd)
         ),
         Description(
@@ -54,31 +53,78 @@ internal sealed class HaTools(TargetResolver resolver, DependencyService depende
     [Traits(ToolTraits.PublicPlan)]
     [CausesEvents("guest.ha")]
     [NeedsPrivileges(AclPaths.Root, "Sys.Console")]
-    public async Task<HaResourceReport> AddToHaAsync(
+    public async Task<Planned<HaResourceReport>> AddToHaAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
-        ToolRun run,
         [Description("an existing HA group, before Proxmox VE 9"), Length(1, 64)] string? group = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
-        var state = await ReadPowerStateAsync(handle, cancellationToken);
-        if (run.Plan?.Binds.Contains(state) is false)
+        var (name, node) = (handle.Guest.DisplayName, handle.Guest.Node);
+        if (handle.Guest.Template)
         {
-            throw new WrongStateException(
-                $"{handle.Guest.DisplayName} was started or stopped since the plan. Try again."
+            throw new WrongStateException($"Cannot add {name} to HA: it is a template.");
+        }
+
+        RequireQuorum(handle);
+        if (await FindResourceAsync(handle, cancellationToken) is not null)
+        {
+            throw new WrongStateException($"{name} is already an HA resource.");
+        }
+
+        var state = await ReadPowerStateAsync(handle, cancellationToken);
+        var config = await handle.ReadConfigAsync(cancellationToken);
+        var input = await ReadInputAsync(handle, cancellationToken);
+        if (input.Ha.IsInMaintenance(node))
+        {
+            throw new WrongStateException($"HA would move {name} off {node}, which is in maintenance mode.");
+        }
+
+        var haGroup = group is null ? null : await GetGroupAsync(handle, group, cancellationToken);
+        var placement = haGroup is null
+            ? HaPlacement.FromRules(handle.Sid, input.Ha.Rules, [.. input.Ha.Resources, new() { Sid = handle.Sid }])
+            : HaPlacement.FromGroup(haGroup);
+        RequireStaysOnNode(handle, placement, haGroup is null ? null : "group");
+        input = input with
+        {
+            Ha = haGroup is null ? input.Ha : input.Ha with { Groups = [.. input.Ha.Groups, haGroup] },
+            Configs = new Dictionary<int, IReadOnlyDictionary<string, string>> { [handle.Vmid] = config.Settings },
+        };
+        input = await NodeLossReader.AddNodeFactsAsync(input, new(handle.Cluster, handle.Client), cancellationToken);
+
+        List<PlanWarning> warnings = [.. FailoverWarnings.Find(input, handle.Guest, haGroup?.Group)];
+        if (input.View.Nodes.Count > 1)
+        {
+            warnings.Add(
+                $"A node with HA guests fences itself when it loses quorum: {node} then resets after about a minute, "
+                    + "which stops all its guests."
             );
         }
 
-        RequestParameters values = new() { ["state"] = [state], ["group"] = group is null ? [] : [group] };
-        var call = SettingCall.ForTool(SettingObject.Post, ObjectKind, handle.Sid, values);
-        await writer.WriteAsync(call, handle.Cluster, run, cancellationToken);
-        return new(handle.Cluster.Key, handle.Vmid, state) { Undo = UndoCall.Create("remove_from_ha", handle) };
+        warnings.Add(
+            PlanWarning.Note(
+                state == Started
+                    ? "HA starts the guest again if it is shut down from inside. Shut it down in Jarvis or Proxmox instead."
+                    : "HA keeps the guest stopped until you start it, and ignores Start at boot."
+            )
+        );
+        var inGroup = haGroup is null ? "" : $", in the group {haGroup.Group}";
+        var plan = new Plan
+        {
+            Summary =
+                $"Add {name} to HA{inGroup}. It {(state == Started ? "keeps running" : "stays stopped")} on {node}.",
+            Changes = [new("HA state", "not managed", state)],
+            WarningDetails = warnings,
+            Undo = OutlineAdd().Undo,
+            Binds = [state],
+            BindsOnlyState = true,
+        };
+        return new(plan, (run, cancellationToken) => AddAsync(handle, state, group, run, cancellationToken));
     }
 
     [
-        Tool(Tier.Red, Outside = false, Scope = ScopeAccess.WholeClusters, Plan = nameof(PlanRemoveAsync)),
+        Tool(Tier.Red, Outside = false, Scope = ScopeAccess.WholeClusters),
         Description("Removes a guest from high availability (HA). The guest is neither stopped nor deleted.")
     ]
     [Examples(
@@ -92,33 +138,59 @@ internal sealed class HaTools(TargetResolver resolver, DependencyService depende
     [Traits(ToolTraits.PublicPlan)]
     [CausesEvents("guest.ha")]
     [NeedsPrivileges(AclPaths.Root, "Sys.Console")]
-    public async Task<HaResourceReport> RemoveFromHaAsync(
+    public async Task<Planned<HaResourceReport>> RemoveFromHaAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
-        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
-        var undo = await CreateAddCallAsync(handle, cancellationToken);
-        var call = SettingCall.ForTool(SettingObject.Delete, ObjectKind, handle.Sid, []);
-        await writer.WriteAsync(call, handle.Cluster, run, cancellationToken);
-        return new(handle.Cluster.Key, handle.Vmid, null) { Undo = undo };
-    }
-
-    /// <summary>Returns null if the resource has a state, an option or a rule that adding it again would not restore.</summary>
-    private static async Task<UndoCall?> CreateAddCallAsync(GuestHandle handle, CancellationToken cancellationToken)
-    {
-        if (await FindResourceAsync(handle, cancellationToken) is not { } resource)
+        var name = handle.Guest.DisplayName;
+        RequireQuorum(handle);
+        var resource = await FindResourceAsync(handle, cancellationToken)
+            ?? throw StateErrors.AlreadyDone($"{name} is not an HA resource.");
+        if (handle.Guest.HaState is "migrate" or "relocate" or "fence")
         {
-            return null;
+            throw new WrongStateException($"HA is moving {name} to another node. Try again when it has finished.");
         }
 
+        List<PlanWarning> warnings = [$"{name} will no longer restart automatically after a crash or a node failure."];
+        var config = await handle.ReadConfigAsync(cancellationToken);
+        if (HaScheduler.IsStarted(resource) && config.Settings.GetValueOrDefault("onboot") is not "1")
+        {
+            warnings.Add("Start at boot is off, so the guest will stay stopped after its node reboots.");
+        }
+
+        var rules = HaPlacement.GetRules(handle.Sid, await NodeLossReader.ReadRulesAsync(handle.Client)).ToList();
+        warnings.AddRange(
+            from rule in rules
+            select PlanWarning.Note(
+                rule.Resources == handle.Sid
+                    ? $"Proxmox deletes the HA rule {rule.Rule}, which has no other guest."
+                    : $"Proxmox also removes the guest from the HA rule {rule.Rule}."
+            )
+        );
+        var plan = new Plan
+        {
+            Summary = $"Remove {name} from HA. It is not stopped or moved.",
+            Changes = [new("HA state", resource.State ?? Started, "not managed")],
+            WarningDetails = warnings,
+            Undo = resource.Group is { } group ? $"add the guest to HA, in the group {group}" : "add the guest to HA",
+        };
+
+        // Adding the guest again would not restore its rules.
+        var undo = rules.Count == 0 ? CreateAddCall(handle, resource) : null;
+        return new(plan, (run, cancellationToken) => RemoveAsync(handle, undo, run, cancellationToken));
+    }
+
+    /// <summary>Returns null if the resource has a state or an option that adding it again would not restore.</summary>
+    private static UndoCall? CreateAddCall(GuestHandle handle, HaResource resource)
+    {
         var hasDefaults =
             (HaScheduler.IsStarted(resource) || resource.State == Stopped)
             && resource
                 is { MaxRestart: null or 1, MaxRelocate: null or 1, Failback: null or true, Comment: null or "" };
-        if (!hasDefaults || HaPlacement.GetRules(handle.Sid, await NodeLossReader.ReadRulesAsync(handle.Client)).Any())
+        if (!hasDefaults)
         {
             return null;
         }
@@ -188,73 +260,18 @@ internal sealed class HaTools(TargetResolver resolver, DependencyService depende
 
     private static StepOutline OutlineAdd() => new() { Undo = "remove the guest from HA" };
 
-    private async Task<Plan> PlanAddAsync(
-        GuestRef guest,
+    private async Task<HaResourceReport> AddAsync(
+        GuestHandle handle,
+        string state,
         string? group,
-        ClusterKey? cluster,
+        ToolRun run,
         CancellationToken cancellationToken
     )
     {
-        var handle = resolver.GetGuest(guest, cluster);
-        var (name, node) = (handle.Guest.DisplayName, handle.Guest.Node);
-        if (handle.Guest.Template)
-        {
-            throw new WrongStateException($"Cannot add {name} to HA: it is a template.");
-        }
-
-        RequireQuorum(handle);
-        if (await FindResourceAsync(handle, cancellationToken) is not null)
-        {
-            throw new WrongStateException($"{name} is already an HA resource.");
-        }
-
-        var state = await ReadPowerStateAsync(handle, cancellationToken);
-        var config = await handle.ReadConfigAsync(cancellationToken);
-        var input = await ReadInputAsync(handle, cancellationToken);
-        if (input.Ha.IsInMaintenance(node))
-        {
-            throw new WrongStateException($"HA would move {name} off {node}, which is in maintenance mode.");
-        }
-
-        var haGroup = group is null ? null : await GetGroupAsync(handle, group, cancellationToken);
-        var placement = haGroup is null
-            ? HaPlacement.FromRules(handle.Sid, input.Ha.Rules, [.. input.Ha.Resources, new() { Sid = handle.Sid }])
-            : HaPlacement.FromGroup(haGroup);
-        RequireStaysOnNode(handle, placement, haGroup is null ? null : "group");
-        input = input with
-        {
-            Ha = haGroup is null ? input.Ha : input.Ha with { Groups = [.. input.Ha.Groups, haGroup] },
-            Configs = new Dictionary<int, IReadOnlyDictionary<string, string>> { [handle.Vmid] = config.Settings },
-        };
-        input = await NodeLossReader.AddNodeFactsAsync(input, new(handle.Cluster, handle.Client), cancellationToken);
-
-        List<PlanWarning> warnings = [.. FailoverWarnings.Find(input, handle.Guest, haGroup?.Group)];
-        if (input.View.Nodes.Count > 1)
-        {
-            warnings.Add(
-                $"A node with HA guests fences itself when it loses quorum: {node} then resets after about a minute, "
-                    + "which stops all its guests."
-            );
-        }
-
-        warnings.Add(
-            PlanWarning.Note(
-                state == Started
-                    ? "HA starts the guest again if it is shut down from inside. Shut it down in Jarvis or Proxmox instead."
-                    : "HA keeps the guest stopped until you start it, and ignores Start at boot."
-            )
-        );
-        var inGroup = haGroup is null ? "" : $", in the group {haGroup.Group}";
-        return new()
-        {
-            Summary =
-                $"Add {name} to HA{inGroup}. It {(state == Started ? "keeps running" : "stays stopped")} on {node}.",
-            Changes = [new("HA state", "not managed", state)],
-            WarningDetails = warnings,
-            Undo = "remove the guest from HA",
-            Binds = [state],
-            BindsOnlyState = true,
-        };
+        RequestParameters values = new() { ["state"] = [state], ["group"] = group is null ? [] : [group] };
+        var call = SettingCall.ForTool(SettingObject.Post, ObjectKind, handle.Sid, values);
+        await writer.WriteAsync(call, handle.Cluster, run, cancellationToken);
+        return new(handle.Cluster.Key, handle.Vmid, state) { Undo = UndoCall.Create("remove_from_ha", handle) };
     }
 
     private async Task<NodeLossInput> ReadInputAsync(GuestHandle handle, CancellationToken cancellationToken)
@@ -276,40 +293,15 @@ internal sealed class HaTools(TargetResolver resolver, DependencyService depende
         }
     }
 
-    private async Task<Plan> PlanRemoveAsync(GuestRef guest, ClusterKey? cluster, CancellationToken cancellationToken)
+    private async Task<HaResourceReport> RemoveAsync(
+        GuestHandle handle,
+        UndoCall? undo,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
     {
-        var handle = resolver.GetGuest(guest, cluster);
-        var name = handle.Guest.DisplayName;
-        RequireQuorum(handle);
-        var resource = await FindResourceAsync(handle, cancellationToken)
-            ?? throw StateErrors.AlreadyDone($"{name} is not an HA resource.");
-        if (handle.Guest.HaState is "migrate" or "relocate" or "fence")
-        {
-            throw new WrongStateException($"HA is moving {name} to another node. Try again when it has finished.");
-        }
-
-        List<PlanWarning> warnings = [$"{name} will no longer restart automatically after a crash or a node failure."];
-        var config = await handle.ReadConfigAsync(cancellationToken);
-        if (HaScheduler.IsStarted(resource) && config.Settings.GetValueOrDefault("onboot") is not "1")
-        {
-            warnings.Add("Start at boot is off, so the guest will stay stopped after its node reboots.");
-        }
-
-        var rules = await NodeLossReader.ReadRulesAsync(handle.Client);
-        warnings.AddRange(
-            from rule in HaPlacement.GetRules(handle.Sid, rules)
-            select PlanWarning.Note(
-                rule.Resources == handle.Sid
-                    ? $"Proxmox deletes the HA rule {rule.Rule}, which has no other guest."
-                    : $"Proxmox also removes the guest from the HA rule {rule.Rule}."
-            )
-        );
-        return new()
-        {
-            Summary = $"Remove {name} from HA. It is not stopped or moved.",
-            Changes = [new("HA state", resource.State ?? Started, "not managed")],
-            WarningDetails = warnings,
-            Undo = resource.Group is { } group ? $"add the guest to HA, in the group {group}" : "add the guest to HA",
-        };
+        var call = SettingCall.ForTool(SettingObject.Delete, ObjectKind, handle.Sid, []);
+        await writer.WriteAsync(call, handle.Cluster, run, cancellationToken);
+        return new(handle.Cluster.Key, handle.Vmid, null) { Undo = undo };
     }
 }

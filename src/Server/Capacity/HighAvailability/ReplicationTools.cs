@@ -36,7 +36,7 @@ internal sealed class ReplicationTools(
     private const int Day = 86_400;
 
     [
-        Tool(Tier.Red, Outside = false, Scope = ScopeAccess.WholeClusters, Plan = nameof(PlanCreateAsync)),
+        Tool(Tier.Red, Outside = false, Scope = ScopeAccess.WholeClusters),
         Description(
             "Creates a storage replication job, which copies a guest's local ZFS disks to another node on a schedule."
         )
@@ -52,10 +52,9 @@ internal sealed class ReplicationTools(
     [Traits(ToolTraits.PublicPlan)]
     [NeedsPrivileges(AclPaths.Guest, "VM.Replicate", MinVersion = 9)]
     [NeedsPrivileges(AclPaths.Storages, "Datastore.Allocate", MaxVersion = 8)]
-    public async Task<ReplicationReport> CreateReplicationJobAsync(
+    public async Task<Planned<ReplicationReport>> CreateReplicationJobAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
         NodeName targetNode,
-        ToolRun run,
         [
             Description("a Proxmox calendar event, such as */15 for every 15 minutes; in the nodes' time zone"),
             Length(1, 128)
@@ -64,125 +63,6 @@ internal sealed class ReplicationTools(
         [Description("rate limit in MB/s"), Range(1, 100_000)] int? rateMbps = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    )
-    {
-        var handle = resolver.GetGuest(guest, cluster);
-        var jobs = await handle.Client.GetReplicationJobsNowAsync(cancellationToken);
-        var id = Enumerable
-            .Range(0, jobs.Count + 1)
-            .Select(number => string.Create(CultureInfo.InvariantCulture, $"{handle.Vmid}-{number}"))
-            .First(candidate => jobs.All(job => job.Id != candidate));
-        RequestParameters values = new()
-        {
-            ["type"] = ["local"],
-            ["target"] = [targetNode.Value],
-            ["schedule"] = [schedule.Trim()],
-            ["rate"] = rateMbps is { } rate ? [rate.ToString(CultureInfo.InvariantCulture)] : [],
-        };
-        var call = SettingCall.ForTool(SettingObject.Post, "replication-job", id, values);
-        await writer.WriteAsync(call, handle.Cluster, run, cancellationToken);
-        return new(handle.Cluster.Key, handle.Vmid, [id])
-        {
-            Undo = UndoCall.ForNewObject(handle.Cluster, $"/cluster/replication/{id}", run.Caller),
-        };
-    }
-
-    [
-        Tool(
-            Tier.Yellow,
-            Outside = true,
-            Scope = ScopeAccess.AnyScope,
-            TimeoutSeconds = Day,
-            Plan = nameof(PlanRunAsync)
-        ),
-        Description("Runs a guest's existing replication jobs now, and waits for the result.")
-    ]
-    [Examples(
-        "run the replication of {guest} now",
-        "sync the replica of {guest}",
-        "retry the failed replication job of {guest}",
-        "trigger replication for {guest} immediately"
-    )]
-    [ReadBack("each job's last run")]
-    [Phrase("run the replication of {guest}[ to {target_node}]")]
-    [Traits(ToolTraits.PublicPlan | ToolTraits.Slow)]
-    [NeedsPrivileges(AclPaths.Guest, "VM.Replicate", MinVersion = 9)]
-    [NeedsPrivileges(AclPaths.Storages, "Datastore.Allocate", MaxVersion = 8)]
-    public async Task<ReplicationReport> RunReplicationAsync(
-        [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
-        ToolRun run,
-        [Description("only the job to this node")] NodeName? targetNode = null,
-        ClusterKey? cluster = null,
-        CancellationToken cancellationToken = default
-    )
-    {
-        var handle = resolver.GetGuest(guest, cluster);
-        var jobs = await SelectJobsAsync(handle, targetNode, cancellationToken);
-        try
-        {
-            foreach (var job in jobs)
-            {
-                await runner.RunAsync(handle, job, run, cancellationToken);
-            }
-        }
-        finally
-        {
-            await refresher.PublishAsync(handle.Cluster, handle.Client);
-        }
-
-        return new(handle.Cluster.Key, handle.Vmid, [.. jobs.Select(job => job.Id)]);
-    }
-
-    private static async Task<List<ReplicationJob>> SelectJobsAsync(
-        GuestHandle handle,
-        NodeName? targetNode,
-        CancellationToken cancellationToken
-    )
-    {
-        var name = handle.Guest.DisplayName;
-        var jobs = (await handle.Client.GetNodeReplicationNowAsync(handle.Guest.Node, cancellationToken))
-            .Where(job => job.Guest == handle.Vmid && job.RemoveJob is null)
-            .Where(job => targetNode is null || job.Target == targetNode.Value.Value)
-            .ToList();
-        if (jobs.Count == 0)
-        {
-            throw new WrongStateException(
-                $"{name} has no replication job{(targetNode is null ? "" : $" to {targetNode}")}."
-            );
-        }
-
-        var enabled = jobs.FindAll(job => job.Disable is not true);
-        if (enabled.Count == 0)
-        {
-            throw new WrongStateException($"The replication of {name} is disabled. Enable the job in Proxmox.");
-        }
-
-        foreach (var job in enabled)
-        {
-            if (job.Pid is not null)
-            {
-                throw new WrongStateException($"The replication of {name} to {job.Target} is already running.");
-            }
-
-            if (handle.Cluster.Unfiltered.Node(job.Target ?? "")?.Status is not NodeStatus.Online)
-            {
-                throw new WrongStateException($"Cannot replicate {name}: {job.Target} is not online.")
-                {
-                    Cause = CauseCode.NodeOffline,
-                };
-            }
-        }
-
-        return enabled;
-    }
-
-    private async Task<Plan> PlanCreateAsync(
-        GuestRef guest,
-        NodeName targetNode,
-        string schedule,
-        int? rateMbps,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
@@ -246,8 +126,9 @@ internal sealed class ReplicationTools(
             time.GetUtcNow(),
             cancellationToken
         );
-        var limit = rateMbps is { } rate ? $", at up to {PlanText.FormatNumber(rate)} MB/s" : "";
-        return new()
+        var rate = rateMbps?.ToString(CultureInfo.InvariantCulture);
+        var limit = rate is null ? "" : $", at up to {rate} MB/s";
+        var plan = new Plan
         {
             Summary =
                 $"Replicate {name} from {handle.Guest.Node} to {targetNode} "
@@ -260,23 +141,137 @@ internal sealed class ReplicationTools(
             WarningDetails = warnings,
             Undo = "remove the job, which also deletes the replica",
         };
+        var id = Enumerable
+            .Range(0, jobs.Count + 1)
+            .Select(number => string.Create(CultureInfo.InvariantCulture, $"{handle.Vmid}-{number}"))
+            .First(candidate => jobs.All(job => job.Id != candidate));
+        RequestParameters values = new()
+        {
+            ["type"] = ["local"],
+            ["target"] = [targetNode.Value],
+            ["schedule"] = [schedule.Trim()],
+            ["rate"] = rate is null ? [] : [rate],
+        };
+        return new(plan, (run, cancellationToken) => CreateAsync(handle, id, values, run, cancellationToken));
     }
 
-    private async Task<Plan> PlanRunAsync(
-        GuestRef guest,
-        NodeName? targetNode,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
+    [
+        Tool(
+            Tier.Yellow,
+            Outside = true,
+            Scope = ScopeAccess.AnyScope,
+            TimeoutSeconds = Day
+        ),
+        Description("Runs a guest's existing replication jobs now, and waits for the result.")
+    ]
+    [Examples(
+        "run the replication of {guest} now",
+        "sync the replica of {guest}",
+        "retry the failed replication job of {guest}",
+        "trigger replication for {guest} immediately"
+    )]
+    [ReadBack("each job's last run")]
+    [Phrase("run the replication of {guest}[ to {target_node}]")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.Slow)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Replicate", MinVersion = 9)]
+    [NeedsPrivileges(AclPaths.Storages, "Datastore.Allocate", MaxVersion = 8)]
+    public async Task<Planned<ReplicationReport>> RunReplicationAsync(
+        [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
+        [Description("only the job to this node")] NodeName? targetNode = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
         await TargetResolver.RequireUnlockedAsync(handle, cancellationToken);
         var jobs = await SelectJobsAsync(handle, targetNode, cancellationToken);
-        return new()
+        var plan = new Plan
         {
             Summary =
                 $"Replicate {handle.Guest.DisplayName} to {PlanText.FormatList(jobs.Select(job => job.Target!))} now.",
             Duration = "starts within a minute",
         };
+        return new(plan, (run, cancellationToken) => RunJobsAsync(handle, jobs, run, cancellationToken));
+    }
+
+    private static async Task<List<ReplicationJob>> SelectJobsAsync(
+        GuestHandle handle,
+        NodeName? targetNode,
+        CancellationToken cancellationToken
+    )
+    {
+        var name = handle.Guest.DisplayName;
+        var jobs = (await handle.Client.GetNodeReplicationNowAsync(handle.Guest.Node, cancellationToken))
+            .Where(job => job.Guest == handle.Vmid && job.RemoveJob is null)
+            .Where(job => targetNode is null || job.Target == targetNode.Value.Value)
+            .ToList();
+        if (jobs.Count == 0)
+        {
+            throw new WrongStateException(
+                $"{name} has no replication job{(targetNode is null ? "" : $" to {targetNode}")}."
+            );
+        }
+
+        var enabled = jobs.FindAll(job => job.Disable is not true);
+        if (enabled.Count == 0)
+        {
+            throw new WrongStateException($"The replication of {name} is disabled. Enable the job in Proxmox.");
+        }
+
+        foreach (var job in enabled)
+        {
+            if (job.Pid is not null)
+            {
+                throw new WrongStateException($"The replication of {name} to {job.Target} is already running.");
+            }
+
+            if (handle.Cluster.Unfiltered.Node(job.Target ?? "")?.Status is not NodeStatus.Online)
+            {
+                throw new WrongStateException($"Cannot replicate {name}: {job.Target} is not online.")
+                {
+                    Cause = CauseCode.NodeOffline,
+                };
+            }
+        }
+
+        return enabled;
+    }
+
+    private async Task<ReplicationReport> CreateAsync(
+        GuestHandle handle,
+        string id,
+        RequestParameters values,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var call = SettingCall.ForTool(SettingObject.Post, "replication-job", id, values);
+        await writer.WriteAsync(call, handle.Cluster, run, cancellationToken);
+        return new(handle.Cluster.Key, handle.Vmid, [id])
+        {
+            Undo = UndoCall.ForNewObject(handle.Cluster, $"/cluster/replication/{id}", run.Caller),
+        };
+    }
+
+    private async Task<ReplicationReport> RunJobsAsync(
+        GuestHandle handle,
+        List<ReplicationJob> jobs,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            foreach (var job in jobs)
+            {
+                await runner.RunAsync(handle, job, run, cancellationToken);
+            }
+        }
+        finally
+        {
+            await refresher.PublishAsync(handle.Cluster, handle.Client);
+        }
+
+        return new(handle.Cluster.Key, handle.Vmid, [.. jobs.Select(job => job.Id)]);
     }
 }
