@@ -172,7 +172,7 @@ internal sealed class IncidentTools(
     }
 
     [
-        Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanAcknowledgeIncidentAsync)),
+        Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.AnyScope),
         ClusterWide,
         Description("Acknowledges a problem for the user, which stops its reminders.")
     ]
@@ -189,11 +189,57 @@ internal sealed class IncidentTools(
     [Phrase("acknowledge a problem")]
     [Traits(ToolTraits.PublicPlan)]
     [CausesEvents("alert.changed")]
-    public async Task<AcknowledgeResult> AcknowledgeIncidentAsync(
+    public async Task<Planned<AcknowledgeResult>> AcknowledgeIncidentAsync(
         [Length(1, 64), Description("from get_problems"), ValuesFrom("get_problems")] string id,
-        ToolRun run,
         [MaxLength(ProblemActions.MaxReasonLength)] string? reason = null,
         CancellationToken cancellationToken = default
+    )
+    {
+        var subject = await RequireSubjectAsync(id, cancellationToken);
+        var plan = new Plan { Summary = $"Acknowledge the problem of {subject.Name} and stop its reminders." };
+        return new(plan, (run, cancellationToken) => AcknowledgeAsync(id, reason, run, cancellationToken));
+    }
+
+    [
+        Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.AnyScope),
+        ClusterWide,
+        Description("Silences a problem's notifications for a while.")
+    ]
+    [Examples(
+        "silence the alert for {number} hours",
+        "mute the warnings about {guest}",
+        "mute the backup warning of {guest} for an hour",
+        "snooze this problem until tomorrow",
+        "stop notifying me about {node} for a while",
+        "suppress that alarm",
+        "quiet the {storage} alert",
+        "snooze the memory alert of {guest} for a day"
+    )]
+    [ReadBack("the stored problem")]
+    [Phrase("silence a problem for {minutes} min")]
+    [Traits(ToolTraits.PublicPlan)]
+    [CausesEvents("alert.changed")]
+    public async Task<Planned<SilenceResult>> SilenceAlertAsync(
+        [Length(1, 64), Description("from get_problems"), ValuesFrom("get_problems")] string id,
+        [Range(1, 43_200)] int minutes,
+        [MaxLength(ProblemActions.MaxReasonLength)] string? reason = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var subject = await RequireSubjectAsync(id, cancellationToken);
+        var plan = new Plan
+        {
+            Summary = $"Silence the alert “{subject.Summary}” for {Plural.Format(minutes, "minute")}.",
+            Undo = "end the silence on the Problems page",
+        };
+        return new(plan, (run, cancellationToken) => SilenceAsync(id, subject, minutes, reason, run, cancellationToken));
+    }
+
+    private async Task<AcknowledgeResult> AcknowledgeAsync(
+        string id,
+        string? reason,
+        ToolRun run,
+        CancellationToken cancellationToken
     )
     {
         var user = run.Caller.Person ?? run.Caller.Actor;
@@ -213,37 +259,18 @@ internal sealed class IncidentTools(
         return new(id, subject.Name, subject.AcknowledgedBy ?? user);
     }
 
-    [
-        Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanSilenceAlertAsync)),
-        ClusterWide,
-        Description("Silences a problem's notifications for a while.")
-    ]
-    [Examples(
-        "silence the alert for {number} hours",
-        "mute the warnings about {guest}",
-        "mute the backup warning of {guest} for an hour",
-        "snooze this problem until tomorrow",
-        "stop notifying me about {node} for a while",
-        "suppress that alarm",
-        "quiet the {storage} alert",
-        "snooze the memory alert of {guest} for a day"
-    )]
-    [ReadBack("the stored problem")]
-    [Phrase("silence a problem for {minutes} min")]
-    [Traits(ToolTraits.PublicPlan)]
-    [CausesEvents("alert.changed")]
-    public async Task<SilenceResult> SilenceAlertAsync(
-        [Length(1, 64), Description("from get_problems"), ValuesFrom("get_problems")] string id,
-        [Range(1, 43_200)] int minutes,
+    private async Task<SilenceResult> SilenceAsync(
+        string id,
+        Alert subject,
+        int minutes,
+        string? reason,
         ToolRun run,
-        [MaxLength(ProblemActions.MaxReasonLength)] string? reason = null,
-        CancellationToken cancellationToken = default
+        CancellationToken cancellationToken
     )
     {
         var until = time.GetUtcNow().AddMinutes(minutes);
         if (
-            await FindSubjectAsync(id, cancellationToken) is not { } subject
-            || !await actions.SilenceAsync(id, until, run.Caller.Person ?? run.Caller.Actor, reason, cancellationToken)
+            !await actions.SilenceAsync(id, until, run.Caller.Person ?? run.Caller.Actor, reason, cancellationToken)
         )
         {
             throw new ReadFailedException($"No open problem has the ID {id}.");
@@ -261,19 +288,8 @@ internal sealed class IncidentTools(
         return new(id, subject.Name, until);
     }
 
-    private async Task<Plan> PlanAcknowledgeIncidentAsync(string id, CancellationToken cancellationToken) =>
-        await FindSubjectAsync(id, cancellationToken) is { } subject
-            ? new() { Summary = $"Acknowledge the problem of {subject.Name} and stop its reminders." }
-            : throw new WrongStateException($"No open problem has the ID {id}.");
-
-    private async Task<Plan> PlanSilenceAlertAsync(string id, int minutes, CancellationToken cancellationToken) =>
-        await FindSubjectAsync(id, cancellationToken) is { } subject
-            ? new()
-            {
-                Summary = $"Silence the alert “{subject.Summary}” for {Plural.Format(minutes, "minute")}.",
-                Undo = "end the silence on the Problems page",
-            }
-            : throw new WrongStateException($"No open problem has the ID {id}.");
+    private async Task<Alert> RequireSubjectAsync(string id, CancellationToken cancellationToken) =>
+        await FindSubjectAsync(id, cancellationToken) ?? throw new WrongStateException($"No open problem has the ID {id}.");
 
     /// <summary>Finds the alert with this ID, or the first one of the open problem that has the ID.</summary>
     private async Task<Alert?> FindSubjectAsync(string id, CancellationToken cancellationToken) =>

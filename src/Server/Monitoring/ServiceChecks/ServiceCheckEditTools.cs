@@ -31,7 +31,7 @@ internal sealed class ServiceCheckEditTools(
     public const string AddTool = "add_service_check";
     public const string DeleteTool = "delete_service_check";
 
-    [Tool(Tier.Red, Outside = true, MinRole = Role.Admin, Plan = nameof(PlanAddAsync), Outline = nameof(OutlineAdd))]
+    [Tool(Tier.Red, Outside = true, MinRole = Role.Admin, Outline = nameof(OutlineAdd))]
     [Description(
         "Monitors a service of a guest every minute. Specify one of port, unit and container. As a step of a job, its URL "
             + "becomes the address in the job's report."
@@ -46,9 +46,8 @@ internal sealed class ServiceCheckEditTools(
     [Phrase("add a service check[ of port {port}] to {guest}")]
     [Traits(ToolTraits.NotSchedulable)]
     [OfferedTo(Audiences.LargeChat)]
-    public async Task<AddedServiceCheck> AddServiceCheckAsync(
+    public async Task<Planned<AddedServiceCheck>> AddServiceCheckAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
-        ToolRun run,
         [Range(1, 65_535)] int? port = null,
         PortProtocol protocol = PortProtocol.Http,
         [Description(PortUrl.PathDescription), Format(ValueFormat.Strict), Length(1, 200)] string path = "/",
@@ -60,83 +59,6 @@ internal sealed class ServiceCheckEditTools(
         [Length(1, 60)] string? name = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    )
-    {
-        var handle = resolver.GetGuest(guest, cluster);
-
-        // The plan has read the guest's address.
-        var settings = new Request(port, protocol, path, host, unit, container, name).ToSettings(
-            run.Plan!.Binds.SingleOrDefault()
-        );
-        var added = await registry.AddAsync(handle.Cluster.Key, handle.Vmid, settings, cancellationToken);
-        var id = added.Value?.Definition.Id ?? throw new WrongStateException(added.Error!.Detail);
-        run.Report(Verification.Verified($"{handle.Guest.DisplayName} has the service check"));
-        var results = await runner.Value.RunAsync(handle.Cluster.Key, handle.Vmid, cancellationToken);
-        var first = results.First(result => result.Id == id);
-        return new(
-            settings.Name,
-            settings.Kind is ServiceCheckKind.Http ? settings.Target : null,
-            first.Status,
-            first.Message
-        )
-        {
-            Undo = UndoCall.Create(DeleteTool, handle, new() { ["name"] = settings.Name }),
-        };
-    }
-
-    [Tool(Tier.Red, Outside = false, MinRole = Role.Admin, Plan = nameof(PlanDeleteAsync))]
-    [Description("Deletes a service check of a guest, with its history.")]
-    [Examples(
-        "delete the service check {name} of {guest}",
-        "remove the HTTP check from {guest}",
-        "stop monitoring the port of {guest}",
-        "drop the uptime monitor of {guest}"
-    )]
-    [ReadBack("the guest's service checks")]
-    [Destructive]
-    [Phrase("delete a service check of {guest}")]
-    [Traits(ToolTraits.NotSchedulable)]
-    public async Task<string> DeleteServiceCheckAsync(
-        [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
-        [Length(1, 60)] string name,
-        ToolRun run,
-        ClusterKey? cluster = null,
-        CancellationToken cancellationToken = default
-    )
-    {
-        var handle = resolver.GetGuest(guest, cluster);
-        var check = await RequireCheckAsync(handle, name, cancellationToken);
-        await registry.DeleteAsync(other => other.Id == check.Id, cancellationToken);
-        run.Report(Verification.Verified($"{handle.Guest.DisplayName} no longer has the service check"));
-        return $"Deleted the service check of {handle.Guest.DisplayName}.";
-    }
-
-    // Refuses invalid arguments before the job's first step runs.
-    private static StepOutline OutlineAdd(
-        int? port,
-        PortProtocol protocol,
-        string path,
-        string? host,
-        string? unit,
-        string? container,
-        string? name
-    )
-    {
-        new Request(port, protocol, path, host, unit, container, name).ToSettings("localhost");
-        return new();
-    }
-
-    private async Task<Plan> PlanAddAsync(
-        GuestRef guest,
-        int? port,
-        PortProtocol protocol,
-        string path,
-        string? host,
-        string? unit,
-        string? container,
-        string? name,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
@@ -156,7 +78,7 @@ internal sealed class ServiceCheckEditTools(
         var target = settings.Port is { } number
             ? $"port {PlanText.FormatNumber(number)} of {settings.Target}"
             : settings.Target;
-        return new()
+        var plan = new Plan
         {
             Summary =
                 $"Add the service check “{settings.Name}” to {handle.Guest.DisplayName}. It tests {target} every minute.",
@@ -167,31 +89,88 @@ internal sealed class ServiceCheckEditTools(
             BindsOnlyState = true,
             Undo = "delete the check",
         };
+        return new(plan, (run, cancellationToken) => AddAsync(handle, settings, run, cancellationToken));
     }
 
-    private async Task<Plan> PlanDeleteAsync(
-        GuestRef guest,
-        string name,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
+    [Tool(Tier.Red, Outside = false, MinRole = Role.Admin)]
+    [Description("Deletes a service check of a guest, with its history.")]
+    [Examples(
+        "delete the service check {name} of {guest}",
+        "remove the HTTP check from {guest}",
+        "stop monitoring the port of {guest}",
+        "drop the uptime monitor of {guest}"
+    )]
+    [ReadBack("the guest's service checks")]
+    [Destructive]
+    [Phrase("delete a service check of {guest}")]
+    [Traits(ToolTraits.NotSchedulable)]
+    public async Task<Planned<string>> DeleteServiceCheckAsync(
+        [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
+        [Length(1, 60)] string name,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
-        var check = await RequireCheckAsync(handle, name, cancellationToken);
-        return new()
+        var check = await registry.FindAsync(handle.Cluster.Key, handle.Vmid, name, cancellationToken)
+        ?? throw new WrongStateException($"{handle.Guest.DisplayName} has no service check with this name.", "name");
+        var plan = new Plan
         {
             Summary =
                 $"Delete the service check “{check.Settings.Name}” of {handle.Guest.DisplayName}, with its history.",
         };
+        return new(plan, (run, cancellationToken) => DeleteAsync(handle, check, run, cancellationToken));
     }
 
-    private async Task<ServiceCheck> RequireCheckAsync(
+    // Refuses invalid arguments before the job's first step runs.
+    private static StepOutline OutlineAdd(
+        int? port,
+        PortProtocol protocol,
+        string path,
+        string? host,
+        string? unit,
+        string? container,
+        string? name
+    )
+    {
+        new Request(port, protocol, path, host, unit, container, name).ToSettings("localhost");
+        return new();
+    }
+
+    private async Task<AddedServiceCheck> AddAsync(
         GuestHandle handle,
-        string name,
+        ServiceCheckSettings settings,
+        ToolRun run,
         CancellationToken cancellationToken
-    ) =>
-        await registry.FindAsync(handle.Cluster.Key, handle.Vmid, name, cancellationToken)
-        ?? throw new WrongStateException($"{handle.Guest.DisplayName} has no service check with this name.", "name");
+    )
+    {
+        var added = await registry.AddAsync(handle.Cluster.Key, handle.Vmid, settings, cancellationToken);
+        var id = added.Value?.Definition.Id ?? throw new WrongStateException(added.Error!.Detail);
+        run.Report(Verification.Verified($"{handle.Guest.DisplayName} has the service check"));
+        var results = await runner.Value.RunAsync(handle.Cluster.Key, handle.Vmid, cancellationToken);
+        var first = results.First(result => result.Id == id);
+        return new(
+            settings.Name,
+            settings.Kind is ServiceCheckKind.Http ? settings.Target : null,
+            first.Status,
+            first.Message
+        )
+        {
+            Undo = UndoCall.Create(DeleteTool, handle, new() { ["name"] = settings.Name }),
+        };
+    }
+
+    private async Task<string> DeleteAsync(
+        GuestHandle handle,
+        ServiceCheck check,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        await registry.DeleteAsync(other => other.Id == check.Id, cancellationToken);
+        run.Report(Verification.Verified($"{handle.Guest.DisplayName} no longer has the service check"));
+        return $"Deleted the service check of {handle.Guest.DisplayName}.";
+    }
 
     private sealed record Request(
         int? Port,
