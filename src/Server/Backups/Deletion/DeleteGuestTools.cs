@@ -17,7 +17,6 @@ internal sealed class DeleteGuestTools(TargetResolver resolver, DeletionPlanner 
         UserOnly = true,
         Scope = ScopeAccess.AnyScope,
         TimeoutSeconds = OneDay,
-        Plan = nameof(PlanDeleteGuestAsync),
         Outline = nameof(OutlineDeleteGuest)
     )]
     [Description(
@@ -34,11 +33,10 @@ internal sealed class DeleteGuestTools(TargetResolver resolver, DeletionPlanner 
     [Phrase("{final_backup=false}delete {guest} without a final backup", "delete {guest}")]
     [Traits(ToolTraits.PublicPlan | ToolTraits.StaysInSimulator)]
     [NeedsPrivileges(AclPaths.Guest, "VM.Allocate")]
-    public Task<DeletedGuest> DeleteGuestAsync(
-        [Target(Kind.Guest, Effect = Effect.Removes)] GuestRef guest,
+    public async Task<Planned<DeletedGuest>> DeleteGuestAsync(
+        [Target(Kind.Guest)] GuestRef guest,
         [Description("the guest's name, typed by the user; its ID if it has no name"), MaxLength(255)]
             string confirmName,
-        ToolRun run,
         [Description("take a protected backup first, and delete nothing if it fails")] bool finalBackup = true,
         [Description("for the final backup; default: chosen automatically")] StorageId? storage = null,
         ClusterKey? cluster = null,
@@ -46,8 +44,8 @@ internal sealed class DeleteGuestTools(TargetResolver resolver, DeletionPlanner 
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
-        var backupStorage = DeletionPlanner.SelectStorage(handle, finalBackup, storage);
-        return runner.RunAsync(handle, confirmName, backupStorage?.Name, run, cancellationToken);
+        var deletion = await planner.PlanAsync(handle, confirmName, finalBackup, storage, cancellationToken);
+        return new(deletion.Plan, (run, cancellationToken) => runner.RunAsync(deletion, run, cancellationToken));
     }
 
     private static StepOutline OutlineDeleteGuest(bool finalBackup) =>
@@ -59,16 +57,7 @@ internal sealed class DeleteGuestTools(TargetResolver resolver, DeletionPlanner 
                     "The guest and its disks will be deleted after a final backup.",
                     DeletionPlanner.DescribeLostSnapshots("all of its snapshots"),
                 ],
-                Undo = "restore it under Backups → Recently deleted",
+                Undo = DeletionPlanner.Undo,
             }
             : new() { Warnings = [DeletionPlanner.NoFinalBackup] };
-
-    private Task<Plan> PlanDeleteGuestAsync(
-        GuestRef guest,
-        string confirmName,
-        bool finalBackup,
-        StorageId? storage,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    ) => planner.PlanAsync(resolver.GetGuest(guest, cluster), confirmName, finalBackup, storage, cancellationToken);
 }

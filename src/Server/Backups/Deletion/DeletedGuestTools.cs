@@ -56,8 +56,7 @@ internal sealed class DeletedGuestTools(
         Tier.Red,
         Outside = true,
         Scope = ScopeAccess.AnyScope,
-        TimeoutSeconds = TwelveHours,
-        Plan = nameof(PlanRestoreDeletedGuestAsync)
+        TimeoutSeconds = TwelveHours
     )]
     [ClusterWide]
     [Description("Restores a deleted guest from its final backup, stopped, under its old VMID if that is free.")]
@@ -70,9 +69,8 @@ internal sealed class DeletedGuestTools(
     [ReadBack("the restored guest's node and configuration")]
     [Phrase("restore the deleted guest {planned_guest}[ on {node}]", "restore a deleted guest")]
     [Traits(ToolTraits.PublicPlan)]
-    public async Task<RestoreReport> RestoreDeletedGuestAsync(
+    public async Task<Planned<RestoreReport>> RestoreDeletedGuestAsync(
         [Description(IdDescription), ValuesFrom("get_deleted_guests"), MaxLength(64)] string id,
-        ToolRun run,
         [Description("default: the guest's last node"), Target(Kind.Node, Effect = Effect.Adds)] NodeName? node = null,
         [Description("for its disks; default: the storage in the backup")] StorageId? storage = null,
         ClusterKey? cluster = null,
@@ -80,6 +78,93 @@ internal sealed class DeletedGuestTools(
     )
     {
         var restore = await PrepareRestoreAsync(id, node, storage, cluster, cancellationToken);
+        var guest = restore.Guest;
+        var restored = ResourceRef.FormatGuest(GuestCopies.FindNewName(restore.Changes) ?? guest.Name, restore.Vmid);
+        var disks = restore.Settings.TryGetValue("storage", out var name) ? $", with its disks on {name}" : "";
+        var plan = new Plan
+        {
+            Summary = $"Restore {restored} on {restore.Node}{disks}.",
+            Subject = new(guest.Name, restore.Vmid),
+            Changes = [new(restored, null, "stopped"), .. restore.Changes],
+            Touches = [new(new(Kind.Node, restore.Node, guest.Cluster), Effect.Adds)],
+            WarningDetails =
+            [
+                .. guest.ToContract().LostDisks is [_, ..] lost
+                    ? [new PlanWarning($"Not in the final backup, so not restored: {string.Join(", ", lost)}.")]
+                    : (PlanWarning[])[],
+                .. restore.Warnings,
+                "Its backup jobs, replication, HA entry, permissions, schedules and service checks are not restored.",
+            ],
+            Binds = [restored, .. restore.Settings.Select(setting => $"{setting.Key}={setting.Value}")],
+            Undo = "delete the guest again",
+        };
+        return new(plan, (run, cancellationToken) => RestoreAsync(restore, run, cancellationToken));
+    }
+
+    [Tool(
+        Tier.Orange,
+        Outside = true,
+        UserOnly = true,
+        Scope = ScopeAccess.WholeClusters,
+        TimeoutSeconds = 3600
+    )]
+    [ClusterWide]
+    [Description(
+        "Permanently deletes the final backup of a deleted guest, and its entry under Recently deleted. "
+            + "Only a signed-in user can request it."
+    )]
+    [Examples(
+        "delete the final backup",
+        "remove the entry from recently deleted",
+        "empty the recycle bin",
+        "purge the final backup of the deleted guest"
+    )]
+    [ReadBack("the backups on the storage")]
+    [Phrase("delete the final backup of {planned_guest}", "delete the final backup of a deleted guest")]
+    [Traits(ToolTraits.PublicPlan | ToolTraits.StaysInSimulator)]
+    public async Task<Planned<DeletedGuest>> DeleteFinalBackupAsync(
+        [Description(IdDescription), ValuesFrom("get_deleted_guests"), MaxLength(64)] string id,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var (liveCluster, guest, volume) = await FindWithBackupAsync(id, cluster, cancellationToken);
+        var subject = new PlanSubject(guest.Name, guest.Vmid);
+        if (await FindBackupAsync(liveCluster, guest, volume, cancellationToken) is not { } backup)
+        {
+            var absence = DescribeAbsence(liveCluster, guest, volume);
+            var summary = $"Remove {guest.GetDisplayName()} from Recently deleted. Its final backup {absence}.";
+            return new(new() { Summary = summary, Subject = subject }, (run, _) => RemoveEntryWithoutBackupAsync(guest, run));
+        }
+
+        var plan = new Plan
+        {
+            Summary = $"Delete the final backup of {guest.GetDisplayName()} from {backup.Storage.Name}.",
+            Subject = subject,
+            Changes = [new(volume, Sizes.FormatGib(backup.Bytes), "deleted")],
+            Touches = [new(new(Kind.Volume, volume, guest.Cluster, backup.Storage.Node), Effect.Removes)],
+            WarningDetails = [PlanWarning.DataLoss("A deleted backup cannot be recovered.")],
+        };
+        return new(plan, (run, cancellationToken) => DeleteBackupAsync(liveCluster, guest, backup, run, cancellationToken));
+    }
+
+    private static string GetStorageName(string volume) => volume.Split(':')[0];
+
+    /// <summary>Proxmox does not list a disabled storage, but the backups on it still exist.</summary>
+    private static string DescribeAbsence(LiveCluster cluster, DeletedGuestEntity guest, string volume)
+    {
+        var storage = GetStorageName(volume);
+        return NodeStorages.Find(cluster, guest.Node, storage) is null
+            ? $"may still be on {storage}, which is disabled, removed or not configured on {guest.Node}"
+            : $"is no longer on {storage}";
+    }
+
+    private async Task<RestoreReport> RestoreAsync(
+        PreparedRestore restore,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
         var (guest, vmid) = (restore.Guest, restore.Vmid);
         var client = resolver.GetClient(restore.Cluster);
         var type = guest.Type is GuestType.Container ? Jarvis.Proxmox.GuestType.Lxc : Jarvis.Proxmox.GuestType.Qemu;
@@ -106,127 +191,39 @@ internal sealed class DeletedGuestTools(
         return new(vmid, report) { NextStep = nextStep, Undo = UndoCall.ForNewGuest(restore.Cluster, vmid, config) };
     }
 
-    [Tool(
-        Tier.Orange,
-        Outside = true,
-        UserOnly = true,
-        Scope = ScopeAccess.WholeClusters,
-        TimeoutSeconds = 3600,
-        Plan = nameof(PlanDeleteFinalBackupAsync)
-    )]
-    [ClusterWide]
-    [Description(
-        "Permanently deletes the final backup of a deleted guest, and its entry under Recently deleted. "
-            + "Only a signed-in user can request it."
-    )]
-    [Examples(
-        "delete the final backup",
-        "remove the entry from recently deleted",
-        "empty the recycle bin",
-        "purge the final backup of the deleted guest"
-    )]
-    [ReadBack("the backups on the storage")]
-    [Phrase("delete the final backup of {planned_guest}", "delete the final backup of a deleted guest")]
-    [Traits(ToolTraits.PublicPlan | ToolTraits.StaysInSimulator)]
-    public async Task<DeletedGuest> DeleteFinalBackupAsync(
-        [Description(IdDescription), ValuesFrom("get_deleted_guests"), MaxLength(64)] string id,
+    private async Task<DeletedGuest> DeleteBackupAsync(
+        LiveCluster cluster,
+        DeletedGuestEntity guest,
+        BackupVolume backup,
         ToolRun run,
-        ClusterKey? cluster = null,
-        CancellationToken cancellationToken = default
+        CancellationToken cancellationToken
     )
     {
-        var (liveCluster, guest, volume) = await FindWithBackupAsync(id, cluster, cancellationToken);
-        if (await FindBackupAsync(liveCluster, guest, volume, cancellationToken) is { } backup)
-        {
-            var client = resolver.GetClient(liveCluster);
-            await client.SetBackupProtectionAsync(backup.Node, backup.Storage.Name, volume, false, cancellationToken);
-            await taskRunner.RunAsync(
-                liveCluster,
-                client,
-                $"Deleting the final backup of {guest.GetDisplayName()}",
-                token => client.DeleteVolumeAsync(backup.Node, backup.Storage.Name, volume, token),
-                run,
-                cancellationToken
-            );
-            await run.RequireVolumeAsync(client, backup.Node, volume, "backup", exists: false);
-        }
-        else
-        {
-            run.Report(Verification.Verified("the storage does not list the backup"));
-        }
+        var client = resolver.GetClient(cluster);
+        await client.SetBackupProtectionAsync(backup.Node, backup.Storage.Name, backup.VolId, false, cancellationToken);
+        await taskRunner.RunAsync(
+            cluster,
+            client,
+            $"Deleting the final backup of {guest.GetDisplayName()}",
+            token => client.DeleteVolumeAsync(backup.Node, backup.Storage.Name, backup.VolId, token),
+            run,
+            cancellationToken
+        );
+        await run.RequireVolumeAsync(client, backup.Node, backup.VolId, "backup", exists: false);
+        return await RemoveEntryAsync(guest);
+    }
 
+    private Task<DeletedGuest> RemoveEntryWithoutBackupAsync(DeletedGuestEntity guest, ToolRun run)
+    {
+        run.Report(Verification.Verified("the storage does not list the backup"));
+        return RemoveEntryAsync(guest);
+    }
+
+    private async Task<DeletedGuest> RemoveEntryAsync(DeletedGuestEntity guest)
+    {
         var entry = guest.ToContract();
         await store.RemoveBackupAsync(guest);
         return entry;
-    }
-
-    private static string GetStorageName(string volume) => volume.Split(':')[0];
-
-    /// <summary>Proxmox does not list a disabled storage, but the backups on it still exist.</summary>
-    private static string DescribeAbsence(LiveCluster cluster, DeletedGuestEntity guest, string volume)
-    {
-        var storage = GetStorageName(volume);
-        return NodeStorages.Find(cluster, guest.Node, storage) is null
-            ? $"may still be on {storage}, which is disabled, removed or not configured on {guest.Node}"
-            : $"is no longer on {storage}";
-    }
-
-    private async Task<Plan> PlanRestoreDeletedGuestAsync(
-        string id,
-        NodeName? node,
-        StorageId? storage,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var restore = await PrepareRestoreAsync(id, node, storage, cluster, cancellationToken);
-        var guest = restore.Guest;
-        var restored = ResourceRef.FormatGuest(GuestCopies.FindNewName(restore.Changes) ?? guest.Name, restore.Vmid);
-        var disks = restore.Settings.TryGetValue("storage", out var name) ? $", with its disks on {name}" : "";
-        return new()
-        {
-            Summary = $"Restore {restored} on {restore.Node}{disks}.",
-            Subject = new(guest.Name, restore.Vmid),
-            Changes = [new(restored, null, "stopped"), .. restore.Changes],
-            Touches = [new(new(Kind.Node, restore.Node, guest.Cluster), Effect.Adds)],
-            WarningDetails =
-            [
-                .. guest.ToContract().LostDisks is [_, ..] lost
-                    ? [new PlanWarning($"Not in the final backup, so not restored: {string.Join(", ", lost)}.")]
-                    : (PlanWarning[])[],
-                .. restore.Warnings,
-                "Its backup jobs, replication, HA entry, permissions, schedules and service checks are not restored.",
-            ],
-            Binds = [restored, .. restore.Settings.Select(setting => $"{setting.Key}={setting.Value}")],
-            Undo = "delete the guest again",
-        };
-    }
-
-    private async Task<Plan> PlanDeleteFinalBackupAsync(
-        string id,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var (liveCluster, guest, volume) = await FindWithBackupAsync(id, cluster, cancellationToken);
-        if (await FindBackupAsync(liveCluster, guest, volume, cancellationToken) is not { } backup)
-        {
-            return new()
-            {
-                Summary =
-                    $"Remove {guest.GetDisplayName()} from Recently deleted. Its final backup {DescribeAbsence(liveCluster, guest, volume)}.",
-                Subject = new(guest.Name, guest.Vmid),
-            };
-        }
-
-        return new()
-        {
-            Summary = $"Delete the final backup of {guest.GetDisplayName()} from {backup.Storage.Name}.",
-            Subject = new(guest.Name, guest.Vmid),
-            Changes = [new(volume, Sizes.FormatGib(backup.Bytes), "deleted")],
-            Touches = [new(new(Kind.Volume, volume, guest.Cluster, backup.Storage.Node), Effect.Removes)],
-            WarningDetails = [PlanWarning.DataLoss("A deleted backup cannot be recovered.")],
-        };
     }
 
     private async Task<PreparedRestore> PrepareRestoreAsync(

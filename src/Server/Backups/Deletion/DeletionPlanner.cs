@@ -14,9 +14,19 @@ using GuestType = Jarvis.Proxmox.GuestType;
 
 namespace Jarvis.Server.Backups.Deletion;
 
+/// <summary>A deletion that has passed its checks.</summary>
+/// <param name="Handle">The guest.</param>
+/// <param name="TypedName">The name with which the user has confirmed the deletion.</param>
+/// <param name="Storage">The storage of the final backup, or null without one.</param>
+/// <param name="Stamp">The guest's <see cref="DeletableGuest.Stamp"/> when it was checked.</param>
+/// <param name="Plan">The description for the approval.</param>
+internal sealed record PreparedDeletion(GuestHandle Handle, string TypedName, string? Storage, string Stamp, Plan Plan);
+
 /// <summary>Checks that a guest can be deleted, and lists what goes with it.</summary>
 internal sealed class DeletionPlanner(Lazy<IEnumerable<IGuestData>> guestData, SharedVolumeCheck sharedVolumes)
 {
+    public const string Undo = "restore it under Backups → Recently deleted";
+
     private const string Deleted = "deleted";
     private const int MaxNamedSnapshots = 20;
 
@@ -24,7 +34,7 @@ internal sealed class DeletionPlanner(Lazy<IEnumerable<IGuestData>> guestData, S
         PlanWarning.DataLoss("Without a final backup, the guest's current data cannot be recovered.");
 
     /// <exception cref="WrongStateException">The guest cannot be deleted, or the name is not its name.</exception>
-    public async Task<Plan> PlanAsync(
+    public async Task<PreparedDeletion> PlanAsync(
         GuestHandle handle,
         string typedName,
         bool finalBackup,
@@ -61,7 +71,7 @@ internal sealed class DeletionPlanner(Lazy<IEnumerable<IGuestData>> guestData, S
         }
 
         var name = handle.Guest.DisplayName;
-        return new()
+        var plan = new Plan
         {
             Summary = backupStorage is null
                 ? $"Delete {name} without a final backup."
@@ -89,9 +99,9 @@ internal sealed class DeletionPlanner(Lazy<IEnumerable<IGuestData>> guestData, S
                     && !volumes.Exists(v => v.IsDataDisk && IsInFinalBackup(v, handle.Vmid))
                 )
                     ? null
-                    : "restore it under Backups → Recently deleted. Its jobs, HA entry, permissions, schedules and service "
-                        + "checks are not restored.",
+                    : $"{Undo}. Its jobs, HA entry, permissions, schedules and service checks are not restored.",
         };
+        return new(handle, typedName, backupStorage?.Name, guest.Stamp, plan);
     }
 
     /// <summary>Returns the volumes that a deletion removes and that no backup contains.</summary>
@@ -136,7 +146,7 @@ internal sealed class DeletionPlanner(Lazy<IEnumerable<IGuestData>> guestData, S
     }
 
     /// <summary>Returns the storage of the final backup, or null without one.</summary>
-    public static StorageView? SelectStorage(GuestHandle handle, bool finalBackup, StorageId? storage)
+    private static StorageView? SelectStorage(GuestHandle handle, bool finalBackup, StorageId? storage)
     {
         if (!finalBackup)
         {

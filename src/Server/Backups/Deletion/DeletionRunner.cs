@@ -31,21 +31,20 @@ internal sealed class DeletionRunner(
     private static readonly TimeSpan UnlockPollInterval = TimeSpan.FromSeconds(2);
 
     public async Task<DeletedGuest> RunAsync(
-        GuestHandle handle,
-        string typedName,
-        string? storage,
+        PreparedDeletion deletion,
         ToolRun run,
         CancellationToken cancellationToken
     )
     {
+        var handle = deletion.Handle;
         using var longRun = runs.Begin(RunKind, handle.Cluster.Key, run);
         StorageVolume? backup = null;
         DeletedGuestEntity record;
         try
         {
-            if (storage is not null)
+            if (deletion.Storage is { } storage)
             {
-                var before = await RequireUnchangedAsync(handle, run, cancellationToken);
+                var before = await RequireUnchangedAsync(deletion, cancellationToken);
                 longRun.BeginStage("Creating the final backup.");
                 backup = await BackUpAsync(handle, before.Config, storage, run, cancellationToken);
 
@@ -53,8 +52,8 @@ internal sealed class DeletionRunner(
                 await DeletionPlanner.RequireUnsharedAsync(sharedVolumes, handle, before.Config, cancellationToken);
             }
 
-            var guest = await RequireUnchangedAsync(handle, run, cancellationToken);
-            DeletionPlanner.RequireName(handle, guest.Config, typedName);
+            var guest = await RequireUnchangedAsync(deletion, cancellationToken);
+            DeletionPlanner.RequireName(handle, guest.Config, deletion.TypedName);
             if (await run.FindRefusalAsync(cancellationToken) is { } refusal)
             {
                 throw new WrongStateException(refusal);
@@ -145,18 +144,17 @@ internal sealed class DeletionRunner(
         volume is null ? "" : $" The protected backup {volume} is kept. {KeptBackupAdvice}";
 
     private static async Task<DeletableGuest> RequireUnchangedAsync(
-        GuestHandle handle,
-        ToolRun run,
+        PreparedDeletion deletion,
         CancellationToken cancellationToken
     )
     {
-        var guest = await DeletableGuest.ReadAsync(handle, cancellationToken);
-        if (!run.Plan!.Binds.Contains(guest.Stamp))
+        var guest = await DeletableGuest.ReadAsync(deletion.Handle, cancellationToken);
+        if (guest.Stamp != deletion.Stamp)
         {
             throw new WrongStateException("It was changed, started or replaced after the approval.");
         }
 
-        await guest.RequireNoLinkedClonesAsync(handle, cancellationToken);
+        await guest.RequireNoLinkedClonesAsync(deletion.Handle, cancellationToken);
         return guest;
     }
 
