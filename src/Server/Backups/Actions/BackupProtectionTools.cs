@@ -31,7 +31,7 @@ internal sealed class BackupProtectionTools(
     [Limit("Protected backups per guest and storage that Proxmox allows by default")]
     private const int DefaultLimit = 5;
 
-    [Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanProtectAsync))]
+    [Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.AnyScope)]
     [Description("Protects a backup from pruning and deletion. It then does not count against the retention.")]
     [Examples(
         "protect the backup of {guest} from pruning",
@@ -46,15 +46,53 @@ internal sealed class BackupProtectionTools(
     [SucceedsOnce("the backup stays protected")]
     [NeedsPrivileges(AclPaths.Guest, "VM.Backup", Or = "Datastore.Allocate", OrPath = AclPaths.AnyStorage)]
     [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace", Or = "Datastore.Allocate")]
-    public Task<BackupProtectionReport> ProtectBackupAsync(
+    public async Task<Planned<BackupProtectionReport>> ProtectBackupAsync(
         [Target(Kind.Volume, Effect = Effect.Adds)] VolumeId volume,
-        ToolRun run,
         [Description(NodeDescription)] NodeName? node = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) => SetAsync(volume, node, cluster, isProtected: true, run, cancellationToken);
+    )
+    {
+        var (liveCluster, client) = resolver.GetCluster(cluster);
+        var backup = await backups.GetAsync(liveCluster, volume, node?.Value, cancellationToken);
+        var description = BackupTools.DescribeBackup(liveCluster, backup);
+        if (backup.Protected)
+        {
+            throw StateErrors.AlreadyDone($"{DisplayFormat.Capitalize(description)} is already protected.");
+        }
 
-    [Tool(Tier.Red, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanUnprotectAsync))]
+        if (backup.IsUnfinished)
+        {
+            throw new WrongStateException($"Cannot protect {description}: it is unfinished.");
+        }
+
+        var (obstacle, error) = await OptionalPlanRead.TryAsync(
+            async token => backup.Vmid is { } vmid ? await FindLimitObstacleAsync(client, backup, vmid, token) : null,
+            OptionalPlanRead.Timeout,
+            client.TimeoutClock,
+            cancellationToken
+        );
+        if (obstacle is not null)
+        {
+            throw new WrongStateException($"Cannot protect {description}: {obstacle}");
+        }
+
+        var plan = new Plan
+        {
+            Summary = $"Protect {description} from pruning and deletion.",
+            Subject = BackupTools.GetSubject(liveCluster, backup),
+            Changes = [new(volume.Value, "not protected", "protected")],
+            WarningDetails = error is null
+                ? []
+                : [$"Could not check the limit of protected backups on {backup.Storage.Name}: {error}"],
+            Undo = "remove the protection",
+        };
+        return new(plan, (run, cancellationToken) =>
+            SetAsync(liveCluster, backup, isProtected: true, run, cancellationToken)
+        );
+    }
+
+    [Tool(Tier.Red, Outside = false, Scope = ScopeAccess.AnyScope)]
     [Description("Removes a backup's protection, so that pruning can delete it.")]
     [Examples(
         "unprotect the backup of {guest}",
@@ -69,13 +107,42 @@ internal sealed class BackupProtectionTools(
     [SucceedsOnce("the backup stays unprotected")]
     [NeedsPrivileges(AclPaths.Guest, "VM.Backup", Or = "Datastore.Allocate", OrPath = AclPaths.AnyStorage)]
     [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace", Or = "Datastore.Allocate")]
-    public Task<BackupProtectionReport> UnprotectBackupAsync(
+    public async Task<Planned<BackupProtectionReport>> UnprotectBackupAsync(
         [Target(Kind.Volume, Effect = Effect.Changes)] VolumeId volume,
-        ToolRun run,
         [Description(NodeDescription)] NodeName? node = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) => SetAsync(volume, node, cluster, isProtected: false, run, cancellationToken);
+    )
+    {
+        var liveCluster = resolver.GetCluster(cluster).Cluster;
+        var backup = await backups.GetAsync(liveCluster, volume, node?.Value, cancellationToken);
+        var description = BackupTools.DescribeBackup(liveCluster, backup);
+        if (!backup.Protected)
+        {
+            throw StateErrors.AlreadyDone($"{DisplayFormat.Capitalize(description)} is not protected.");
+        }
+
+        // Otherwise two approvals would delete it without the passphrase. Several clusters can share its storage.
+        if ((await deletedGuests.ListCompletedAsync(cancellationToken)).Exists(guest => guest.Volume == volume.Value))
+        {
+            throw new WrongStateException(
+                $"Cannot remove the protection from {description}: it is the final backup of a deleted guest. "
+                    + "To delete it, use Backups → Recently deleted."
+            );
+        }
+
+        var plan = new Plan
+        {
+            Summary = $"Remove the protection from {description}.",
+            Subject = BackupTools.GetSubject(liveCluster, backup),
+            Changes = [new(volume.Value, "protected", "not protected")],
+            WarningDetails = [PlanWarning.DataLoss("The next pruning can delete this backup.")],
+            Undo = "protect the backup again, unless it has been pruned",
+        };
+        return new(plan, (run, cancellationToken) =>
+            SetAsync(liveCluster, backup, isProtected: false, run, cancellationToken)
+        );
+    }
 
     /// <summary>Returns why the guest cannot have another protected backup on the storage, or null if it can.</summary>
     private static async Task<string?> FindLimitObstacleAsync(
@@ -110,102 +177,23 @@ internal sealed class BackupProtectionTools(
                 + "Remove the protection from another one, or raise the storage's max-protected-backups in Proxmox.";
     }
 
-    private async Task<Plan> PlanProtectAsync(
-        VolumeId volume,
-        NodeName? node,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var (liveCluster, client) = resolver.GetCluster(cluster);
-        var backup = await backups.GetAsync(liveCluster, volume, node?.Value, cancellationToken);
-        var description = BackupTools.DescribeBackup(liveCluster, backup);
-        if (backup.Protected)
-        {
-            throw StateErrors.AlreadyDone($"{DisplayFormat.Capitalize(description)} is already protected.");
-        }
-
-        if (backup.IsUnfinished)
-        {
-            throw new WrongStateException($"Cannot protect {description}: it is unfinished.");
-        }
-
-        var (obstacle, error) = await OptionalPlanRead.TryAsync(
-            async token => backup.Vmid is { } vmid ? await FindLimitObstacleAsync(client, backup, vmid, token) : null,
-            OptionalPlanRead.Timeout,
-            client.TimeoutClock,
-            cancellationToken
-        );
-        if (obstacle is not null)
-        {
-            throw new WrongStateException($"Cannot protect {description}: {obstacle}");
-        }
-
-        return new()
-        {
-            Summary = $"Protect {description} from pruning and deletion.",
-            Subject = BackupTools.GetSubject(liveCluster, backup),
-            Changes = [new(volume.Value, "not protected", "protected")],
-            WarningDetails = error is null
-                ? []
-                : [$"Could not check the limit of protected backups on {backup.Storage.Name}: {error}"],
-            Undo = "remove the protection",
-        };
-    }
-
-    private async Task<Plan> PlanUnprotectAsync(
-        VolumeId volume,
-        NodeName? node,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var liveCluster = resolver.GetCluster(cluster).Cluster;
-        var backup = await backups.GetAsync(liveCluster, volume, node?.Value, cancellationToken);
-        var description = BackupTools.DescribeBackup(liveCluster, backup);
-        if (!backup.Protected)
-        {
-            throw StateErrors.AlreadyDone($"{DisplayFormat.Capitalize(description)} is not protected.");
-        }
-
-        // Otherwise two approvals would delete it without the passphrase. Several clusters can share its storage.
-        if ((await deletedGuests.ListCompletedAsync(cancellationToken)).Exists(guest => guest.Volume == volume.Value))
-        {
-            throw new WrongStateException(
-                $"Cannot remove the protection from {description}: it is the final backup of a deleted guest. "
-                    + "To delete it, use Backups → Recently deleted."
-            );
-        }
-
-        return new()
-        {
-            Summary = $"Remove the protection from {description}.",
-            Subject = BackupTools.GetSubject(liveCluster, backup),
-            Changes = [new(volume.Value, "protected", "not protected")],
-            WarningDetails = [PlanWarning.DataLoss("The next pruning can delete this backup.")],
-            Undo = "protect the backup again, unless it has been pruned",
-        };
-    }
-
     private async Task<BackupProtectionReport> SetAsync(
-        VolumeId volume,
-        NodeName? node,
-        ClusterKey? cluster,
+        LiveCluster liveCluster,
+        BackupVolume backup,
         bool isProtected,
         ToolRun run,
         CancellationToken cancellationToken
     )
     {
-        var (liveCluster, client) = resolver.GetCluster(cluster);
-        var backup = await backups.GetAsync(liveCluster, volume, node?.Value, cancellationToken);
+        var client = resolver.GetClient(liveCluster);
         var storage = backup.Storage.Name;
         try
         {
-            await client.SetBackupProtectionAsync(backup.Node, storage, volume.Value, isProtected, cancellationToken);
+            await client.SetBackupProtectionAsync(backup.Node, storage, backup.VolId, isProtected, cancellationToken);
         }
         catch (ProxmoxException e) when (e.Kind is ProxmoxFailure.OutcomeUnknown)
         {
-            throw new OutcomeUnknownException($"Changing the protection of {volume}: {e.Message}", e);
+            throw new OutcomeUnknownException($"Changing the protection of {backup.VolId}: {e.Message}", e);
         }
         finally
         {
@@ -216,7 +204,7 @@ internal sealed class BackupProtectionTools(
         await run.RequireAsync(async token =>
         {
             var volumes = await client.GetStorageContentNowAsync(backup.Node, storage, "backup", token);
-            if (volumes.FirstOrDefault(row => row.VolId == volume.Value) is not { } listed)
+            if (volumes.FirstOrDefault(row => row.VolId == backup.VolId) is not { } listed)
             {
                 return Verification.Contradicted($"{storage} does not list the backup");
             }
@@ -228,13 +216,13 @@ internal sealed class BackupProtectionTools(
             );
         });
 
-        JsonObject arguments = new() { ["volume"] = volume.Value };
+        JsonObject arguments = new() { ["volume"] = backup.VolId };
         if (backup.Storage.Node is { } owner)
         {
             arguments["node"] = owner;
         }
 
         var undo = UndoCall.Create(isProtected ? "unprotect_backup" : "protect_backup", liveCluster, arguments);
-        return new(liveCluster.Key, volume.Value, isProtected, undo);
+        return new(liveCluster.Key, backup.VolId, isProtected, undo);
     }
 }

@@ -108,7 +108,7 @@ internal sealed class BackupCoverageTools(
         };
     }
 
-    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanIncludeDiskInBackupAsync))]
+    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope)]
     [Description("Includes an excluded VM disk or container mount point in future backups.")]
     [Examples(
         "include the data disk of {guest} in backups",
@@ -119,46 +119,34 @@ internal sealed class BackupCoverageTools(
     [ReadBack("the guest's configuration and pending changes")]
     [Phrase("include {disk} of {guest} in backups")]
     [Traits(ToolTraits.PublicPlan)]
-    public async Task<TaskReport> IncludeDiskInBackupAsync(
+    public async Task<Planned<TaskReport>> IncludeDiskInBackupAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Description("such as scsi1 or mp0"), Format(ValueFormat.Strict), ExampleValues("scsi1", "mp0"), MaxLength(16)]
             string disk,
-        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
+        var status = await TargetResolver.RequireUnlockedAsync(handle, cancellationToken);
         var config = await ReadConfigAsync(handle, disk, cancellationToken);
-        var settings = new Dictionary<string, string> { [disk] = WithBackup(config[disk]!) };
-        if (config.Digest is { } digest)
+        List<PlanWarning> warnings =
+        [
+            PlanWarning.Note($"Each backup grows by up to {config.Disks[disk]["size"] ?? "the disk's size"}."),
+        ];
+        if (handle.Guest.Type is GuestType.Container && status.Status == "running")
         {
-            settings["digest"] = digest;
+            warnings.Add("The change takes effect when the container restarts.");
         }
 
-        var report = await edits.RunAsync(
-            handle,
-            $"Including {disk} of {handle.DisplayName} in backups",
-            [disk],
-            deleted: [],
-            token => handle.Client.ConfigureGuestAsync(handle.Guest.Node, handle.Type, handle.Vmid, settings, token),
-            run,
-            cancellationToken
-        );
-        jobs.Invalidate(handle.Cluster);
-        var pending = await PendingChanges.ReadKeysAsync(handle, cancellationToken);
-        await run.RequireAsync(async token =>
+        var plan = new Plan
         {
-            var isIncluded = GuestVolume
-                .From(await handle.ReadConfigAsync(token))
-                .Any(v => v.Slot == disk && v.IsBackedUp);
-            return ConfigReadBacks.Create(
-                handle.Guest.DisplayName,
-                isIncluded ? [] : [disk],
-                pending?.Where(key => key == disk).ToList()
-            );
-        });
-        return report;
+            Summary = $"Include {disk} of {handle.Guest.DisplayName} in backups.",
+            Changes = [new($"Backup of {disk}", "no", "yes")],
+            WarningDetails = warnings,
+            Undo = "clear the disk's Backup option in Proxmox",
+        };
+        return new(plan, (run, cancellationToken) => IncludeAsync(handle, config, disk, run, cancellationToken));
     }
 
     /// <exception cref="WrongStateException">The disk does not exist, is not excluded or cannot be included.</exception>
@@ -213,31 +201,42 @@ internal sealed class BackupCoverageTools(
 
     private static string WithBackup(string drive) => PropertyText.With(drive, "backup", "1");
 
-    private async Task<Plan> PlanIncludeDiskInBackupAsync(
-        GuestRef guest,
+    private async Task<TaskReport> IncludeAsync(
+        GuestHandle handle,
+        GuestConfig config,
         string disk,
-        ClusterKey? cluster,
+        ToolRun run,
         CancellationToken cancellationToken
     )
     {
-        var handle = resolver.GetGuest(guest, cluster);
-        var status = await TargetResolver.RequireUnlockedAsync(handle, cancellationToken);
-        var config = await ReadConfigAsync(handle, disk, cancellationToken);
-        List<PlanWarning> warnings =
-        [
-            PlanWarning.Note($"Each backup grows by up to {config.Disks[disk]["size"] ?? "the disk's size"}."),
-        ];
-        if (handle.Guest.Type is GuestType.Container && status.Status == "running")
+        var settings = new Dictionary<string, string> { [disk] = WithBackup(config[disk]!) };
+        if (config.Digest is { } digest)
         {
-            warnings.Add("The change takes effect when the container restarts.");
+            settings["digest"] = digest;
         }
 
-        return new()
+        var report = await edits.RunAsync(
+            handle,
+            $"Including {disk} of {handle.DisplayName} in backups",
+            [disk],
+            deleted: [],
+            token => handle.Client.ConfigureGuestAsync(handle.Guest.Node, handle.Type, handle.Vmid, settings, token),
+            run,
+            cancellationToken
+        );
+        jobs.Invalidate(handle.Cluster);
+        var pending = await PendingChanges.ReadKeysAsync(handle, cancellationToken);
+        await run.RequireAsync(async token =>
         {
-            Summary = $"Include {disk} of {handle.Guest.DisplayName} in backups.",
-            Changes = [new($"Backup of {disk}", "no", "yes")],
-            WarningDetails = warnings,
-            Undo = "clear the disk's Backup option in Proxmox",
-        };
+            var isIncluded = GuestVolume
+                .From(await handle.ReadConfigAsync(token))
+                .Any(v => v.Slot == disk && v.IsBackedUp);
+            return ConfigReadBacks.Create(
+                handle.Guest.DisplayName,
+                isIncluded ? [] : [disk],
+                pending?.Where(key => key == disk).ToList()
+            );
+        });
+        return report;
     }
 }

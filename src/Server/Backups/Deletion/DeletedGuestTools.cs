@@ -52,12 +52,7 @@ internal sealed class DeletedGuestTools(
         CancellationToken cancellationToken = default
     ) => lister.ListAsync(resolver.GetClusters(cluster), cancellationToken);
 
-    [Tool(
-        Tier.Red,
-        Outside = true,
-        Scope = ScopeAccess.AnyScope,
-        TimeoutSeconds = TwelveHours
-    )]
+    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TwelveHours)]
     [ClusterWide]
     [Description("Restores a deleted guest from its final backup, stopped, under its old VMID if that is free.")]
     [Examples(
@@ -101,13 +96,7 @@ internal sealed class DeletedGuestTools(
         return new(plan, (run, cancellationToken) => RestoreAsync(restore, run, cancellationToken));
     }
 
-    [Tool(
-        Tier.Orange,
-        Outside = true,
-        UserOnly = true,
-        Scope = ScopeAccess.WholeClusters,
-        TimeoutSeconds = 3600
-    )]
+    [Tool(Tier.Orange, Outside = true, UserOnly = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = 3600)]
     [ClusterWide]
     [Description(
         "Permanently deletes the final backup of a deleted guest, and its entry under Recently deleted. "
@@ -134,7 +123,9 @@ internal sealed class DeletedGuestTools(
         {
             var absence = DescribeAbsence(liveCluster, guest, volume);
             var summary = $"Remove {guest.GetDisplayName()} from Recently deleted. Its final backup {absence}.";
-            return new(new() { Summary = summary, Subject = subject }, (run, _) => RemoveEntryWithoutBackupAsync(guest, run));
+            return new(new() { Summary = summary, Subject = subject }, (run, _) =>
+                RemoveEntryWithoutBackupAsync(guest, run)
+            );
         }
 
         var plan = new Plan
@@ -145,7 +136,9 @@ internal sealed class DeletedGuestTools(
             Touches = [new(new(Kind.Volume, volume, guest.Cluster, backup.Storage.Node), Effect.Removes)],
             WarningDetails = [PlanWarning.DataLoss("A deleted backup cannot be recovered.")],
         };
-        return new(plan, (run, cancellationToken) => DeleteBackupAsync(liveCluster, guest, backup, run, cancellationToken));
+        return new(plan, (run, cancellationToken) =>
+            DeleteBackupAsync(liveCluster, guest, backup, run, cancellationToken)
+        );
     }
 
     private static string GetStorageName(string volume) => volume.Split(':')[0];

@@ -31,8 +31,7 @@ internal sealed class BackupJobRunTools(
             Outside = true,
             Scope = ScopeAccess.WholeClusters,
             TimeoutSeconds = TwelveHours,
-            PlansManyGuests = true,
-            Plan = nameof(PlanRunBackupJobAsync)
+            PlansManyGuests = true
         ),
         ClusterWide
     ]
@@ -48,10 +47,9 @@ internal sealed class BackupJobRunTools(
     [Phrase("run the backup job {job_name}", "run a backup job")]
     [Traits(ToolTraits.PublicPlan)]
     [ReportsTargets]
-    public async Task RunBackupJobAsync(
+    public async Task<Planned> RunBackupJobAsync(
         [Description("ID from get_backup_jobs"), ValuesFrom("get_backup_jobs"), MaxLength(BackupJobTools.MaxIdLength)]
             string job,
-        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
@@ -59,7 +57,96 @@ internal sealed class BackupJobRunTools(
         var (liveCluster, client) = resolver.GetCluster(cluster);
         var settings = await BackupJobTools.ReadJobAsync(client, job, cancellationToken);
         var options = await client.GetBackupJobOptionsAsync(job, cancellationToken);
-        var guests = settings.SelectGuests(liveCluster.Current.View);
+        // Leaving out a hook script could produce an inconsistent backup.
+        if (RootOnly.FindOptionThatPreventsRun(options.Select(o => o.Key)) is { } rootOnly)
+        {
+            var arguments = options.SelectMany(o => o.Key == "vmid" ? o.Value.Split(',') : [$"--{o.Key}", o.Value]);
+            throw RootOnly.Refuse(
+                $"Cannot run {settings.Description}: it has the {rootOnly} option, so",
+                "run it",
+                settings["node"] ?? "each node",
+                ["vzdump", .. arguments]
+            );
+        }
+
+        var view = liveCluster.Current.View;
+        var pruner = settings.ToPruner(job, view);
+        if (pruner.Guests.Count == 0)
+        {
+            throw new WrongStateException($"Cannot run {settings.Description}: it selects no existing guest.");
+        }
+
+        var reachable = pruner.Guests.Where(guest => liveCluster.Current.Node(guest.Node)?.Status is NodeStatus.Online);
+        var forecast = await new PruningPredictor(liveCluster, client).PredictAsync(
+            pruner with
+            {
+                Name = BackupJobPruning.ThisJob,
+                Guests = [.. reachable],
+                RunsNow = true,
+            },
+            cancellationToken
+        );
+        var plan = PruningText.AddTo(BackupJobPlans.ForRun(settings, options, view), forecast);
+        var guests = settings.SelectGuests(view);
+        return new(plan, (run, cancellationToken) =>
+            RunAsync(liveCluster, settings, options, guests, run, cancellationToken)
+        );
+    }
+
+    private static async Task ReadBackAsync(
+        ProxmoxClient client,
+        TaskReport task,
+        string storage,
+        GuestView guest,
+        ToolRun run
+    )
+    {
+        // A read-back belongs to the target that its flow began last.
+        run.Begin(guest.DisplayName);
+        try
+        {
+            await run.RequireBackupAsync(client, task, storage, guest);
+            run.Record(TargetResult.Done(guest.DisplayName));
+        }
+        catch (TaskFailedException e)
+        {
+            run.Record(TargetResult.Failed(guest.DisplayName, e.Message));
+        }
+    }
+
+    /// <summary>One guest's failure fails the node's task, and only the log has the result of each guest.</summary>
+    private async Task RecordFromLogAsync(
+        LiveCluster cluster,
+        Upid task,
+        List<GuestView> guests,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var log = await backupData.GetBackupLogAsync(cluster, task.ToString(), cancellationToken);
+        // If no guest has failed, the error is the job's own, such as that of its hook script.
+        if (log is null || log.ErrorsByVmid.Values.All(error => error is null))
+        {
+            return;
+        }
+
+        foreach (var guest in guests.Where(guest => log.ErrorsByVmid.ContainsKey(guest.Vmid)))
+        {
+            var error = log.ErrorsByVmid[guest.Vmid];
+            run.Record(new(guest.DisplayName, error is null ? TargetOutcome.Done : TargetOutcome.Failed, error));
+        }
+    }
+
+    private async Task RunAsync(
+        LiveCluster liveCluster,
+        BackupJobSettings settings,
+        IReadOnlyList<KeyValuePair<string, string>> options,
+        IReadOnlyList<GuestView> guests,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var client = resolver.GetClient(liveCluster);
         await LastBackups.ProtectAsync(run.Plan, liveCluster, client, cancellationToken);
         run.Expect("Backed up", "guest", guests.Select(guest => guest.DisplayName));
 
@@ -121,86 +208,5 @@ internal sealed class BackupJobRunTools(
 
         void Record(List<GuestView> onNode, TargetOutcome outcome, string? detail) =>
             onNode.ForEach(guest => run.Record(new(guest.DisplayName, outcome, detail)));
-    }
-
-    private static async Task ReadBackAsync(
-        ProxmoxClient client,
-        TaskReport task,
-        string storage,
-        GuestView guest,
-        ToolRun run
-    )
-    {
-        // A read-back belongs to the target that its flow began last.
-        run.Begin(guest.DisplayName);
-        try
-        {
-            await run.RequireBackupAsync(client, task, storage, guest);
-            run.Record(TargetResult.Done(guest.DisplayName));
-        }
-        catch (TaskFailedException e)
-        {
-            run.Record(TargetResult.Failed(guest.DisplayName, e.Message));
-        }
-    }
-
-    /// <summary>One guest's failure fails the node's task, and only the log has the result of each guest.</summary>
-    private async Task RecordFromLogAsync(
-        LiveCluster cluster,
-        Upid task,
-        List<GuestView> guests,
-        ToolRun run,
-        CancellationToken cancellationToken
-    )
-    {
-        var log = await backupData.GetBackupLogAsync(cluster, task.ToString(), cancellationToken);
-        // If no guest has failed, the error is the job's own, such as that of its hook script.
-        if (log is null || log.ErrorsByVmid.Values.All(error => error is null))
-        {
-            return;
-        }
-
-        foreach (var guest in guests.Where(guest => log.ErrorsByVmid.ContainsKey(guest.Vmid)))
-        {
-            var error = log.ErrorsByVmid[guest.Vmid];
-            run.Record(new(guest.DisplayName, error is null ? TargetOutcome.Done : TargetOutcome.Failed, error));
-        }
-    }
-
-    private async Task<Plan> PlanRunBackupJobAsync(string job, ClusterKey? cluster, CancellationToken cancellationToken)
-    {
-        var (liveCluster, client) = resolver.GetCluster(cluster);
-        var settings = await BackupJobTools.ReadJobAsync(client, job, cancellationToken);
-        var options = await client.GetBackupJobOptionsAsync(job, cancellationToken);
-        // Leaving out a hook script could produce an inconsistent backup.
-        if (RootOnly.FindOptionThatPreventsRun(options.Select(o => o.Key)) is { } rootOnly)
-        {
-            var arguments = options.SelectMany(o => o.Key == "vmid" ? o.Value.Split(',') : [$"--{o.Key}", o.Value]);
-            throw RootOnly.Refuse(
-                $"Cannot run {settings.Description}: it has the {rootOnly} option, so",
-                "run it",
-                settings["node"] ?? "each node",
-                ["vzdump", .. arguments]
-            );
-        }
-
-        var view = liveCluster.Current.View;
-        var pruner = settings.ToPruner(job, view);
-        if (pruner.Guests.Count == 0)
-        {
-            throw new WrongStateException($"Cannot run {settings.Description}: it selects no existing guest.");
-        }
-
-        var reachable = pruner.Guests.Where(guest => liveCluster.Current.Node(guest.Node)?.Status is NodeStatus.Online);
-        var forecast = await new PruningPredictor(liveCluster, client).PredictAsync(
-            pruner with
-            {
-                Name = BackupJobPruning.ThisJob,
-                Guests = [.. reachable],
-                RunsNow = true,
-            },
-            cancellationToken
-        );
-        return PruningText.AddTo(BackupJobPlans.ForRun(settings, options, view), forecast);
     }
 }

@@ -104,7 +104,6 @@ internal sealed class BackupJobTools(
             Outside = false,
             Scope = ScopeAccess.WholeClusters,
             PlansManyGuests = true,
-            Plan = nameof(PlanCreateBackupJobAsync),
             Outline = nameof(OutlineNewGuests)
         ),
         ClusterWide
@@ -121,10 +120,9 @@ internal sealed class BackupJobTools(
     [ReadBack("the job's settings")]
     [Phrase("create a backup job[ that writes to {storage}]")]
     [Traits(ToolTraits.PublicPlan | ToolTraits.RechecksRecommendations)]
-    public async Task<BackupJobChangeReport> CreateBackupJobAsync(
+    public async Task<Planned<BackupJobChangeReport>> CreateBackupJobAsync(
         StorageId storage,
         [Description(ScheduleDescription), Format(ValueFormat.Strict), MaxLength(128)] string schedule,
-        ToolRun run,
         [MaxLength(MaxGuests)] IReadOnlyList<GuestRef>? guests = null,
         [MaxLength(128)] string? pool = null,
         [Description("all guests except these; [] for all"), MaxLength(MaxGuests)]
@@ -140,6 +138,7 @@ internal sealed class BackupJobTools(
     )
     {
         var liveCluster = resolver.GetCluster(cluster).Cluster;
+        var view = liveCluster.Current.View;
         var edit = new BackupJobEdit(
             storage,
             schedule,
@@ -152,29 +151,17 @@ internal sealed class BackupJobTools(
             comment,
             enabled
         );
-        var settings = edit.ApplyTo(BackupJobSettings.Empty, liveCluster.Current.View)
-            .With("compress", "zstd")
-            .With("notes-template", "{{guestname}}");
-        var id = $"backup-{RandomNumberGenerator.GetHexString(12, lowercase: true).Insert(8, "-")}";
-        var values = settings.GetUpdate(BackupJobSettings.Empty);
-        var call = SettingCall.ForTool(SettingObject.Post, BackupJobSettings.ObjectKind, id, values);
-        await writer.WriteAsync(call, liveCluster, run, cancellationToken);
-        return new(liveCluster.Key, id)
-        {
-            Undo = UndoCall.ForNewObject(liveCluster, $"/cluster/backup/{id}", run.Caller),
-        };
+        var settings = edit.ApplyTo(BackupJobSettings.Empty, view);
+        var plan = await PlanChangeAsync(
+            $"Create a backup job on {view.Key} that writes to {storage}.",
+            new(null, BackupJobSettings.Empty, settings),
+            liveCluster,
+            cancellationToken
+        );
+        return new(plan, (run, cancellationToken) => CreateAsync(liveCluster, settings, run, cancellationToken));
     }
 
-    [
-        Tool(
-            Tier.Red,
-            Outside = false,
-            Scope = ScopeAccess.WholeClusters,
-            PlansManyGuests = true,
-            Plan = nameof(PlanUpdateBackupJobAsync)
-        ),
-        ClusterWide
-    ]
+    [Tool(Tier.Red, Outside = false, Scope = ScopeAccess.WholeClusters, PlansManyGuests = true), ClusterWide]
     [Description(
         "Edits, enables or disables a backup job. Omitted settings stay. guests, pool or all_except replaces the "
             + "job's selection. An empty node, retention or comment removes that setting."
@@ -192,9 +179,9 @@ internal sealed class BackupJobTools(
     [Title("Change backup job")]
     [Phrase("change the backup job {job_name}", "change a backup job")]
     [Traits(ToolTraits.RechecksRecommendations)]
-    public Task<BackupJobChangeReport> UpdateBackupJobAsync(
+    public async Task<Planned<BackupJobChangeReport>> UpdateBackupJobAsync(
         [Description("ID from get_backup_jobs"), ValuesFrom("get_backup_jobs"), MaxLength(MaxIdLength)] string job,
-        ToolRun run,
+        CallOrigin origin,
         StorageId? storage = null,
         [Description(ScheduleDescription), MaxLength(128)] string? schedule = null,
         [MaxLength(MaxGuests)] IReadOnlyList<VmId>? guests = null,
@@ -209,6 +196,9 @@ internal sealed class BackupJobTools(
         CancellationToken cancellationToken = default
     )
     {
+        var (liveCluster, client) = resolver.GetCluster(cluster);
+        var before = await ReadJobAsync(client, job, cancellationToken);
+        var view = liveCluster.Current.View;
         var edit = new BackupJobEdit(
             storage,
             schedule,
@@ -221,7 +211,18 @@ internal sealed class BackupJobTools(
             comment,
             enabled
         );
-        return UpdateAsync(job, run, cluster, edit.ApplyTo, cancellationToken);
+        var plan = await PlanChangeAsync(
+            $"Change {before.Description} on {view.Key}.",
+            new(job, before, BackupJobPlans.RequireEditable(job, before, edit.ApplyTo(before, view)))
+            {
+                IsUndo = origin is CallOrigin.Undo,
+            },
+            liveCluster,
+            cancellationToken
+        );
+        return new(plan, (run, cancellationToken) =>
+            UpdateAsync(liveCluster, job, edit.ApplyTo, run, cancellationToken)
+        );
     }
 
     [Tool(
@@ -229,7 +230,6 @@ internal sealed class BackupJobTools(
         Outside = false,
         Scope = ScopeAccess.WholeClusters,
         PlansManyGuests = true,
-        Plan = nameof(PlanAddToBackupJobAsync),
         Outline = nameof(OutlineAddedGuests)
     )]
     [Description("Adds guests to a backup job and keeps its other guests. Does not run the job.")]
@@ -244,13 +244,41 @@ internal sealed class BackupJobTools(
     [Phrase("add {guests} to the backup job[ {job_name}]", "add guests to a backup job")]
     [Traits(ToolTraits.PublicPlan | ToolTraits.RechecksRecommendations)]
     [OfferedTo(Audiences.LargeChat | Audiences.SmallChat)]
-    public Task<BackupJobChangeReport> AddToBackupJobAsync(
+    public async Task<Planned<BackupJobChangeReport>> AddToBackupJobAsync(
         [Description("ID from get_backup_jobs"), ValuesFrom("get_backup_jobs"), MaxLength(MaxIdLength)] string job,
         [Target(Kind.Guest, Effect = Effect.Adds), MinLength(1)] IReadOnlyList<GuestRef> guests,
-        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) => UpdateAsync(job, run, cluster, (settings, _) => AddGuests(settings, guests, cluster), cancellationToken);
+    )
+    {
+        var (liveCluster, client) = resolver.GetCluster(cluster);
+        var before = await ReadJobAsync(client, job, cancellationToken);
+        var added = guests.Select(guest => resolver.GetGuest(guest, cluster).Guest).ToList();
+        var subject = added is [var only] ? only.DisplayName : $"{added.Count} guests";
+        var plan = await PlanChangeAsync(
+            $"Add {subject} to {before.Description}.",
+            new(job, before, BackupJobPlans.RequireEditable(job, before, BackupJobEdit.AddGuests(before, added)))
+            {
+                OnlyAddsGuests = true,
+            },
+            liveCluster,
+            cancellationToken
+        );
+        // Nothing changes for the job's other guests.
+        plan = plan with
+        {
+            Touches = [.. plan.Touches.Where(target => added.Exists(guest => $"{guest.Vmid}" == target.Query.Text))],
+        };
+        return new(plan, (run, cancellationToken) =>
+            UpdateAsync(
+                liveCluster,
+                job,
+                (current, _) => BackupJobEdit.AddGuests(current, added),
+                run,
+                cancellationToken
+            )
+        );
+    }
 
     /// <summary>Reads a job from Proxmox, without caching.</summary>
     /// <exception cref="WrongStateException">The job does not exist.</exception>
@@ -275,84 +303,24 @@ internal sealed class BackupJobTools(
             .ToList();
     }
 
-    private Task<Plan> PlanCreateBackupJobAsync(
-        StorageId storage,
-        string schedule,
-        IReadOnlyList<GuestRef>? guests,
-        string? pool,
-        IReadOnlyList<VmId>? allExcept,
-        string? node,
-        BackupMode mode,
-        string? retention,
-        string? comment,
-        bool enabled,
-        ClusterKey? cluster,
+    private async Task<BackupJobChangeReport> CreateAsync(
+        LiveCluster liveCluster,
+        BackupJobSettings settings,
+        ToolRun run,
         CancellationToken cancellationToken
     )
     {
-        var liveCluster = resolver.GetCluster(cluster).Cluster;
-        var view = liveCluster.Current.View;
-        var edit = new BackupJobEdit(
-            storage,
-            schedule,
-            FindVmids(liveCluster, guests),
-            pool,
-            allExcept,
-            node,
-            mode,
-            retention,
-            comment,
-            enabled
-        );
-        return PlanChangeAsync(
-            $"Create a backup job on {view.Key} that writes to {storage}.",
-            new(null, BackupJobSettings.Empty, edit.ApplyTo(BackupJobSettings.Empty, view)),
-            liveCluster,
-            cancellationToken
-        );
-    }
-
-    private async Task<Plan> PlanUpdateBackupJobAsync(
-        string job,
-        StorageId? storage,
-        string? schedule,
-        IReadOnlyList<VmId>? guests,
-        string? pool,
-        IReadOnlyList<VmId>? allExcept,
-        string? node,
-        BackupMode? mode,
-        string? retention,
-        string? comment,
-        bool? enabled,
-        ClusterKey? cluster,
-        CallOrigin origin,
-        CancellationToken cancellationToken
-    )
-    {
-        var (liveCluster, client) = resolver.GetCluster(cluster);
-        var before = await ReadJobAsync(client, job, cancellationToken);
-        var view = liveCluster.Current.View;
-        var edit = new BackupJobEdit(
-            storage,
-            schedule,
-            guests,
-            pool,
-            allExcept,
-            node,
-            mode,
-            retention,
-            comment,
-            enabled
-        );
-        return await PlanChangeAsync(
-            $"Change {before.Description} on {view.Key}.",
-            new(job, before, BackupJobPlans.RequireEditable(job, before, edit.ApplyTo(before, view)))
-            {
-                IsUndo = origin is CallOrigin.Undo,
-            },
-            liveCluster,
-            cancellationToken
-        );
+        var id = $"backup-{RandomNumberGenerator.GetHexString(12, lowercase: true).Insert(8, "-")}";
+        var values = settings
+            .With("compress", "zstd")
+            .With("notes-template", "{{guestname}}")
+            .GetUpdate(BackupJobSettings.Empty);
+        var call = SettingCall.ForTool(SettingObject.Post, BackupJobSettings.ObjectKind, id, values);
+        await writer.WriteAsync(call, liveCluster, run, cancellationToken);
+        return new(liveCluster.Key, id)
+        {
+            Undo = UndoCall.ForNewObject(liveCluster, $"/cluster/backup/{id}", run.Caller),
+        };
     }
 
     private static StepOutline OutlineNewGuests(BackupMode mode, string? retention) =>
@@ -364,35 +332,6 @@ internal sealed class BackupJobTools(
 
     private static StepOutline OutlineAddedGuests() =>
         new() { Effect = Effect.Changes, Warnings = [BackupJobPlans.Interrupts] };
-
-    private async Task<Plan> PlanAddToBackupJobAsync(
-        string job,
-        IReadOnlyList<GuestRef> guests,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var (liveCluster, client) = resolver.GetCluster(cluster);
-        var before = await ReadJobAsync(client, job, cancellationToken);
-        var subject = guests is [var only]
-            ? resolver.GetGuest(only, cluster).Guest.DisplayName
-            : $"{guests.Count} guests";
-        var plan = await PlanChangeAsync(
-            $"Add {subject} to {before.Description}.",
-            new(job, before, BackupJobPlans.RequireEditable(job, before, AddGuests(before, guests, cluster)))
-            {
-                OnlyAddsGuests = true,
-            },
-            liveCluster,
-            cancellationToken
-        );
-        var added = guests.Select(guest => resolver.GetGuest(guest, cluster).Guest).ToList();
-        // Nothing changes for the job's other guests.
-        return plan with
-        {
-            Touches = [.. plan.Touches.Where(target => added.Exists(guest => $"{guest.Vmid}" == target.Query.Text))],
-        };
-    }
 
     /// <summary>Proxmox checks the job's old storage as well as its new one.</summary>
     private async Task<Plan> PlanChangeAsync(
@@ -468,18 +407,16 @@ internal sealed class BackupJobTools(
             };
     }
 
-    private BackupJobSettings AddGuests(BackupJobSettings job, IReadOnlyList<GuestRef> guests, ClusterKey? cluster) =>
-        BackupJobEdit.AddGuests(job, [.. guests.Select(guest => resolver.GetGuest(guest, cluster).Guest)]);
-
+    /// <summary>Applies the edit to the job as it is under the lock, so that a simultaneous edit is not overwritten.</summary>
     private Task<BackupJobChangeReport> UpdateAsync(
+        LiveCluster liveCluster,
         string job,
-        ToolRun run,
-        ClusterKey? cluster,
         Func<BackupJobSettings, ClusterView, BackupJobSettings> apply,
+        ToolRun run,
         CancellationToken cancellationToken
     )
     {
-        var (liveCluster, client) = resolver.GetCluster(cluster);
+        var client = resolver.GetClient(liveCluster);
         return jobs.EditAsync(EditAsync, cancellationToken);
 
         async Task<BackupJobChangeReport> EditAsync()

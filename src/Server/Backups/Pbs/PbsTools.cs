@@ -72,16 +72,7 @@ internal sealed class PbsTools(PbsRegistry registry, TimeProvider time)
         );
     }
 
-    [
-        Tool(
-            Tier.Yellow,
-            Outside = true,
-            TimeoutSeconds = 300,
-            Plan = nameof(PlanRunPbsJobAsync),
-            Raise = nameof(RaiseRunPbsJob)
-        ),
-        ClusterWide
-    ]
+    [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 300, Raise = nameof(RaiseRunPbsJob)), ClusterWide]
     [Description(
         "Runs a verify, prune, sync or garbage collection (gc) job on a Proxmox Backup Server. "
             + "Waits up to a minute; a longer job continues and has the status running."
@@ -99,16 +90,77 @@ internal sealed class PbsTools(PbsRegistry registry, TimeProvider time)
     [Title("Run backup server job")]
     [Phrase("start the {type} job {job} on the backup server[ {server}]")]
     [Traits(ToolTraits.PublicPlan)]
-    public async Task<PbsJobRun> RunPbsJobAsync(
+    public async Task<Planned<PbsJobRun>> RunPbsJobAsync(
         PbsJobType type,
         [Length(1, 64), Description("job ID from get_pbs_status; for gc, the datastore"), ValuesFrom("get_pbs_status")]
             string job,
-        ToolRun run,
         [MaxLength(60), Description(ServerDescription)] string? server = null,
         CancellationToken cancellationToken = default
     )
     {
-        var (connection, client) = await GetServerAsync(server, cancellationToken);
+        try
+        {
+            var (connection, client) = await GetServerAsync(server, cancellationToken);
+            var (view, row) = await GetRunnableJobAsync(connection.State, client, type, job, cancellationToken);
+            var plan = CreatePlan(connection, type, view, row);
+            return new(plan, (run, cancellationToken) =>
+                RunJobAsync(connection, client, type, job, run, cancellationToken)
+            );
+        }
+        catch (ReadFailedException e)
+        {
+            throw new WrongStateException(e.Message, "server");
+        }
+    }
+
+    private static Raised? RaiseRunPbsJob(PbsJobType type) =>
+        type is PbsJobType.Prune or PbsJobType.Sync
+            ? new(Tier.Red, $"a {type.GetLabel()} job can delete backups")
+            : null;
+
+    private static Plan CreatePlan(PbsConnection connection, PbsJobType type, PbsJobView view, PbsJobRow row)
+    {
+        var location = $"{view.Datastore}/{view.Namespace}".TrimEnd('/');
+        return new()
+        {
+            Summary = $"Start the {view.GetTitle()} on {connection.Settings.Name}.",
+            WarningDetails = type switch
+            {
+                PbsJobType.Prune =>
+                [
+                    PlanWarning.DataLoss(
+                        $"The job will delete the snapshots in {location} that exceed {view.Details}."
+                    ),
+                    PlanWarning.DataLoss(
+                        "Child namespaces will be pruned too, unless the job's max-depth excludes them."
+                    ),
+                ],
+                PbsJobType.Sync =>
+                [
+                    new(
+                        $"The job will sync {location}: {view.Details}.",
+                        row.RemoveVanished ? WarningSeverity.DataLoss : WarningSeverity.Note
+                    ),
+                ],
+                PbsJobType.Verify =>
+                [
+                    PlanWarning.Note($"The job will read the snapshots in {location}, which loads the server's disks."),
+                ],
+                _ => [PlanWarning.Note("The job will free the chunks that no snapshot uses.")],
+            },
+            Binds = [connection.Settings.Address.AbsoluteUri, location, view.Details ?? ""],
+        };
+    }
+
+    private async Task<PbsJobRun> RunJobAsync(
+        PbsConnection connection,
+        PbsClient client,
+        PbsJobType type,
+        string job,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
         var name = connection.Settings.Name;
         string upid;
         try
@@ -150,61 +202,6 @@ internal sealed class PbsTools(PbsRegistry registry, TimeProvider time)
         return status is PbsJobStatus.Failed or PbsJobStatus.Unknown
             ? throw new TaskFailedException($"The {type.GetLabel()} job {job} on {name} failed: {result}")
             : new(name, type, job, upid, status);
-    }
-
-    private static Raised? RaiseRunPbsJob(PbsJobType type) =>
-        type is PbsJobType.Prune or PbsJobType.Sync
-            ? new(Tier.Red, $"a {type.GetLabel()} job can delete backups")
-            : null;
-
-    private async Task<Plan> PlanRunPbsJobAsync(
-        PbsJobType type,
-        string job,
-        string? server,
-        CancellationToken cancellationToken
-    )
-    {
-        try
-        {
-            var (connection, client) = await GetServerAsync(server, cancellationToken);
-            var (view, row) = await GetRunnableJobAsync(connection.State, client, type, job, cancellationToken);
-            var location = $"{view.Datastore}/{view.Namespace}".TrimEnd('/');
-            return new()
-            {
-                Summary = $"Start the {view.GetTitle()} on {connection.Settings.Name}.",
-                WarningDetails = type switch
-                {
-                    PbsJobType.Prune =>
-                    [
-                        PlanWarning.DataLoss(
-                            $"The job will delete the snapshots in {location} that exceed {view.Details}."
-                        ),
-                        PlanWarning.DataLoss(
-                            "Child namespaces will be pruned too, unless the job's max-depth excludes them."
-                        ),
-                    ],
-                    PbsJobType.Sync =>
-                    [
-                        new(
-                            $"The job will sync {location}: {view.Details}.",
-                            row.RemoveVanished ? WarningSeverity.DataLoss : WarningSeverity.Note
-                        ),
-                    ],
-                    PbsJobType.Verify =>
-                    [
-                        PlanWarning.Note(
-                            $"The job will read the snapshots in {location}, which loads the server's disks."
-                        ),
-                    ],
-                    _ => [PlanWarning.Note("The job will free the chunks that no snapshot uses.")],
-                },
-                Binds = [connection.Settings.Address.AbsoluteUri, location, view.Details ?? ""],
-            };
-        }
-        catch (ReadFailedException e)
-        {
-            throw new WrongStateException(e.Message, "server");
-        }
     }
 
     private static async Task<(PbsJobView View, PbsJobRow Row)> GetRunnableJobAsync(

@@ -30,12 +30,7 @@ internal sealed class HaTools(TargetResolver resolver, DependencyService depende
     private const string Stopped = "stopped";
 
     [
-        Tool(
-            Tier.Red,
-            Outside = false,
-            Scope = ScopeAccess.WholeClusters,
-            Outline = nameof(OutlineAdd)
-        ),
+        Tool(Tier.Red, Outside = false, Scope = ScopeAccess.WholeClusters, Outline = nameof(OutlineAdd)),
         Description(
             "Adds a guest to high availability (HA), so that it restarts on another node if its node fails. "
                 + "A running guest keeps running, and a stopped guest stays stopped."

@@ -232,7 +232,9 @@ internal sealed class IncidentTools(
             Summary = $"Silence the alert “{subject.Summary}” for {Plural.Format(minutes, "minute")}.",
             Undo = "end the silence on the Problems page",
         };
-        return new(plan, (run, cancellationToken) => SilenceAsync(id, subject, minutes, reason, run, cancellationToken));
+        return new(plan, (run, cancellationToken) =>
+            SilenceAsync(id, subject, minutes, reason, run, cancellationToken)
+        );
     }
 
     private async Task<AcknowledgeResult> AcknowledgeAsync(
@@ -269,9 +271,7 @@ internal sealed class IncidentTools(
     )
     {
         var until = time.GetUtcNow().AddMinutes(minutes);
-        if (
-            !await actions.SilenceAsync(id, until, run.Caller.Person ?? run.Caller.Actor, reason, cancellationToken)
-        )
+        if (!await actions.SilenceAsync(id, until, run.Caller.Person ?? run.Caller.Actor, reason, cancellationToken))
         {
             throw new ReadFailedException($"No open problem has the ID {id}.");
         }
@@ -289,7 +289,8 @@ internal sealed class IncidentTools(
     }
 
     private async Task<Alert> RequireSubjectAsync(string id, CancellationToken cancellationToken) =>
-        await FindSubjectAsync(id, cancellationToken) ?? throw new WrongStateException($"No open problem has the ID {id}.");
+        await FindSubjectAsync(id, cancellationToken)
+        ?? throw new WrongStateException($"No open problem has the ID {id}.");
 
     /// <summary>Finds the alert with this ID, or the first one of the open problem that has the ID.</summary>
     private async Task<Alert?> FindSubjectAsync(string id, CancellationToken cancellationToken) =>

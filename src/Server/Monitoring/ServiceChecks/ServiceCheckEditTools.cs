@@ -113,7 +113,10 @@ internal sealed class ServiceCheckEditTools(
     {
         var handle = resolver.GetGuest(guest, cluster);
         var check = await registry.FindAsync(handle.Cluster.Key, handle.Vmid, name, cancellationToken)
-        ?? throw new WrongStateException($"{handle.Guest.DisplayName} has no service check with this name.", "name");
+            ?? throw new WrongStateException(
+                $"{handle.Guest.DisplayName} has no service check with this name.",
+                "name"
+            );
         var plan = new Plan
         {
             Summary =

@@ -112,7 +112,9 @@ internal sealed class NodeNetworkTools(
             Binds = [inspection.Digest],
             BindsOnlyState = true,
         };
-        return new(plan, (run, cancellationToken) => ApplyAsync(live, change, inspection.Digest, run, cancellationToken));
+        return new(plan, (run, cancellationToken) =>
+            ApplyAsync(live, change, inspection.Digest, run, cancellationToken)
+        );
     }
 
     /// <summary>Reads the interfaces that an undo would overwrite.</summary>

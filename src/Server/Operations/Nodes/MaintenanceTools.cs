@@ -73,7 +73,9 @@ internal sealed class MaintenanceTools(
         var requestedUpgrade = upgrade ? options : null;
         if (origin is CallOrigin.Restart)
         {
-            return new(PendingReboot.ContinuationPlan, (run, cancellationToken) => ContinueAsync(node, cluster, requestedUpgrade, restart, run, cancellationToken));
+            return new(PendingReboot.ContinuationPlan, (run, cancellationToken) =>
+                ContinueAsync(node, cluster, requestedUpgrade, restart, run, cancellationToken)
+            );
         }
 
         var (liveCluster, _) = reboots.GetOnlineNode(node, cluster);
@@ -130,7 +132,9 @@ internal sealed class MaintenanceTools(
             Undo = migrations.Count > 0 ? $"migrate the guests back to {node}" : null,
         };
         plan = SnapshotDeletionPolicy.AddToPlan(plan, migrations);
-        return new(plan, (run, cancellationToken) => StartAsync(node, cluster, request, requestedUpgrade, restart, run, cancellationToken));
+        return new(plan, (run, cancellationToken) =>
+            StartAsync(node, cluster, request, requestedUpgrade, restart, run, cancellationToken)
+        );
 
         IEnumerable<string> DescribeSteps()
         {
@@ -211,7 +215,10 @@ internal sealed class MaintenanceTools(
         var pending = PendingReboot.Find(run)!;
         var liveCluster = rebootRunner.GetCluster(pending);
         var request = new AssignmentRequest(liveCluster, [], [], SnapshotDeletionPolicy.ForRun(snapshots, run));
-        var steps = await runner.RunAsync(new(node, cluster, request, upgrade, restart, run, pending), cancellationToken);
+        var steps = await runner.RunAsync(
+            new(node, cluster, request, upgrade, restart, run, pending),
+            cancellationToken
+        );
         return new(liveCluster.Key, node.Value, steps);
     }
 }

@@ -69,13 +69,17 @@ internal sealed class RebootTools(
     {
         if (origin is CallOrigin.Restart)
         {
-            return new(PendingReboot.ContinuationPlan, (run, cancellationToken) => runner.ContinueAsync(PendingReboot.Find(run)!, run, cancellationToken));
+            return new(PendingReboot.ContinuationPlan, (run, cancellationToken) =>
+                runner.ContinueAsync(PendingReboot.Find(run)!, run, cancellationToken)
+            );
         }
 
         var (liveCluster, _) = GetOnlineNode(node, cluster);
         var otherNodes = GetOtherOnlineNodes(liveCluster, node);
         var plan = await PlanAsync(liveCluster, node, GetRunningGuests(liveCluster, node), delayS, cancellationToken);
-        return new(plan, (run, cancellationToken) => CheckAndRebootAsync(node, run, otherNodes, [], new(), delayS, cluster, cancellationToken));
+        return new(plan, (run, cancellationToken) =>
+            CheckAndRebootAsync(node, run, otherNodes, [], new(), delayS, cluster, cancellationToken)
+        );
     }
 
     /// <summary>Reboots the node if the cluster still matches the approved plan, however old the approval is.</summary>

@@ -21,12 +21,7 @@ internal sealed class WakeTools(
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
 
-    [Tool(
-        Tier.Yellow,
-        Outside = false,
-        Scope = ScopeAccess.WholeClusters,
-        TimeoutSeconds = 960
-    )]
+    [Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = 960)]
     [Description(
         "Powers on a node with Wake-on-LAN and waits until it is online. "
             + "The packet is never acknowledged, so sending it does not prove that it arrived."

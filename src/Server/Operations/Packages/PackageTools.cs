@@ -20,12 +20,7 @@ internal sealed class PackageTools(
 )
 {
     [
-        Tool(
-            Tier.Yellow,
-            Outside = true,
-            Scope = ScopeAccess.WholeClusters,
-            TimeoutSeconds = 900
-        ),
+        Tool(Tier.Yellow, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = 900),
         Description("Refreshes a node's package lists (apt update). get_updates then lists the updates.")
     ]
     [Examples(

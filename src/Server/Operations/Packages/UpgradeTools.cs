@@ -75,12 +75,7 @@ internal sealed class UpgradeTools(
     }
 
     [
-        Tool(
-            Tier.Yellow,
-            Outside = true,
-            Scope = ScopeAccess.AnyScope,
-            TimeoutSeconds = 1800
-        ),
+        Tool(Tier.Yellow, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = 1800),
         Description(
             "Refreshes the package lists (apt update) of a running container. "
                 + "get_container_updates then lists the updates."
@@ -146,7 +141,9 @@ internal sealed class UpgradeTools(
     {
         if (origin is CallOrigin.Restart)
         {
-            return new(PendingReboot.ContinuationPlan, (run, cancellationToken) => ContinueAsync(run, cancellationToken));
+            return new(PendingReboot.ContinuationPlan, (run, cancellationToken) =>
+                ContinueAsync(run, cancellationToken)
+            );
         }
 
         var shell = shellService.GetShell(node, cluster);
@@ -158,7 +155,9 @@ internal sealed class UpgradeTools(
             plan = await AddRebootAsync(plan, node, cluster, cancellationToken);
         }
 
-        return new(plan, (run, cancellationToken) => UpgradeAsync(node, cluster, host, options, rebootIfNeeded, run, cancellationToken));
+        return new(plan, (run, cancellationToken) =>
+            UpgradeAsync(node, cluster, host, options, rebootIfNeeded, run, cancellationToken)
+        );
     }
 
     private static StepOutline OutlineUpgrade() => new() { NeedsPlan = true };
@@ -226,10 +225,7 @@ internal sealed class UpgradeTools(
     }
 
     /// <summary>Continues an upgrade whose reboot has stopped Jarvis.</summary>
-    private async Task<UpgradeReport> ContinueAsync(
-        ToolRun run,
-        CancellationToken cancellationToken
-    )
+    private async Task<UpgradeReport> ContinueAsync(ToolRun run, CancellationToken cancellationToken)
     {
         var pending = PendingReboot.Find(run)!;
         await rebootRunner.ContinueAsync(pending, run, cancellationToken);

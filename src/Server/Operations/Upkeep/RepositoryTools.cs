@@ -94,7 +94,9 @@ internal sealed class RepositoryTools(TargetResolver resolver, ProxmoxTaskRunner
             WarningDetails = warnings,
             Undo = OutlineSwitchRepository().Undo,
         };
-        return new(plan, (run, cancellationToken) => ChangeAsync(live, view.Name, change, isSwitch, run, cancellationToken));
+        return new(plan, (run, cancellationToken) =>
+            ChangeAsync(live, view.Name, change, isSwitch, run, cancellationToken)
+        );
     }
 
     private static JsonArray ToArray(List<string> handles) => [.. handles.Select(handle => (JsonNode)handle)];
