@@ -27,7 +27,6 @@ internal sealed class MigrateAndCloneTools(
         Outside = true,
         Scope = ScopeAccess.AnyScope,
         TimeoutSeconds = SixHours,
-        Plan = nameof(PlanMigrateGuestAsync),
         Outline = nameof(OutlineMigrateGuest)
     )]
     [Description(
@@ -50,10 +49,9 @@ internal sealed class MigrateAndCloneTools(
     [OfferedTo(Audiences.SmallChat | Audiences.InvestigationFix)]
     [SucceedsOnce("the guest stays on the target node")]
     [NeedsPrivileges(AclPaths.Guest, "VM.Migrate")]
-    public async Task<UndoableTaskReport> MigrateGuestAsync(
+    public async Task<Planned<UndoableTaskReport>> MigrateGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName targetNode,
-        ToolRun run,
         [Description("allow migrating a running guest")] bool online = true,
         [Description("for its local disks; default: the same storages")] StorageId? targetStorage = null,
         ClusterKey? cluster = null,
@@ -61,23 +59,56 @@ internal sealed class MigrateAndCloneTools(
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
+        var policy = SnapshotDeletionPolicy.ForPlan(snapshots);
         var migration = await GuestMigrator.PrepareAsync(
             handle,
             targetNode.Value,
             targetStorage,
-            SnapshotDeletionPolicy.ForRun(snapshots, run),
+            policy,
             new(handle.Cluster, handle.Client),
             cancellationToken
         );
         if (migration.IsRunning && !online)
         {
-            throw new InvalidOperationException(
-                $"Cannot migrate {migration.Handle.DisplayName} offline: it is now running."
+            throw new WrongStateException(
+                $"Cannot migrate {handle.DisplayName} offline: it is running. Shut it down first, or migrate it online.",
+                "online"
             );
         }
 
-        var report = await migrator.MigrateAsync(migration, run, cancellationToken);
-        return UndoableTaskReport.From(report, CreateUndo(migration));
+        List<PlannedTarget> touches = [.. migration.Dependents.Select(d => d.ToTarget(handle.Cluster))];
+        if (migration.Interrupts)
+        {
+            touches.Insert(
+                0,
+                new(
+                    new(Kind.Guest, handle.Vmid.ToString(CultureInfo.InvariantCulture), handle.Cluster.Key),
+                    Effect.Interrupts
+                )
+            );
+        }
+
+        var downtime = migration switch
+        {
+            { Interrupts: true } => ", with a restart",
+            { IsRunning: true } => ", without downtime",
+            _ => "",
+        };
+        var storageChanges = migration
+            .LocalDisks.Where(disk => targetStorage is not null && disk.Storage.Name != migration.TargetStorage)
+            .Select(disk => new Change($"Storage of {disk.Volume.Slot}", disk.Storage.Name, migration.TargetStorage));
+        var destination = targetStorage is null ? targetNode.Value : $"{targetStorage} on {targetNode}";
+        var plan = new Plan
+        {
+            Summary = $"Migrate {handle.Guest.DisplayName} from {handle.Guest.Node} to {destination}{downtime}.",
+            Changes = [new("Node", handle.Guest.Node, targetNode.Value), .. storageChanges],
+            Touches = touches,
+            WarningDetails = MigrationPlanText.GetWarnings([migration]),
+            Duration = TransferTime.Describe(migration.Duration),
+            Undo = $"migrate it back to {handle.Guest.Node}",
+        };
+        plan = SnapshotDeletionPolicy.AddToPlan(plan, [migration]);
+        return new(plan, (run, cancellationToken) => MigrateAsync(migration, run, cancellationToken));
     }
 
     [Tool(
@@ -154,65 +185,14 @@ internal sealed class MigrateAndCloneTools(
         return UndoCall.Create("migrate_guest", migration.Handle, arguments);
     }
 
-    private async Task<Plan> PlanMigrateGuestAsync(
-        GuestRef guest,
-        NodeName targetNode,
-        bool online,
-        StorageId? targetStorage,
-        ClusterKey? cluster,
+    private async Task<UndoableTaskReport> MigrateAsync(
+        PreparedMigration migration,
+        ToolRun run,
         CancellationToken cancellationToken
     )
     {
-        var handle = resolver.GetGuest(guest, cluster);
-        var policy = SnapshotDeletionPolicy.ForPlan(snapshots);
-        var migration = await GuestMigrator.PrepareAsync(
-            handle,
-            targetNode.Value,
-            targetStorage,
-            policy,
-            new(handle.Cluster, handle.Client),
-            cancellationToken
-        );
-        if (migration.IsRunning && !online)
-        {
-            throw new WrongStateException(
-                $"Cannot migrate {handle.DisplayName} offline: it is running. Shut it down first, or migrate it online.",
-                "online"
-            );
-        }
-
-        List<PlannedTarget> touches = [.. migration.Dependents.Select(d => d.ToTarget(handle.Cluster))];
-        if (migration.Interrupts)
-        {
-            touches.Insert(
-                0,
-                new(
-                    new(Kind.Guest, handle.Vmid.ToString(CultureInfo.InvariantCulture), handle.Cluster.Key),
-                    Effect.Interrupts
-                )
-            );
-        }
-
-        var downtime = migration switch
-        {
-            { Interrupts: true } => ", with a restart",
-            { IsRunning: true } => ", without downtime",
-            _ => "",
-        };
-        var storageChanges = migration
-            .LocalDisks.Where(disk => targetStorage is not null && disk.Storage.Name != migration.TargetStorage)
-            .Select(disk => new Change($"Storage of {disk.Volume.Slot}", disk.Storage.Name, migration.TargetStorage));
-        var destination = targetStorage is null ? targetNode.Value : $"{targetStorage} on {targetNode}";
-        var plan = new Plan
-        {
-            Summary = $"Migrate {handle.Guest.DisplayName} from {handle.Guest.Node} to {destination}{downtime}.",
-            Changes = [new("Node", handle.Guest.Node, targetNode.Value), .. storageChanges],
-            Touches = touches,
-            WarningDetails = MigrationPlanText.GetWarnings([migration]),
-            Duration = TransferTime.Describe(migration.Duration),
-            Undo = $"migrate it back to {handle.Guest.Node}",
-        };
-        return SnapshotDeletionPolicy.AddToPlan(plan, [migration]);
+        var report = await migrator.MigrateAsync(migration, run, cancellationToken);
+        return UndoableTaskReport.From(report, CreateUndo(migration));
     }
 
     private static StepOutline OutlineCloneGuest() => new() { Undo = GuestCloner.UndoText };
