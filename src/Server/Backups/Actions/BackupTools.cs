@@ -43,15 +43,11 @@ internal sealed class BackupTools(
 {
     private const int TwelveHours = 43_200;
 
-    /// <summary>Binds an approval to the storage that its plan chose.</summary>
-    private const string StorageBinding = "storage: ";
-
     [Tool(
         Tier.Yellow,
         Outside = true,
         Scope = ScopeAccess.AnyScope,
         TimeoutSeconds = TwelveHours,
-        Plan = nameof(PlanBackupGuestAsync),
         Raise = nameof(RaiseBackupGuest),
         Outline = nameof(OutlineBackupGuest)
     )]
@@ -75,166 +71,14 @@ internal sealed class BackupTools(
     [OfferedTo(Audiences.SmallChat | Audiences.InvestigationFix)]
     [NeedsPrivileges(AclPaths.Guest, "VM.Backup")]
     [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace")]
-    public async Task<NewBackupReport> BackupGuestAsync(
+    public async Task<Planned<NewBackupReport>> BackupGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
-        ToolRun run,
         [Description("backup storage; default: chosen automatically")] StorageId? storage = null,
         BackupMode mode = BackupMode.Snapshot,
         BackupCompression compress = BackupCompression.Zstd,
         [Description("delete the guest's old backups afterwards, by the storage's retention")] bool prune = false,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    )
-    {
-        var handle = resolver.GetGuest(guest, cluster);
-        var request = new BackupRequest
-        {
-            Storage = SelectBackupStorage(handle, storage).Name,
-            Mode = mode.ToString().ToLowerInvariant(),
-            Compress = compress is BackupCompression.None ? "0" : compress.ToString().ToLowerInvariant(),
-            Prune = prune,
-        };
-        await LastBackups.ProtectAsync(run.Plan, handle.Cluster, handle.Client, cancellationToken);
-        return await creator.CreateAsync(handle, request, run, cancellationToken);
-    }
-
-    [Tool(
-        Tier.Red,
-        Outside = true,
-        Scope = ScopeAccess.WholeClusters,
-        TimeoutSeconds = TwelveHours,
-        Plan = nameof(PlanRestoreBackupAsync)
-    )]
-    [Description(
-        "Restores a backup as a new guest under a free VMID. Never overwrites an existing guest. Starts it only if start is set. "
-            + "A copy of an existing guest is renamed and disconnected."
-    )]
-    [Examples(
-        "restore {guest} from backup",
-        "recover {guest} from last night's backup",
-        "restore the latest backup as a new VM on {node}",
-        "qmrestore the vzdump archive",
-        "{guest} is ruined, get it back from an older backup"
-    )]
-    [ReadBack("the new guest's node and configuration")]
-    [Phrase("restore a backup[ of {planned_guest}][ as guest {new_id}] on {node}")]
-    [Traits(ToolTraits.PublicPlan)]
-    [NeedsPrivileges(AclPaths.Guest, "VM.Backup", Or = "Datastore.Allocate", OrPath = AclPaths.AnyStorage)]
-    [NeedsPrivileges(AclPaths.AnyGuest, "VM.Allocate")]
-    [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace")]
-    public async Task<RestoreReport> RestoreBackupAsync(
-        [Target(Kind.Volume, Effect = Effect.Reads)] VolumeId volume,
-        [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
-        ToolRun run,
-        [Description("default: the next free VMID")] VmId? newVmid = null,
-        [Description("for its disks; default: the storage in the backup")] StorageId? storage = null,
-        [Description("also if another guest has the backup's VMID")] bool keepMacAddresses = false,
-        [Description("start when restored")] bool start = false,
-        ClusterKey? cluster = null,
-        CancellationToken cancellationToken = default
-    )
-    {
-        var (liveCluster, client) = resolver.GetCluster(cluster);
-        var backup = await backups.GetAsync(liveCluster, volume, node.Value, cancellationToken);
-        var vmid = newVmid?.Value ?? await GuestIds.SuggestAsync(liveCluster, client, cancellationToken);
-        var settings = CreateRestoreSettings(volume.Value, backup.Type is GuestType.Container);
-        var planned = run.Plan?.Binds.FirstOrDefault(b => b.StartsWith(StorageBinding, StringComparison.Ordinal));
-        if ((storage?.Value ?? planned?[StorageBinding.Length..]) is { } disks)
-        {
-            settings["storage"] = disks;
-        }
-
-        // The copy must not share MAC addresses with the original.
-        if (!keepMacAddresses && FindOriginalGuest(liveCluster, backup) is not null)
-        {
-            settings["unique"] = "1";
-        }
-
-        var changes = run.Plan?.Changes ?? [];
-        var saved = await TryReadBackupConfigAsync(client, node, volume, cancellationToken);
-        GuestCopies.AddRestoreSettings(changes, saved, isVm: backup.Type is not GuestType.Container, settings);
-        var type = backup.Type is GuestType.Container ? Jarvis.Proxmox.GuestType.Lxc : Jarvis.Proxmox.GuestType.Qemu;
-        var report = await taskRunner.RunAsync(
-            liveCluster,
-            client,
-            $"Restoring {volume} as {vmid.ToString(CultureInfo.InvariantCulture)}",
-            async token => await client.CreateGuestAsync(node.Value, type, vmid, settings, token),
-            run,
-            cancellationToken
-        );
-        var config = await run.RequireNewGuestAsync(client, node.Value, vmid);
-        var nextStep = await GuestCopies.FinishAsync(
-            finisher,
-            new(liveCluster, client, node.Value, type, vmid) { Start = start },
-            changes,
-            run,
-            cancellationToken
-        );
-        return new(vmid, report) { NextStep = nextStep, Undo = UndoCall.ForNewGuest(liveCluster, vmid, config) };
-    }
-
-    [
-        Tool(
-            Tier.Red,
-            Outside = true,
-            Scope = ScopeAccess.AnyScope,
-            TimeoutSeconds = 3600,
-            Plan = nameof(PlanDeleteBackupAsync)
-        ),
-        Description("Permanently deletes a backup.")
-    ]
-    [Examples(
-        "delete the old backup of {guest}",
-        "remove that backup from {storage}",
-        "get rid of the oldest vzdump archive",
-        "purge a backup I don't need",
-        "throw away last month's backup of {guest}"
-    )]
-    [ReadBack("the backups on the storage")]
-    [Phrase("delete a backup[ of {planned_guest}][ from {volume:storage}]")]
-    [Traits(ToolTraits.PublicPlan)]
-    [SucceedsOnce("it deletes its target")]
-    public async Task<TaskReport> DeleteBackupAsync(
-        [Target(Kind.Volume, Effect = Effect.Removes)] VolumeId volume,
-        ToolRun run,
-        [Description("needed if each node has a storage of that name")] NodeName? node = null,
-        ClusterKey? cluster = null,
-        CancellationToken cancellationToken = default
-    )
-    {
-        var (liveCluster, client) = resolver.GetCluster(cluster);
-        var backup = await backups.GetAsync(liveCluster, volume, node?.Value, cancellationToken);
-        var report = await taskRunner.RunAsync(
-            liveCluster,
-            client,
-            $"Deleting {volume}",
-            token => client.DeleteVolumeAsync(backup.Node, backup.Storage.Name, volume.Value, token),
-            run,
-            cancellationToken
-        );
-        await run.RequireVolumeAsync(client, backup.Node, volume.Value, "backup", exists: false);
-        return report;
-    }
-
-    private static Raised? RaiseBackupGuest(BackupMode mode, bool prune) =>
-        mode switch
-        {
-            BackupMode.Stop => new(Tier.Red, "mode stop shuts the guest down for the backup"),
-            BackupMode.Suspend => new(Tier.Red, "mode suspend pauses the guest during the backup"),
-            _ when prune => new(Tier.Red, "prune deletes old backups"),
-            _ => null,
-        };
-
-    private static StepOutline OutlineBackupGuest(BackupMode mode) =>
-        new() { Effect = mode is BackupMode.Snapshot ? null : Effect.Interrupts, Undo = "delete the backup" };
-
-    private async Task<Plan> PlanBackupGuestAsync(
-        GuestRef guest,
-        StorageId? storage,
-        BackupMode mode,
-        bool prune,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
@@ -292,18 +136,44 @@ internal sealed class BackupTools(
             WarningDetails = warnings,
             Undo = OutlineBackupGuest(mode).Undo,
         };
-        return await BackupPruning.AddToPlanAsync(plan, handle, targetStorage, prune, cancellationToken);
+        plan = await BackupPruning.AddToPlanAsync(plan, handle, targetStorage, prune, cancellationToken);
+        var request = new BackupRequest
+        {
+            Storage = targetStorage.Name,
+            Mode = mode.ToString().ToLowerInvariant(),
+            Compress = compress is BackupCompression.None ? "0" : compress.ToString().ToLowerInvariant(),
+            Prune = prune,
+        };
+        return new(plan, (run, cancellationToken) => BackUpAsync(handle, request, run, cancellationToken));
     }
 
-    private async Task<Plan> PlanRestoreBackupAsync(
-        VolumeId volume,
-        NodeName node,
-        VmId? newVmid,
-        StorageId? storage,
-        bool keepMacAddresses,
-        bool start,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
+    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = TwelveHours)]
+    [Description(
+        "Restores a backup as a new guest under a free VMID. Never overwrites an existing guest. Starts it only if start is set. "
+            + "A copy of an existing guest is renamed and disconnected."
+    )]
+    [Examples(
+        "restore {guest} from backup",
+        "recover {guest} from last night's backup",
+        "restore the latest backup as a new VM on {node}",
+        "qmrestore the vzdump archive",
+        "{guest} is ruined, get it back from an older backup"
+    )]
+    [ReadBack("the new guest's node and configuration")]
+    [Phrase("restore a backup[ of {planned_guest}][ as guest {new_id}] on {node}")]
+    [Traits(ToolTraits.PublicPlan)]
+    [NeedsPrivileges(AclPaths.Guest, "VM.Backup", Or = "Datastore.Allocate", OrPath = AclPaths.AnyStorage)]
+    [NeedsPrivileges(AclPaths.AnyGuest, "VM.Allocate")]
+    [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace")]
+    public async Task<Planned<RestoreReport>> RestoreBackupAsync(
+        [Target(Kind.Volume, Effect = Effect.Reads)] VolumeId volume,
+        [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
+        [Description("default: the next free VMID")] VmId? newVmid = null,
+        [Description("for its disks; default: the storage in the backup")] StorageId? storage = null,
+        [Description("also if another guest has the backup's VMID")] bool keepMacAddresses = false,
+        [Description("start when restored")] bool start = false,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
     )
     {
         var (liveCluster, client) = resolver.GetCluster(cluster);
@@ -325,17 +195,16 @@ internal sealed class BackupTools(
             throw new WrongStateException("The backup is of a template, which cannot be started.", "start");
         }
 
+        var isContainer = backup.Type is GuestType.Container;
         var volumes = config is null ? [] : GuestVolume.From(config);
-        var targetStorage =
-            backup.Type is GuestType.Container
-                ? ChooseContainerStorage(liveCluster, node, storage, volumes)
-                : ChooseVmStorage(liveCluster, node, storage, volumes);
-        var kind = backup.Type is GuestType.Container ? "Container" : "VM";
+        var targetStorage = isContainer
+            ? ChooseContainerStorage(liveCluster, node, storage, volumes)
+            : ChooseVmStorage(liveCluster, node, storage, volumes);
+        var kind = isContainer ? "Container" : "VM";
         var vmid = await GuestIds.ChooseAsync(liveCluster, client, newVmid?.Value, cancellationToken);
         IReadOnlyList<PlanWarning> startWarnings = [];
         if (config is not null)
         {
-            var isContainer = backup.Type is GuestType.Container;
             var version = liveCluster.Current.Node(node.Value)?.Version;
             RestorePreflight.RequireAllowedForToken(
                 new(volume.Value, isContainer, node.Value, vmid, targetStorage),
@@ -358,7 +227,7 @@ internal sealed class BackupTools(
         var continuesOwnBackups = backup.Vmid == vmid && !backup.IsOfEarlierGuest;
         var copy = await GuestCopies.PlanRestoreAsync(
             owners,
-            new(liveCluster, node.Value, vmid, IsVm: backup.Type is not GuestType.Container, config)
+            new(liveCluster, node.Value, vmid, IsVm: !isContainer, config)
             {
                 Name = config?.Name ?? original?.Name,
                 Original = original is { Template: false } ? original.DisplayName : null,
@@ -367,14 +236,14 @@ internal sealed class BackupTools(
             },
             cancellationToken
         );
-        return new()
+        var plan = new Plan
         {
             Summary =
                 $"Restore {DescribeBackup(liveCluster, backup, config?.Name)} as {kind} {vmid.ToString(CultureInfo.InvariantCulture)} on "
                 + $"{node}{(targetStorage is null ? "" : $", with its disks on {targetStorage}")}."
                 + (start ? " Then start it." : ""),
             Subject = GetSubject(liveCluster, backup),
-            Binds = targetStorage is null ? [] : [StorageBinding + targetStorage],
+            Binds = targetStorage is null ? [] : [$"storage: {targetStorage}"],
             Changes =
             [
                 new($"{kind} {vmid.ToString(CultureInfo.InvariantCulture)}", null, start ? "running" : "stopped"),
@@ -400,6 +269,113 @@ internal sealed class BackupTools(
             ],
             Undo = "delete the new guest",
         };
+
+        var settings = CreateRestoreSettings(volume.Value, isContainer);
+        if (targetStorage is not null)
+        {
+            settings["storage"] = targetStorage;
+        }
+
+        // The copy must not share MAC addresses with the original.
+        if (!keepMacAddresses && FindOriginalGuest(liveCluster, backup) is not null)
+        {
+            settings["unique"] = "1";
+        }
+
+        GuestCopies.AddRestoreSettings(copy.Changes, config, isVm: !isContainer, settings);
+        var type = isContainer ? Jarvis.Proxmox.GuestType.Lxc : Jarvis.Proxmox.GuestType.Qemu;
+        var guest = new NewGuest(liveCluster, client, node.Value, type, vmid) { Start = start };
+        return new(plan, (run, cancellationToken) =>
+            RestoreAsync(guest, volume, settings, copy.Changes, run, cancellationToken)
+        );
+    }
+
+    [
+        Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = 3600),
+        Description("Permanently deletes a backup.")
+    ]
+    [Examples(
+        "delete the old backup of {guest}",
+        "remove that backup from {storage}",
+        "get rid of the oldest vzdump archive",
+        "purge a backup I don't need",
+        "throw away last month's backup of {guest}"
+    )]
+    [ReadBack("the backups on the storage")]
+    [Phrase("delete a backup[ of {planned_guest}][ from {volume:storage}]")]
+    [Traits(ToolTraits.PublicPlan)]
+    [SucceedsOnce("it deletes its target")]
+    public async Task<Planned<TaskReport>> DeleteBackupAsync(
+        [Target(Kind.Volume)] VolumeId volume,
+        [Description("needed if each node has a storage of that name")] NodeName? node = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var liveCluster = resolver.GetCluster(cluster).Cluster;
+        var backup = await backups.GetAsync(liveCluster, volume, node?.Value, cancellationToken);
+        if (backup.Protected)
+        {
+            throw new WrongStateException(
+                $"Cannot delete {volume}: it is protected. Remove the protection first, or for a deleted "
+                    + "guest's final backup, use Backups → Recently deleted."
+            );
+        }
+
+        var plan = new Plan
+        {
+            Summary = $"Delete {DescribeBackup(liveCluster, backup)}.",
+            Subject = GetSubject(liveCluster, backup),
+            Changes = [new(volume.Value, Sizes.FormatGib(backup.Bytes), null) { IsDetail = true }],
+            WarningDetails = [PlanWarning.DataLoss("A deleted backup cannot be recovered.")],
+        };
+        return new(plan, (run, cancellationToken) => DeleteAsync(liveCluster, backup, run, cancellationToken));
+    }
+
+    private static Raised? RaiseBackupGuest(BackupMode mode, bool prune) =>
+        mode switch
+        {
+            BackupMode.Stop => new(Tier.Red, "mode stop shuts the guest down for the backup"),
+            BackupMode.Suspend => new(Tier.Red, "mode suspend pauses the guest during the backup"),
+            _ when prune => new(Tier.Red, "prune deletes old backups"),
+            _ => null,
+        };
+
+    private static StepOutline OutlineBackupGuest(BackupMode mode) =>
+        new() { Effect = mode is BackupMode.Snapshot ? null : Effect.Interrupts, Undo = "delete the backup" };
+
+    private async Task<NewBackupReport> BackUpAsync(
+        GuestHandle handle,
+        BackupRequest request,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        await LastBackups.ProtectAsync(run.Plan, handle.Cluster, handle.Client, cancellationToken);
+        return await creator.CreateAsync(handle, request, run, cancellationToken);
+    }
+
+    private async Task<RestoreReport> RestoreAsync(
+        NewGuest guest,
+        VolumeId volume,
+        Dictionary<string, string> settings,
+        IReadOnlyList<Change> changes,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var (cluster, client, node, type, vmid) = guest;
+        var report = await taskRunner.RunAsync(
+            cluster,
+            client,
+            $"Restoring {volume} as {vmid.ToString(CultureInfo.InvariantCulture)}",
+            async token => await client.CreateGuestAsync(node, type, vmid, settings, token),
+            run,
+            cancellationToken
+        );
+        var config = await run.RequireNewGuestAsync(client, node, vmid);
+        var nextStep = await GuestCopies.FinishAsync(finisher, guest, changes, run, cancellationToken);
+        return new(vmid, report) { NextStep = nextStep, Undo = UndoCall.ForNewGuest(cluster, vmid, config) };
     }
 
     private static async Task<GuestConfig?> TryReadBackupConfigAsync(
@@ -489,30 +465,24 @@ internal sealed class BackupTools(
             : null;
     }
 
-    private async Task<Plan> PlanDeleteBackupAsync(
-        VolumeId volume,
-        NodeName? node,
-        ClusterKey? cluster,
+    private async Task<TaskReport> DeleteAsync(
+        LiveCluster liveCluster,
+        BackupVolume backup,
+        ToolRun run,
         CancellationToken cancellationToken
     )
     {
-        var liveCluster = resolver.GetCluster(cluster).Cluster;
-        var backup = await backups.GetAsync(liveCluster, volume, node?.Value, cancellationToken);
-        if (backup.Protected)
-        {
-            throw new WrongStateException(
-                $"Cannot delete {volume}: it is protected. Remove the protection first, or for a deleted "
-                    + "guest's final backup, use Backups → Recently deleted."
-            );
-        }
-
-        return new()
-        {
-            Summary = $"Delete {DescribeBackup(liveCluster, backup)}.",
-            Subject = GetSubject(liveCluster, backup),
-            Changes = [new(volume.Value, Sizes.FormatGib(backup.Bytes), null) { IsDetail = true }],
-            WarningDetails = [PlanWarning.DataLoss("A deleted backup cannot be recovered.")],
-        };
+        var client = resolver.GetClient(liveCluster);
+        var report = await taskRunner.RunAsync(
+            liveCluster,
+            client,
+            $"Deleting {backup.VolId}",
+            token => client.DeleteVolumeAsync(backup.Node, backup.Storage.Name, backup.VolId, token),
+            run,
+            cancellationToken
+        );
+        await run.RequireVolumeAsync(client, backup.Node, backup.VolId, "backup", exists: false);
+        return report;
     }
 
     /// <summary>

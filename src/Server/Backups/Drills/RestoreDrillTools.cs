@@ -27,7 +27,6 @@ internal sealed class RestoreDrillTools(
         Outside = true,
         Scope = ScopeAccess.WholeClusters,
         TimeoutSeconds = TwelveHours,
-        Plan = nameof(PlanTestRestoreAsync),
         Raise = nameof(RaiseTestRestore)
     )]
     [Description(
@@ -49,9 +48,8 @@ internal sealed class RestoreDrillTools(
     [NeedsPrivileges(AclPaths.Guest, "VM.Backup")]
     [NeedsPrivileges(AclPaths.AnyGuest, "VM.Allocate")]
     [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace")]
-    public async Task<RestoreDrill> TestRestoreAsync(
+    public async Task<Planned<RestoreDrill>> TestRestoreAsync(
         [Target(Kind.Guest, Effect = Effect.Reads, OnAnyNode = true)] GuestRef guest,
-        ToolRun run,
         [Description("default: the newest backup")] VolumeId? volume = null,
         [Description("default: the guest's node")] NodeName? node = null,
         [Description("for the temporary disks")] StorageId? storage = null,
@@ -61,47 +59,45 @@ internal sealed class RestoreDrillTools(
         CancellationToken cancellationToken = default
     )
     {
-        // The drill uses the backup, node and storage that were approved, even if a newer backup has appeared since.
-        var (backup, targetNode, targetStorage) = run.Plan?.Binds is [var first, var second, var third]
-            ? (first, second, third)
-            : (volume?.Value, node?.Value, storage?.Value);
-        using var longRun = await runner.BeginAsync(
-            resolver.GetGuest(guest, cluster).Cluster.Key,
-            run,
-            cancellationToken
-        );
         var source = resolver.GetGuest(guest, cluster);
-        var spec = await planner.PlanAsync(source, backup, targetNode, targetStorage, cancellationToken);
-        var check = new BootCheck(CreateArguments(spec, command), TimeSpan.FromSeconds(bootTimeoutS));
-        var drill = await runner.RunAsync(spec, check, run, longRun, cancellationToken);
-        if (drill.Result is RestoreDrillResult.Passed)
+        var spec = await planner.PlanAsync(source, volume?.Value, node?.Value, storage?.Value, cancellationToken);
+        var check = CreateArguments(spec, command) is null ? "check that it comes up" : $"run the command {command}";
+        List<PlanWarning> warnings = [];
+        if (source.Type is GuestType.Qemu && !spec.Config.HasAgent)
         {
-            await run.VerifyAsync(async token =>
-                await source.Client.IsVmidFreeAsync(drill.TemporaryVmid, token)
-                    ? Verification.Verified("the restored guest booted and no longer exists")
-                    : Verification.NotConfirmed(
-                        $"the restored guest booted, but still exists as guest {drill.TemporaryVmid}"
-                    )
-            );
+            warnings.Add("The VM has no guest agent, so the restore test can restore and start it, but cannot pass.");
         }
 
-        var leftover = drill.CleanupMessage is null
-            ? ""
-            : $" Temporary guest {drill.TemporaryVmid} has not been removed: {drill.CleanupMessage}";
-        if (drill.Result is not RestoreDrillResult.Passed)
+        if (spec.Config.Name is { } name && name != source.Guest.Name)
         {
-            throw new TaskFailedException(
-                $"The restore test of {source.Guest.DisplayName} did not pass. {drill.Message}{leftover}"
-            );
+            warnings.Add($"The backup is of a guest named {name}. It may be another guest with the same VMID.");
         }
 
-        if (drill.CleanupMessage is not null)
+        if (BackupTools.DescribeDroppedSettings(spec.Config.Settings.Keys) is { } dropped)
         {
-            run.RecordFailedStep(["Restore and boot the backup", "Delete the temporary guest"], 1);
-            throw new TaskFailedException($"The restore test of {source.Guest.DisplayName} passed.{leftover}");
+            warnings.Add(dropped);
         }
 
-        return drill;
+        var plan = new Plan
+        {
+            Summary =
+                $"Restore {BackupTools.DescribeBackup(source.Cluster, spec.Backup)} to a temporary guest on "
+                + $"{spec.Node}, boot it without network or host devices, {check}, then delete it.",
+            Changes =
+            [
+                new($"Temporary disks on {spec.Storage}", null, $"up to {Sizes.FormatGib(spec.RequiredBytes)}"),
+                new("Temporary VMID", null, await vmidPicker.DescribeRangeAsync(spec.Source, cancellationToken)),
+            ],
+            Touches = [new(new(Kind.Node, spec.Node, source.Cluster.Key), Effect.Adds)],
+            Binds = [spec.Backup.VolId, spec.Node, spec.Storage],
+            // A job can test the backup that one of its earlier steps creates.
+            BindsOnlyState = true,
+            WarningDetails = warnings,
+            Undo = "not needed: the temporary guest will be deleted",
+        };
+        return new(plan, (run, cancellationToken) =>
+            TestAsync(guest, cluster, spec, command, TimeSpan.FromSeconds(bootTimeoutS), run, cancellationToken)
+        );
     }
 
     // Root in a privileged container can reach the host, so a command needs the same approval as in any guest.
@@ -140,51 +136,56 @@ internal sealed class RestoreDrillTools(
             : ["sh", "-c", command];
     }
 
-    private async Task<Plan> PlanTestRestoreAsync(
+    private async Task<RestoreDrill> TestAsync(
         GuestRef guest,
-        VolumeId? volume,
-        NodeName? node,
-        StorageId? storage,
-        string? command,
         ClusterKey? cluster,
+        DrillSpec planned,
+        string? command,
+        TimeSpan bootTimeout,
+        ToolRun run,
         CancellationToken cancellationToken
     )
     {
+        using var longRun = await runner.BeginAsync(planned.Source.Cluster.Key, run, cancellationToken);
+
+        // After the wait for other tests, the checks are repeated. The backup stays, even if a newer one has appeared.
         var source = resolver.GetGuest(guest, cluster);
-        var spec = await planner.PlanAsync(source, volume?.Value, node?.Value, storage?.Value, cancellationToken);
-        var check = CreateArguments(spec, command) is null ? "check that it comes up" : $"run the command {command}";
-        List<PlanWarning> warnings = [];
-        if (source.Type is GuestType.Qemu && !spec.Config.HasAgent)
+        var spec = await planner.PlanAsync(
+            source,
+            planned.Backup.VolId,
+            planned.Node,
+            planned.Storage,
+            cancellationToken
+        );
+        var check = new BootCheck(CreateArguments(spec, command), bootTimeout);
+        var drill = await runner.RunAsync(spec, check, run, longRun, cancellationToken);
+        if (drill.Result is RestoreDrillResult.Passed)
         {
-            warnings.Add("The VM has no guest agent, so the restore test can restore and start it, but cannot pass.");
+            await run.VerifyAsync(async token =>
+                await source.Client.IsVmidFreeAsync(drill.TemporaryVmid, token)
+                    ? Verification.Verified("the restored guest booted and no longer exists")
+                    : Verification.NotConfirmed(
+                        $"the restored guest booted, but still exists as guest {drill.TemporaryVmid}"
+                    )
+            );
         }
 
-        if (spec.Config.Name is { } name && name != source.Guest.Name)
+        var leftover = drill.CleanupMessage is null
+            ? ""
+            : $" Temporary guest {drill.TemporaryVmid} has not been removed: {drill.CleanupMessage}";
+        if (drill.Result is not RestoreDrillResult.Passed)
         {
-            warnings.Add($"The backup is of a guest named {name}. It may be another guest with the same VMID.");
+            throw new TaskFailedException(
+                $"The restore test of {source.Guest.DisplayName} did not pass. {drill.Message}{leftover}"
+            );
         }
 
-        if (BackupTools.DescribeDroppedSettings(spec.Config.Settings.Keys) is { } dropped)
+        if (drill.CleanupMessage is not null)
         {
-            warnings.Add(dropped);
+            run.RecordFailedStep(["Restore and boot the backup", "Delete the temporary guest"], 1);
+            throw new TaskFailedException($"The restore test of {source.Guest.DisplayName} passed.{leftover}");
         }
 
-        return new()
-        {
-            Summary =
-                $"Restore {BackupTools.DescribeBackup(source.Cluster, spec.Backup)} to a temporary guest on "
-                + $"{spec.Node}, boot it without network or host devices, {check}, then delete it.",
-            Changes =
-            [
-                new($"Temporary disks on {spec.Storage}", null, $"up to {Sizes.FormatGib(spec.RequiredBytes)}"),
-                new("Temporary VMID", null, await vmidPicker.DescribeRangeAsync(spec.Source, cancellationToken)),
-            ],
-            Touches = [new(new(Kind.Node, spec.Node, source.Cluster.Key), Effect.Adds)],
-            Binds = [spec.Backup.VolId, spec.Node, spec.Storage],
-            // A job can test the backup that one of its earlier steps creates.
-            BindsOnlyState = true,
-            WarningDetails = warnings,
-            Undo = "not needed: the temporary guest will be deleted",
-        };
+        return drill;
     }
 }
