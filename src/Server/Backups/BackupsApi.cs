@@ -37,33 +37,41 @@ internal static class BackupsApi
         LiveClusters clusters,
         BackupCoverageService coverage,
         CancellationToken cancellationToken
-    ) =>
-        SelectClusters(clusters, cluster, out var problem) is { } selected
-            ? TypedResults.Ok(await coverage.GetAsync(selected, cancellationToken))
-            : problem!;
+    )
+    {
+        var (selected, lookupError) = SelectClusters(clusters, cluster);
+        if (selected is null)
+        {
+            return lookupError!.ToProblem();
+        }
+
+        return TypedResults.Ok(await coverage.GetAsync(selected, cancellationToken));
+    }
 
     private static async Task<Results<Ok<BackupJobList>, ProblemHttpResult>> GetJobsAsync(
         string? cluster,
         LiveClusters clusters,
         BackupJobService jobs,
         CancellationToken cancellationToken
-    ) =>
-        SelectClusters(clusters, cluster, out var problem) is { } selected
-            ? TypedResults.Ok(await jobs.ListAsync(selected, cancellationToken))
-            : problem!;
-
-    private static IReadOnlyList<LiveCluster>? SelectClusters(
-        LiveClusters clusters,
-        string? key,
-        out ProblemHttpResult? problem
     )
     {
-        problem = null;
-        if (string.IsNullOrEmpty(key))
+        var (selected, lookupError) = SelectClusters(clusters, cluster);
+        if (selected is null)
         {
-            return clusters.All;
+            return lookupError!.ToProblem();
         }
 
-        return ClusterApi.Find(clusters, key, out problem) is { } match ? [match] : null;
+        return TypedResults.Ok(await jobs.ListAsync(selected, cancellationToken));
+    }
+
+    private static Result<IReadOnlyList<LiveCluster>, ApiError> SelectClusters(LiveClusters clusters, string? key)
+    {
+        if (string.IsNullOrEmpty(key))
+        {
+            return new(value: clusters.All);
+        }
+
+        var cluster = ClusterApi.Find(clusters, key);
+        return cluster.Failed ? new(error: cluster.Error) : new(value: [cluster.Value]);
     }
 }

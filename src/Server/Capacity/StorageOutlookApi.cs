@@ -23,9 +23,10 @@ internal static class StorageOutlookApi
         CancellationToken cancellationToken
     )
     {
-        if (ClusterApi.Find(clusters, key, out var problem) is not { } cluster)
+        var (cluster, lookupError) = ClusterApi.Find(clusters, key);
+        if (cluster is null)
         {
-            return problem!;
+            return lookupError!.ToProblem();
         }
 
         return TypedResults.Ok(await outlook.GetAsync(cluster, cancellationToken));

@@ -43,10 +43,10 @@ internal static class StatusApi
         LiveCluster? selected = null;
         if (!string.IsNullOrEmpty(cluster))
         {
-            selected = ClusterApi.Find(clusters, cluster, out var error);
+            (selected, var lookupError) = ClusterApi.Find(clusters, cluster);
             if (selected is null)
             {
-                return error!;
+                return lookupError!.ToProblem();
             }
         }
 

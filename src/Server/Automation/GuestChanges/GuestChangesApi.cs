@@ -71,12 +71,14 @@ internal static class GuestChangesApi
         CancellationToken cancellationToken
     )
     {
-        if (LookupApi.FindGuest(clusters, key, vmid, out var cluster, out var problem) is null)
+        var found = LookupApi.FindGuest(clusters, key, vmid);
+        if (found.Failed)
         {
-            return problem!;
+            return found.Error.ToProblem();
         }
 
-        var changes = await store.ListAsync(cluster!, vmid, cancellationToken);
+        var cluster = found.Value.Cluster;
+        var changes = await store.ListAsync(cluster, vmid, cancellationToken);
         var isOperator = user.IsInRole("operator") || user.IsInRole("admin");
         return TypedResults.Ok(
             new GuestChangeList(isOperator ? changes : changes.ConvertAll(change => change.ForViewer()))
@@ -92,12 +94,14 @@ internal static class GuestChangesApi
         CancellationToken cancellationToken
     )
     {
-        if (LookupApi.FindGuest(clusters, key, vmid, out var cluster, out var problem) is null)
+        var found = LookupApi.FindGuest(clusters, key, vmid);
+        if (found.Failed)
         {
-            return problem!;
+            return found.Error.ToProblem();
         }
 
-        return await store.FindAsync(cluster!, vmid, id, cancellationToken) is { } details
+        var cluster = found.Value.Cluster;
+        return await store.FindAsync(cluster, vmid, id, cancellationToken) is { } details
             ? TypedResults.Ok(details)
             : UnknownChange.ToProblem();
     }
@@ -111,12 +115,14 @@ internal static class GuestChangesApi
         CancellationToken cancellationToken
     )
     {
-        if (LookupApi.FindGuest(clusters, key, vmid, out var cluster, out var problem) is null)
+        var found = LookupApi.FindGuest(clusters, key, vmid);
+        if (found.Failed)
         {
-            return problem!;
+            return found.Error.ToProblem();
         }
 
-        if (await store.FindAsync(cluster!, vmid, id, cancellationToken) is null)
+        var cluster = found.Value.Cluster;
+        if (await store.FindAsync(cluster, vmid, id, cancellationToken) is null)
         {
             return UnknownChange.ToProblem();
         }

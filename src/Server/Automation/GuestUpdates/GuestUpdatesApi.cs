@@ -30,10 +30,16 @@ internal static class GuestUpdatesApi
         string key,
         LiveClusters clusters,
         PendingUpdateCache cache
-    ) =>
-        ClusterApi.Find(clusters, key, out var problem) is { } cluster
-            ? TypedResults.Ok(cache.List(cluster))
-            : problem!;
+    )
+    {
+        var (cluster, lookupError) = ClusterApi.Find(clusters, key);
+        if (cluster is null)
+        {
+            return lookupError!.ToProblem();
+        }
+
+        return TypedResults.Ok(cache.List(cluster));
+    }
 
     private static async Task<Results<Ok<GuestUpdateList>, ProblemHttpResult>> ListAsync(
         string? cluster,
@@ -47,9 +53,10 @@ internal static class GuestUpdatesApi
             return TypedResults.Ok(await store.ListProgressAsync(clusters.All, cancellationToken));
         }
 
-        if (ClusterApi.Find(clusters, cluster, out var problem) is not { } match)
+        var (match, lookupError) = ClusterApi.Find(clusters, cluster);
+        if (match is null)
         {
-            return problem!;
+            return lookupError!.ToProblem();
         }
 
         return TypedResults.Ok(await store.ListProgressAsync([match], cancellationToken));

@@ -59,10 +59,16 @@ internal static class PowerApi
         LiveClusters clusters,
         PowerService power,
         CancellationToken cancellationToken
-    ) =>
-        ClusterApi.Find(clusters, cluster, out var problem) is { } match
-            ? TypedResults.Ok(await power.GetOverviewAsync(match, cancellationToken))
-            : problem!;
+    )
+    {
+        var (match, lookupError) = ClusterApi.Find(clusters, cluster);
+        if (match is null)
+        {
+            return lookupError!.ToProblem();
+        }
+
+        return TypedResults.Ok(await power.GetOverviewAsync(match, cancellationToken));
+    }
 
     private static async Task<Results<Ok<PowerReadiness>, ProblemHttpResult>> GetReadinessAsync(
         string? cluster,
@@ -71,9 +77,10 @@ internal static class PowerApi
         CancellationToken cancellationToken
     )
     {
-        if (ClusterApi.Find(clusters, cluster, out var problem) is not { } match)
+        var (match, lookupError) = ClusterApi.Find(clusters, cluster);
+        if (match is null)
         {
-            return problem!;
+            return lookupError!.ToProblem();
         }
 
         var (readiness, error) = await power.GetReadinessAsync(match, cancellationToken);
@@ -87,9 +94,10 @@ internal static class PowerApi
         CancellationToken cancellationToken
     )
     {
-        if (ClusterApi.Find(clusters, cluster, out var problem) is not { } match)
+        var (match, lookupError) = ClusterApi.Find(clusters, cluster);
+        if (match is null)
         {
-            return problem!;
+            return lookupError!.ToProblem();
         }
 
         var nodes = match.Current.View.Nodes.Select(node => node.Name).ToList();
@@ -139,9 +147,10 @@ internal static class PowerApi
         Func<LiveCluster, Task<ApiError?>> change
     )
     {
-        if (ClusterApi.Find(clusters, cluster, out var problem) is not { } match)
+        var (match, lookupError) = ClusterApi.Find(clusters, cluster);
+        if (match is null)
         {
-            return problem!;
+            return lookupError!.ToProblem();
         }
 
         return await change(match) is { } error ? error.ToProblem() : TypedResults.NoContent();

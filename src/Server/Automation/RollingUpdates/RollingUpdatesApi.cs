@@ -27,9 +27,10 @@ internal static class RollingUpdatesApi
             return TypedResults.Ok(await store.ListProgressAsync(clusters.All, cancellationToken));
         }
 
-        if (ClusterApi.Find(clusters, cluster, out var problem) is not { } match)
+        var (match, lookupError) = ClusterApi.Find(clusters, cluster);
+        if (match is null)
         {
-            return problem!;
+            return lookupError!.ToProblem();
         }
 
         return TypedResults.Ok(await store.ListProgressAsync([match], cancellationToken));

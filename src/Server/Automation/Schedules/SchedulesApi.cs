@@ -104,9 +104,10 @@ internal static class SchedulesApi
             return Preview(text, timeZone, kind, time);
         }
 
-        if (ClusterApi.Find(clusters, cluster, out var error) is not { } selected)
+        var (selected, lookupError) = ClusterApi.Find(clusters, cluster);
+        if (selected is null)
         {
-            return error!;
+            return lookupError!.ToProblem();
         }
 
         var node = selected.Current.View.Nodes.FirstOrDefault(n => n.Status is NodeStatus.Online)?.Name ?? "localhost";

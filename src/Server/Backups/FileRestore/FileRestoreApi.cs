@@ -42,9 +42,10 @@ internal static partial class FileRestoreApi
         CancellationToken cancellationToken
     )
     {
-        if (ClusterApi.Find(clusters, key, out var problem) is not { } cluster)
+        var (cluster, lookupError) = ClusterApi.Find(clusters, key);
+        if (cluster is null)
         {
-            return problem!;
+            return lookupError!.ToProblem();
         }
 
         var request = Parse(cluster, volume, path, user);
@@ -68,9 +69,10 @@ internal static partial class FileRestoreApi
         CancellationToken cancellationToken
     )
     {
-        if (ClusterApi.Find(clusters, key, out var problem) is not { } cluster)
+        var (cluster, lookupError) = ClusterApi.Find(clusters, key);
+        if (cluster is null)
         {
-            return problem!;
+            return lookupError!.ToProblem();
         }
 
         var request = Parse(cluster, volume, path, user);

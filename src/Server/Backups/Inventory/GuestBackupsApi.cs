@@ -25,12 +25,14 @@ internal static class GuestBackupsApi
         CancellationToken cancellationToken
     )
     {
-        if (LookupApi.FindGuest(clusters, key, vmid, out var cluster, out var problem) is null)
+        var found = LookupApi.FindGuest(clusters, key, vmid);
+        if (found.Failed)
         {
-            return problem!;
+            return found.Error.ToProblem();
         }
 
-        var result = await backupLister.ReadAsync(cluster!, vmid, null, cancellationToken);
+        var cluster = found.Value.Cluster;
+        var result = await backupLister.ReadAsync(cluster, vmid, null, cancellationToken);
         if (result.Value is not { } files)
         {
             return result.Error!.ToProblem();
@@ -41,7 +43,7 @@ internal static class GuestBackupsApi
             files.UnreadableStorages
         )
         {
-            Note = files.OmitsEarlierGuest ? BackupOwner.DescribeEarlierBackups(cluster!.Ledger, vmid) : null,
+            Note = files.OmitsEarlierGuest ? BackupOwner.DescribeEarlierBackups(cluster.Ledger, vmid) : null,
         };
         return TypedResults.Ok(LookupRedaction.Apply(backups, user));
     }

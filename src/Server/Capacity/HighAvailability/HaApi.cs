@@ -41,9 +41,10 @@ internal static class HaApi
         CancellationToken cancellationToken
     )
     {
-        if (ClusterApi.Find(clusters, key, out var problem) is not { } cluster)
+        var (cluster, lookupError) = ClusterApi.Find(clusters, key);
+        if (cluster is null)
         {
-            return problem!;
+            return lookupError!.ToProblem();
         }
 
         return TypedResults.Ok(await reader.ReadClusterAsync(cluster, cancellationToken));
@@ -57,12 +58,14 @@ internal static class HaApi
         CancellationToken cancellationToken
     )
     {
-        if (LookupApi.FindGuest(clusters, key, vmid, out var cluster, out var problem) is not { } guest)
+        var found = LookupApi.FindGuest(clusters, key, vmid);
+        if (found.Failed)
         {
-            return problem!;
+            return found.Error.ToProblem();
         }
 
-        return TypedResults.Ok(await reader.ReadGuestAsync(cluster!, guest, cancellationToken));
+        var (cluster, guest) = found.Value;
+        return TypedResults.Ok(await reader.ReadGuestAsync(cluster, guest, cancellationToken));
     }
 
     private static async Task<Results<Ok<GuestHaChoices>, ProblemHttpResult>> GetChoicesAsync(
@@ -73,18 +76,20 @@ internal static class HaApi
         CancellationToken cancellationToken
     )
     {
-        if (LookupApi.FindGuest(clusters, key, vmid, out var cluster, out var problem) is not { } guest)
+        var found = LookupApi.FindGuest(clusters, key, vmid);
+        if (found.Failed)
         {
-            return problem!;
+            return found.Error.ToProblem();
         }
 
+        var (cluster, guest) = found.Value;
         return LookupApi.ToHttpResult(
             await lookupService.QueryAsync(
-                cluster!,
+                cluster,
                 $"HA choices {vmid}",
                 ChoicesMaxAge,
                 ChoiceCalls,
-                client => ReadChoicesAsync(client, cluster!.Current.View, guest),
+                client => ReadChoicesAsync(client, cluster.Current.View, guest),
                 cancellationToken
             )
         );

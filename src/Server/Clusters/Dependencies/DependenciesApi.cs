@@ -23,8 +23,15 @@ internal static class DependenciesApi
         LiveClusters clusters,
         DependencyService dependencies,
         CancellationToken cancellationToken
-    ) =>
-        LookupApi.FindGuest(clusters, key, vmid, out var cluster, out var problem) is { } guest
-            ? LookupApi.ToHttpResult(await dependencies.GetForGuestAsync(cluster!, guest, cancellationToken))
-            : problem!;
+    )
+    {
+        var found = LookupApi.FindGuest(clusters, key, vmid);
+        if (found.Failed)
+        {
+            return found.Error.ToProblem();
+        }
+
+        var (cluster, guest) = found.Value;
+        return LookupApi.ToHttpResult(await dependencies.GetForGuestAsync(cluster, guest, cancellationToken));
+    }
 }

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json.Serialization.Metadata;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
@@ -59,9 +60,10 @@ internal static class ClusterApi
         HttpContext http
     )
     {
-        if (Find(clusters, key, out var problem) is not { } cluster)
+        var (cluster, lookupError) = Find(clusters, key);
+        if (cluster is null)
         {
-            return problem!;
+            return lookupError!.ToProblem();
         }
 
         // The response cache is shared by all callers.
@@ -83,9 +85,10 @@ internal static class ClusterApi
         CancellationToken cancellationToken
     )
     {
-        if (Find(clusters, key, out var problem) is not { } cluster)
+        var (cluster, lookupError) = Find(clusters, key);
+        if (cluster is null)
         {
-            return problem!;
+            return lookupError!.ToProblem();
         }
 
         if (time > clock.GetUtcNow())
@@ -119,9 +122,10 @@ internal static class ClusterApi
 
     private static Results<Ok<NodeDetail>, ProblemHttpResult> GetNode(string key, string node, LiveClusters clusters)
     {
-        if (Find(clusters, key, out var problem) is not { } cluster)
+        var (cluster, lookupError) = Find(clusters, key);
+        if (cluster is null)
         {
-            return problem!;
+            return lookupError!.ToProblem();
         }
 
         var snapshot = cluster.Current;
@@ -148,9 +152,10 @@ internal static class ClusterApi
 
     private static Results<Ok<GuestDetail>, ProblemHttpResult> GetGuest(string key, int vmid, LiveClusters clusters)
     {
-        if (Find(clusters, key, out var problem) is not { } cluster)
+        var (cluster, lookupError) = Find(clusters, key);
+        if (cluster is null)
         {
-            return problem!;
+            return lookupError!.ToProblem();
         }
 
         var snapshot = cluster.Current;
@@ -174,9 +179,10 @@ internal static class ClusterApi
         ClusterClients clients
     )
     {
-        if (Find(clusters, key, out var problem) is not { } cluster)
+        var (cluster, lookupError) = Find(clusters, key);
+        if (cluster is null)
         {
-            return problem!;
+            return lookupError!.ToProblem();
         }
 
         if (clients.Find(cluster) is not { } connection)
@@ -217,9 +223,10 @@ internal static class ClusterApi
         CancellationToken cancellationToken
     )
     {
-        if (Find(clusters, key, out var problem) is not { } cluster)
+        var (cluster, lookupError) = Find(clusters, key);
+        if (cluster is null)
         {
-            return problem!;
+            return lookupError!.ToProblem();
         }
 
         if (!MetricsReader.Ranges.ContainsKey(range ?? "hour"))
@@ -241,11 +248,10 @@ internal static class ClusterApi
         return result.Value is { } response ? TypedResults.Ok(response) : result.Error!.ToProblem();
     }
 
-    internal static LiveCluster? Find(LiveClusters clusters, string? key, out ProblemHttpResult? problem)
+    internal static Result<LiveCluster, ApiError> Find(LiveClusters clusters, string? key)
     {
         var cluster = key is null ? clusters.Only : clusters.Find(key);
-        problem = cluster is null ? DescribeMissingCluster(clusters, key).ToProblem() : null;
-        return cluster;
+        return cluster is null ? DescribeMissingCluster(clusters, key) : cluster;
     }
 
     private static ApiError DescribeMissingCluster(LiveClusters clusters, string? key)

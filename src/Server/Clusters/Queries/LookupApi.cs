@@ -39,13 +39,15 @@ internal static class LookupApi
         CancellationToken cancellationToken
     )
     {
-        if (FindGuest(clusters, key, vmid, out var cluster, out var problem) is not { } guest)
+        var found = FindGuest(clusters, key, vmid);
+        if (found.Failed)
         {
-            return problem!;
+            return found.Error.ToProblem();
         }
 
+        var (cluster, guest) = found.Value;
         var result = await lookupService.QueryAsync(
-            cluster!,
+            cluster,
             $"config {vmid}",
             CacheDuration,
             1,
@@ -72,13 +74,15 @@ internal static class LookupApi
         CancellationToken cancellationToken
     )
     {
-        if (FindGuest(clusters, key, vmid, out var cluster, out var problem) is not { } guest)
+        var found = FindGuest(clusters, key, vmid);
+        if (found.Failed)
         {
-            return problem!;
+            return found.Error.ToProblem();
         }
 
+        var (cluster, guest) = found.Value;
         var result = await lookupService.QueryAsync(
-            cluster!,
+            cluster,
             $"snapshots {vmid}",
             CacheDuration,
             1,
@@ -105,9 +109,10 @@ internal static class LookupApi
         CancellationToken cancellationToken
     )
     {
-        if (ClusterApi.Find(clusters, key, out var problem) is not { } cluster)
+        var (cluster, lookupError) = ClusterApi.Find(clusters, key);
+        if (cluster is null)
         {
-            return problem!;
+            return lookupError!.ToProblem();
         }
 
         var view = cluster.Current.View;
@@ -171,9 +176,10 @@ internal static class LookupApi
         CancellationToken cancellationToken
     )
     {
-        if (ClusterApi.Find(clusters, key, out var problem) is not { } cluster)
+        var (cluster, lookupError) = ClusterApi.Find(clusters, key);
+        if (cluster is null)
         {
-            return problem!;
+            return lookupError!.ToProblem();
         }
 
         var from = start ?? 0;
@@ -231,22 +237,21 @@ internal static class LookupApi
     internal static Results<Ok<T>, ProblemHttpResult> ToHttpResult<T>(Result<T, ApiError> result)
         where T : class => result.Value is { } value ? TypedResults.Ok(value) : result.Error!.ToProblem();
 
-    internal static GuestView? FindGuest(
+    internal static Result<(LiveCluster Cluster, GuestView Guest), ApiError> FindGuest(
         LiveClusters clusters,
         string key,
-        int vmid,
-        out LiveCluster? cluster,
-        out ProblemHttpResult? problem
+        int vmid
     )
     {
-        cluster = ClusterApi.Find(clusters, key, out problem);
-        var guest = cluster?.Current.Guest(vmid);
-        if (cluster is not null && guest is null)
+        var cluster = ClusterApi.Find(clusters, key);
+        if (cluster.Failed)
         {
-            problem = ApiError.NotFound("GUEST_UNKNOWN", $"{key} has no guest {vmid}.").ToProblem();
+            return cluster.Error;
         }
 
-        return guest;
+        return cluster.Value.Current.Guest(vmid) is { } guest
+            ? (cluster.Value, guest)
+            : ApiError.NotFound("GUEST_UNKNOWN", $"{key} has no guest {vmid}.");
     }
 
     private static GuestConfig ToGuestConfig(Jarvis.Proxmox.GuestConfig config) =>

@@ -65,9 +65,10 @@ internal static class ProxmoxLinkApi
         ClusterClients clients
     )
     {
-        if (ClusterApi.Find(clusters, key, out var problem) is not { } cluster)
+        var (cluster, lookupError) = ClusterApi.Find(clusters, key);
+        if (cluster is null)
         {
-            return problem!;
+            return lookupError!.ToProblem();
         }
 
         var resourceId = string.IsNullOrEmpty(target) ? "root" : FindResourceId(cluster.Current, target);

@@ -30,9 +30,10 @@ internal static class ChangesApi
         CancellationToken cancellationToken
     )
     {
-        if (ClusterApi.Find(clusters, key, out var problem) is not { } cluster)
+        var (cluster, lookupError) = ClusterApi.Find(clusters, key);
+        if (cluster is null)
         {
-            return problem!;
+            return lookupError!.ToProblem();
         }
 
         if (Validate(cluster, vmid, node, hours, limit) is { } error)

@@ -158,9 +158,10 @@ internal static class AlertsApi
         CancellationToken cancellationToken
     )
     {
-        if (ClusterApi.Find(clusters, request.Cluster, out var problem) is not { } cluster)
+        var (cluster, lookupError) = ClusterApi.Find(clusters, request.Cluster);
+        if (cluster is null)
         {
-            return problem!;
+            return lookupError!.ToProblem();
         }
 
         if (MetricsReader.ValidateTarget(cluster.Current, request.Target) is { } unknown)

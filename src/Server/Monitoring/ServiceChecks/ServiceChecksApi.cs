@@ -76,9 +76,10 @@ internal static class ServiceChecksApi
         var selected = clusters.All;
         if (!string.IsNullOrEmpty(cluster))
         {
-            if (ClusterApi.Find(clusters, cluster, out var problem) is not { } match)
+            var (match, lookupError) = ClusterApi.Find(clusters, cluster);
+            if (match is null)
             {
-                return problem!;
+                return lookupError!.ToProblem();
             }
 
             selected = [match];

@@ -57,11 +57,13 @@ internal static class PickersApi
         CancellationToken cancellationToken
     )
     {
-        if (FindGuest(clusters, key, vmid, out var problem) is not var (cluster, guest))
+        var found = FindListedGuest(clusters, key, vmid);
+        if (found.Failed)
         {
-            return problem!;
+            return found.Error.ToProblem();
         }
 
+        var (cluster, guest) = found.Value;
         return ToHttpResult(
             await lookupService.QueryAsync(
                 cluster,
@@ -83,11 +85,13 @@ internal static class PickersApi
         CancellationToken cancellationToken
     )
     {
-        if (FindGuest(clusters, key, vmid, out var problem) is not var (cluster, guest))
+        var found = FindListedGuest(clusters, key, vmid);
+        if (found.Failed)
         {
-            return problem!;
+            return found.Error.ToProblem();
         }
 
+        var (cluster, guest) = found.Value;
         var major = GetMajorVersion(cluster.Current.Node(guest.Node));
         var actions = ActionPrivileges.ForGuest(vmid, guest.Type is GuestType.Vm, major);
         return await FindDeniedAsync(cluster, actions, lookupService, cancellationToken);
@@ -101,9 +105,10 @@ internal static class PickersApi
         CancellationToken cancellationToken
     )
     {
-        if (FindNode(clusters, key, node, requireOnline: false, out var problem) is not { } cluster)
+        var (cluster, lookupError) = FindNode(clusters, key, node, requireOnline: false);
+        if (cluster is null)
         {
-            return problem!;
+            return lookupError!.ToProblem();
         }
 
         var actions = ActionPrivileges.ForNode(node, GetMajorVersion(cluster.Current.Node(node)));
@@ -118,9 +123,10 @@ internal static class PickersApi
         CancellationToken cancellationToken
     )
     {
-        if (FindNode(clusters, key, node, requireOnline: false, out var problem) is not { } cluster)
+        var (cluster, lookupError) = FindNode(clusters, key, node, requireOnline: false);
+        if (cluster is null)
         {
-            return problem!;
+            return lookupError!.ToProblem();
         }
 
         var guests = await log.FindAwayAsync(cluster, node, cancellationToken);
@@ -135,9 +141,10 @@ internal static class PickersApi
         CancellationToken cancellationToken
     )
     {
-        if (FindNode(clusters, key, node, requireOnline: true, out var problem) is not { } cluster)
+        var (cluster, lookupError) = FindNode(clusters, key, node, requireOnline: true);
+        if (cluster is null)
         {
-            return problem!;
+            return lookupError!.ToProblem();
         }
 
         return TypedResults.Ok(await reader.ReadAsync(cluster, node, cancellationToken));
@@ -151,9 +158,10 @@ internal static class PickersApi
         CancellationToken cancellationToken
     )
     {
-        if (FindNode(clusters, key, node, requireOnline: true, out var problem) is not { } cluster)
+        var (cluster, lookupError) = FindNode(clusters, key, node, requireOnline: true);
+        if (cluster is null)
         {
-            return problem!;
+            return lookupError!.ToProblem();
         }
 
         return ToHttpResult(
@@ -176,9 +184,10 @@ internal static class PickersApi
         CancellationToken cancellationToken
     )
     {
-        if (FindNode(clusters, key, node, requireOnline: true, out var problem) is not { } cluster)
+        var (cluster, lookupError) = FindNode(clusters, key, node, requireOnline: true);
+        if (cluster is null)
         {
-            return problem!;
+            return lookupError!.ToProblem();
         }
 
         return ToHttpResult(
@@ -225,48 +234,39 @@ internal static class PickersApi
     private static Results<Ok<T>, ProblemHttpResult> ToHttpResult<T>(Result<T, ApiError> result)
         where T : class => result.Value is { } value ? TypedResults.Ok(value) : result.Error!.ToProblem();
 
-    private static (LiveCluster Cluster, GuestView Guest)? FindGuest(
+    private static Result<(LiveCluster Cluster, GuestView Guest), ApiError> FindListedGuest(
         LiveClusters clusters,
         string key,
-        int vmid,
-        out ProblemHttpResult? problem
+        int vmid
     )
     {
-        if (ClusterApi.Find(clusters, key, out problem) is not { } cluster)
-        {
-            return null;
-        }
-
-        if (cluster.Current.Guest(vmid) is { Missing: false } guest)
-        {
-            return (cluster, guest);
-        }
-
-        problem = ApiError.NotFound("GUEST_UNKNOWN", $"{key} has no guest {vmid}.").ToProblem();
-        return null;
+        var found = LookupApi.FindGuest(clusters, key, vmid);
+        return !found.Failed && found.Value.Guest.Missing
+            ? ApiError.NotFound("GUEST_UNKNOWN", $"{key} has no guest {vmid}.")
+            : found;
     }
 
-    private static LiveCluster? FindNode(
+    private static Result<LiveCluster, ApiError> FindNode(
         LiveClusters clusters,
         string key,
         string node,
-        bool requireOnline,
-        out ProblemHttpResult? problem
+        bool requireOnline
     )
     {
-        if (ClusterApi.Find(clusters, key, out problem) is not { } cluster)
+        var cluster = ClusterApi.Find(clusters, key);
+        if (cluster.Failed)
         {
-            return null;
+            return cluster;
         }
 
-        problem = cluster.Current.Node(node) switch
+        return cluster.Value.Current.Node(node) switch
         {
-            null => ApiError.NotFound("NODE_UNKNOWN", $"{key} has no node '{node}'.").ToProblem(),
-            { Status: not NodeStatus.Online } when requireOnline => ApiError
-                .Conflict("NODE_OFFLINE", $"Node {node} is not online. Choose another node.")
-                .ToProblem(),
-            _ => null,
+            null => ApiError.NotFound("NODE_UNKNOWN", $"{key} has no node '{node}'."),
+            { Status: not NodeStatus.Online } when requireOnline => ApiError.Conflict(
+                "NODE_OFFLINE",
+                $"Node {node} is not online. Choose another node."
+            ),
+            _ => cluster,
         };
-        return problem is null ? cluster : null;
     }
 }

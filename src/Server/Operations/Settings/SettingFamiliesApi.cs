@@ -45,9 +45,10 @@ internal static class SettingFamiliesApi
         CancellationToken cancellationToken
     )
     {
-        if (ClusterApi.Find(clusters, key, out var problem) is not { } cluster)
+        var (cluster, lookupError) = ClusterApi.Find(clusters, key);
+        if (cluster is null)
         {
-            return problem!;
+            return lookupError!.ToProblem();
         }
 
         // Not cached, because a user may just have run the commands.
@@ -111,9 +112,10 @@ internal static class SettingFamiliesApi
         CancellationToken cancellationToken
     )
     {
-        if (ClusterApi.Find(clusters, key, out var problem) is not { } cluster)
+        var (cluster, lookupError) = ClusterApi.Find(clusters, key);
+        if (cluster is null)
         {
-            return problem!;
+            return lookupError!.ToProblem();
         }
 
         await families.SaveAsync(key, request.Family, request.Enabled, cancellationToken);

@@ -65,9 +65,10 @@ internal static class GuestDetailApi
         CancellationToken cancellationToken
     )
     {
-        if (ClusterApi.Find(clusters, key, out var problem) is not { } cluster)
+        var (cluster, lookupError) = ClusterApi.Find(clusters, key);
+        if (cluster is null)
         {
-            return problem!;
+            return lookupError!.ToProblem();
         }
 
         var selected = vmids is null ? null : ParseVmids(vmids);
@@ -90,18 +91,20 @@ internal static class GuestDetailApi
         CancellationToken cancellationToken
     )
     {
-        if (LookupApi.FindGuest(clusters, key, vmid, out var cluster, out var problem) is not { } guest)
+        var found = LookupApi.FindGuest(clusters, key, vmid);
+        if (found.Failed)
         {
-            return problem!;
+            return found.Error.ToProblem();
         }
 
+        var (cluster, guest) = found.Value;
         return LookupApi.ToHttpResult(
             await lookupService.QueryAsync(
-                cluster!,
+                cluster,
                 $"system {vmid} {guest.Status}",
                 SystemCacheDuration,
                 2,
-                client => reader.ReadAsync(cluster!, client, guest),
+                client => reader.ReadAsync(cluster, client, guest),
                 cancellationToken
             )
         );
@@ -116,14 +119,16 @@ internal static class GuestDetailApi
         CancellationToken cancellationToken
     )
     {
-        if (LookupApi.FindGuest(clusters, key, vmid, out var cluster, out var problem) is not { } guest)
+        var found = LookupApi.FindGuest(clusters, key, vmid);
+        if (found.Failed)
         {
-            return problem!;
+            return found.Error.ToProblem();
         }
 
+        var (cluster, guest) = found.Value;
         var type = LookupService.GetApiGuestType(guest);
         var result = await lookupService.QueryAsync(
-            cluster!,
+            cluster,
             $"pending config {vmid}",
             ConfigCacheDuration,
             1,
