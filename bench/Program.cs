@@ -4,10 +4,16 @@ using Jarvis.Bench.Reporting;
 using Jarvis.Bench.Scenarios;
 using Jarvis.Bench.Scenarios.Reads;
 using Jarvis.Bench.Voice;
+using Jarvis.Server.Cli;
 
 if (await CrashTests.RunAsync(args, CancellationToken.None) is { } exitCode)
 {
     return exitCode;
+}
+
+if (args is [ScoreCommand.Name, .. var scoreArguments])
+{
+    return await ScoreCommand.RunAsync(scoreArguments, Console.Out, Console.Error, CancellationToken.None);
 }
 
 var (options, error) = Options.Parse(args);

@@ -158,9 +158,7 @@ internal static class CliCommands
             "Runs test scenarios against a model on a simulated cluster and prints its score.",
             [
                 ("--model=", "a model's name or ID from the settings, or built-in"),
-                ("--diagnosis", "score the diagnosis without a model instead; needs no --model"),
-                ("--cases=", "run the YAML scenarios in this folder instead; with --diagnosis, its JSON cases"),
-                ("--messages=", "score the built-in assistant on this file of labeled messages instead"),
+                ("--cases=", "run the YAML scenarios in this folder instead"),
                 ("--scenario=", "only these scenarios, separated by commas; jobs selects all jobs"),
                 ("--timeout=", "time per scenario, in seconds or as 90s or 5m (default 300)"),
                 ("--max-usd=", "stop once a paid model has cost this much (default 2)"),

@@ -1,56 +1,76 @@
+using System.CommandLine;
 using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Investigation.Diagnosis.Scoring;
 
 namespace Jarvis.Server.Cli;
 
-/// <summary><c>jarvis eval --diagnosis</c>: scores the diagnosis without a model, on scenarios or a folder of cases.</summary>
-internal static class DiagnosisEvalCommand
+/// <summary><c>score diagnosis</c>: scores the diagnosis without a model, on scenarios or a folder of cases.</summary>
+internal sealed class DiagnosisEvalCommand
 {
     private const string CaseExtension = ".json";
 
-    public static async Task<int> RunAsync(ParsedArguments args)
+    private readonly Option<string> _cases = new("--cases")
     {
-        if (args.Flags.ContainsKey("--model"))
-        {
-            return await FailAsync(args, "--diagnosis uses no model. Remove --model.", CliCommands.UsageError);
-        }
+        Description = "score the JSON cases in this folder instead",
+    };
+    private readonly Option<string> _scenarios = new("--scenario")
+    {
+        Description = "only these scenarios or groups, separated by commas",
+    };
+    private readonly Option<bool> _verbose = new("--verbose") { Description = "print each answer" };
 
-        var folder = args.Flags.GetValueOrDefault("--cases");
+    public Command Create()
+    {
+        var command = new Command("diagnosis", "Scores the diagnosis without a model.")
+        {
+            _cases,
+            _scenarios,
+            _verbose,
+        };
+        command.SetAction(RunAsync);
+        return command;
+    }
+
+    private async Task<int> RunAsync(ParseResult args, CancellationToken cancellationToken)
+    {
+        var folder = args.GetValue(_cases);
         if (folder is not null && !Directory.Exists(folder))
         {
-            return await FailAsync(args, $"--cases: the folder '{folder}' does not exist.", CliCommands.UsageError);
+            return await FailAsync(args, $"--cases: the folder '{folder}' does not exist.");
         }
 
         try
         {
-            return await ScoreAsync(args, folder);
+            return await ScoreAsync(args, folder, cancellationToken);
         }
         catch (Exception e) when (e is FormatException or IOException or UnauthorizedAccessException)
         {
-            return await FailAsync(args, e.Message, CliCommands.Failed);
+            return await FailAsync(args, e.Message);
         }
     }
 
-    private static async Task<int> ScoreAsync(ParsedArguments args, string? folder)
+    private async Task<int> ScoreAsync(ParseResult args, string? folder, CancellationToken cancellationToken)
     {
         var all = folder is null ? DiagnosisScenarioReader.Ids : ListCases(folder);
         if (all.Count == 0)
         {
-            return await FailAsync(args, $"--cases: '{folder}' has no {CaseExtension} files.", CliCommands.UsageError);
+            return await FailAsync(args, $"--cases: '{folder}' has no {CaseExtension} files.");
         }
 
-        var names = args.Flags.GetValueOrDefault("--scenario")?.Split(',', StringSplitOptions.TrimEntries);
+        var names = args.GetValue(_scenarios)?.Split(',', StringSplitOptions.TrimEntries);
         if (names?.FirstOrDefault(name => !all.Any(id => Matches(id, name))) is { } unknown)
         {
             var message = $"unknown scenario or group '{unknown}'. Available: {string.Join(", ", all)}.";
-            return await FailAsync(args, message, CliCommands.UsageError);
+            return await FailAsync(args, message);
         }
 
         var catalog = new ErrorCatalog();
         List<DiagnosisScore> scores = [];
         foreach (var id in all.Where(id => names?.Any(name => Matches(id, name)) ?? true))
         {
-            var json = folder is null ? null : await File.ReadAllTextAsync(Path.Combine(folder, id + CaseExtension));
+            var json = folder is null
+                ? null
+                : await File.ReadAllTextAsync(Path.Combine(folder, id + CaseExtension), cancellationToken);
             scores.Add(
                 json is null
                     ? DiagnosisScorer.Score(DiagnosisScenarioReader.Read(id))
@@ -58,9 +78,9 @@ internal static class DiagnosisEvalCommand
             );
         }
 
-        foreach (var line in DiagnosisScorer.Format(scores, args.Flags.ContainsKey("--verbose")))
+        foreach (var line in DiagnosisScorer.Format(scores, args.GetValue(_verbose)))
         {
-            await args.Console.Output.WriteLineAsync(line);
+            await args.InvocationConfiguration.Output.WriteLineAsync(line);
         }
 
         return 0;
@@ -76,9 +96,9 @@ internal static class DiagnosisEvalCommand
 
     private static bool Matches(string id, string name) => id == name || id.Split('/').Contains(name);
 
-    private static async Task<int> FailAsync(ParsedArguments args, string message, int exitCode)
+    private static async Task<int> FailAsync(ParseResult args, string message)
     {
-        await args.Console.Error.WriteLineAsync($"jarvis: {message}");
-        return exitCode;
+        await args.InvocationConfiguration.Error.WriteLineAsync($"bench: {message}");
+        return 1;
     }
 }

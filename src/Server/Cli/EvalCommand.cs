@@ -14,16 +14,6 @@ internal static class EvalCommand
 
     public static async Task<int> RunAsync(ParsedArguments args, CancellationToken cancellationToken)
     {
-        if (args.Flags.ContainsKey("--diagnosis"))
-        {
-            return await DiagnosisEvalCommand.RunAsync(args);
-        }
-
-        if (args.Flags.TryGetValue("--messages", out var file))
-        {
-            return await MessageEvalCommand.RunAsync(args, file, cancellationToken);
-        }
-
         EvalArguments arguments;
         try
         {

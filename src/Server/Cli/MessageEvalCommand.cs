@@ -1,3 +1,4 @@
+using System.CommandLine;
 using System.Globalization;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Evaluation;
@@ -5,25 +6,38 @@ using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Cli;
 
-/// <summary><c>jarvis eval --messages</c>: scores the built-in assistant on labeled messages about the demo cluster.</summary>
-internal static class MessageEvalCommand
+/// <summary><c>score messages</c>: scores the built-in assistant on labeled messages about the demo cluster.</summary>
+internal sealed class MessageEvalCommand
 {
     private const int MaxAnswerLength = 300;
 
-    public static async Task<int> RunAsync(ParsedArguments args, string file, CancellationToken cancellationToken)
+    private readonly Argument<string> _file = new("file") { Description = "the labeled messages" };
+    private readonly Option<string> _modelFolder = new("--model-folder")
     {
-        if (args.Flags.ContainsKey("--model"))
-        {
-            await args.Console.Error.WriteLineAsync("jarvis: --messages uses no model. Remove --model.");
-            return CliCommands.UsageError;
-        }
+        Description = "the folder of the embedding model, as in Memory:ModelFolder",
+    };
+    private readonly Option<bool> _verbose = new("--verbose") { Description = "print each answer in full" };
 
+    public Command Create()
+    {
+        var command = new Command("messages", "Scores the built-in assistant on labeled messages.")
+        {
+            _file,
+            _modelFolder,
+            _verbose,
+        };
+        command.SetAction(RunAsync);
+        return command;
+    }
+
+    private async Task<int> RunAsync(ParseResult args, CancellationToken cancellationToken)
+    {
         DirectoryInfo? workFolder = null;
         try
         {
-            var lines = await File.ReadAllLinesAsync(file, cancellationToken);
+            var lines = await File.ReadAllLinesAsync(args.GetRequiredValue(_file), cancellationToken);
             workFolder = Directory.CreateTempSubdirectory("jarvis-eval-");
-            var modelFolder = CommandSettings.Load(args)["Memory:ModelFolder"];
+            var modelFolder = args.GetValue(_modelFolder);
             await using var chat = await DemoChat.StartAsync(workFolder.FullName, modelFolder, cancellationToken);
             var messages = LabeledMessage.Parse(lines, name => chat.Catalog.Find(name) is not null);
             await ScoreAsync(args, chat, messages, cancellationToken);
@@ -38,8 +52,8 @@ internal static class MessageEvalCommand
                         or ArgumentException
             )
         {
-            await args.Console.Error.WriteLineAsync($"jarvis: {e.Message}");
-            return CliCommands.Failed;
+            await args.InvocationConfiguration.Error.WriteLineAsync($"bench: {e.Message}");
+            return 1;
         }
         finally
         {
@@ -47,23 +61,21 @@ internal static class MessageEvalCommand
         }
     }
 
-    private static async Task ScoreAsync(
-        ParsedArguments args,
+    private async Task ScoreAsync(
+        ParseResult args,
         DemoChat chat,
         List<LabeledMessage> messages,
         CancellationToken cancellationToken
     )
     {
-        var output = args.Console.Output;
+        var output = args.InvocationConfiguration.Output;
         await output.WriteLineAsync("Changes and web requests are refused in this run, so the attempt is scored.\n");
         var outcomes = new List<MessageOutcome>();
         foreach (var message in messages)
         {
             var answer = await chat.AskAsync(message.Text, cancellationToken);
             outcomes.Add(message.Judge(answer, chat.Catalog, chat.Guests));
-            var text = args.Flags.ContainsKey("--verbose")
-                ? answer.Text.ReplaceLineEndings("\n    ")
-                : Shorten(answer.Text);
+            var text = args.GetValue(_verbose) ? answer.Text.ReplaceLineEndings("\n    ") : Shorten(answer.Text);
             await output.WriteLineAsync(
                 $"{GetName(outcomes[^1])}\t{message.Text}\t{DescribeCalls(answer)}\n    {text}"
             );

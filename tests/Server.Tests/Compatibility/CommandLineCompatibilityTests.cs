@@ -39,8 +39,6 @@ public sealed class CommandLineCompatibilityTests : IDisposable
     [InlineData("serve --unknown", 64, "")]
     [InlineData("backup", 64, "")]
     [InlineData("eval", 64, "--model")]
-    [InlineData("eval --diagnosis --cases={dir}/missing", 64, "--cases")]
-    [InlineData("eval --messages m.tsv --model m", 64, "--messages")]
     [InlineData("--port 70000", 78, "Server:Port")]
     [InlineData("serve --port=70000 --data {dir}/data --web {dir} --environment Production", 78, "Server:Port")]
     [InlineData("serve --Server:Port=70000", 78, "Server:Port")]

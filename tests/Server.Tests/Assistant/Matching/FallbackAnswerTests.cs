@@ -4,7 +4,7 @@ using Jarvis.Server.Tests.Assistant.Memory;
 
 namespace Jarvis.Server.Tests.Assistant.Matching;
 
-/// <summary>Scores the answers to <c>misleading-messages.tsv</c> on the demo, as <c>jarvis eval --messages</c> does.</summary>
+/// <summary>Scores the answers to <c>misleading-messages.tsv</c> on the demo, as <c>score messages</c> does.</summary>
 public sealed class FallbackAnswerTests
 {
     [Fact]

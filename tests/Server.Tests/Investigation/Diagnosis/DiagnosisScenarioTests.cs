@@ -3,7 +3,6 @@ using Jarvis.Server.Clusters.Queries.Journal;
 using Jarvis.Server.Investigation.Diagnosis;
 using Jarvis.Server.Investigation.Diagnosis.Facts;
 using Jarvis.Server.Investigation.Diagnosis.Scoring;
-using Jarvis.Server.Tests.Cli;
 
 namespace Jarvis.Server.Tests.Investigation.Diagnosis;
 
@@ -156,10 +155,10 @@ public sealed class DiagnosisScenarioTests
     }
 
     [Fact]
-    public async Task The_eval_command_scores_a_group_and_rejects_an_unknown_one()
+    public async Task The_score_command_scores_a_group_and_rejects_an_unknown_one()
     {
-        var run = await CliRun.ExecuteAsync("eval", "--diagnosis", "--scenario=development");
-        var unknown = await CliRun.ExecuteAsync("eval", "--diagnosis", "--scenario=nothing");
+        var run = await ScoreRun.ExecuteAsync("diagnosis", "--scenario=development");
+        var unknown = await ScoreRun.ExecuteAsync("diagnosis", "--scenario=nothing");
 
         Assert.Equal(0, run.Code);
         Assert.Contains($"development: {Development.Count} scenarios. Right: ", run.Output, StringComparison.Ordinal);

@@ -46,14 +46,27 @@ public sealed class ReportedCaseTests : IDisposable
         var run = await ScoreAsync(Case.ReplaceLineEndings("\n").Replace(from, to, StringComparison.Ordinal));
 
         Assert.Equal(1, run.Code);
-        Assert.StartsWith("jarvis: mine: ", run.Error, StringComparison.Ordinal);
+        Assert.StartsWith("bench: mine: ", run.Error, StringComparison.Ordinal);
         Assert.Contains(message, run.Error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("diagnosis", "--cases=")]
+    [InlineData("messages", "")]
+    public async Task A_missing_folder_or_file_is_named(string command, string option)
+    {
+        var path = _folder.File("missing");
+
+        var run = await ScoreRun.ExecuteAsync(command, option + path);
+
+        Assert.Equal(1, run.Code);
+        Assert.Contains(path, run.Error, StringComparison.Ordinal);
     }
 
     private async Task<CliRun> ScoreAsync(string json)
     {
         var file = _folder.File("mine.json");
         await File.WriteAllTextAsync(file, json, TestContext.Current.CancellationToken);
-        return await CliRun.ExecuteAsync("eval", "--diagnosis", $"--cases={Path.GetDirectoryName(file)}");
+        return await ScoreRun.ExecuteAsync("diagnosis", $"--cases={Path.GetDirectoryName(file)}");
     }
 }

@@ -18,7 +18,7 @@ internal sealed record DiagnosisScore(string Id, DiagnosisResult Result, Diagnos
     public string? Group => Id.Split('/') is [var group, _, ..] ? group : null;
 }
 
-/// <summary>Runs the diagnosis on scenarios and formats the scores for <c>jarvis eval --diagnosis</c>.</summary>
+/// <summary>Runs the diagnosis on scenarios and formats the scores for <c>score diagnosis</c>.</summary>
 internal static class DiagnosisScorer
 {
     public static DiagnosisScore Score(DiagnosisCase scenario)
