@@ -3,8 +3,8 @@ using Jarvis.Bench;
 using Jarvis.Bench.Reporting;
 using Jarvis.Bench.Scenarios;
 using Jarvis.Bench.Scenarios.Reads;
+using Jarvis.Bench.Scoring;
 using Jarvis.Bench.Voice;
-using Jarvis.Server.Cli;
 
 if (await CrashTests.RunAsync(args, CancellationToken.None) is { } exitCode)
 {

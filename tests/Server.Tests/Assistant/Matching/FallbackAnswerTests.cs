@@ -1,4 +1,4 @@
-using Jarvis.Server.Evaluation;
+using Jarvis.Bench.Scoring;
 using Jarvis.Server.Tests.Assistant.Intents;
 using Jarvis.Server.Tests.Assistant.Memory;
 

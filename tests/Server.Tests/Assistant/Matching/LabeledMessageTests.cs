@@ -1,8 +1,8 @@
 using System.Text.Json;
+using Jarvis.Bench.Scoring;
 using Jarvis.Safety;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Conversations;
-using Jarvis.Server.Evaluation;
 using Jarvis.Server.Tests.Assistant.Intents;
 
 namespace Jarvis.Server.Tests.Assistant.Matching;

@@ -1,8 +1,8 @@
+using Jarvis.Bench.Scoring;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.Queries.Journal;
 using Jarvis.Server.Investigation.Diagnosis;
 using Jarvis.Server.Investigation.Diagnosis.Facts;
-using Jarvis.Server.Investigation.Diagnosis.Scoring;
 
 namespace Jarvis.Server.Tests.Investigation.Diagnosis;
 

@@ -1,4 +1,4 @@
-using Jarvis.Server.Cli;
+using Jarvis.Bench.Scoring;
 using Jarvis.Server.Tests.Cli;
 
 namespace Jarvis.Server.Tests.Investigation.Diagnosis;

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Help;
 
-namespace Jarvis.Server.Cli;
+namespace Jarvis.Bench.Scoring;
 
 /// <summary>The developers' scoring commands. docs/development/evaluation.md describes them.</summary>
 internal static class ScoreCommand

@@ -1,8 +1,9 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Jarvis.Server.Clusters.KnownErrors;
+using Jarvis.Server.Investigation.Diagnosis;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Scoring;
+namespace Jarvis.Bench.Scoring;
 
 /// <summary>Diagnoses a reported case and judges the answer by its words, because the file names no cause ID.</summary>
 internal static partial class ReportedCaseScorer

@@ -1,6 +1,6 @@
 using Jarvis.Server.Investigation.Diagnosis.Facts;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Scoring;
+namespace Jarvis.Bench.Scoring;
 
 /// <summary>The content of a scenario file. docs/development/evaluation.md describes the format.</summary>
 internal sealed record DiagnosisScenario

@@ -4,7 +4,7 @@ using Jarvis.Server.Assistant.Answers;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Clusters.State;
 
-namespace Jarvis.Server.Evaluation;
+namespace Jarvis.Bench.Scoring;
 
 internal enum MessageOutcome
 {

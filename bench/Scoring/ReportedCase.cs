@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Scoring;
+namespace Jarvis.Bench.Scoring;
 
 /// <summary>A failure that a user reported, as a JSON file. docs/development/evaluation.md describes the format.</summary>
 internal sealed record ReportedCase

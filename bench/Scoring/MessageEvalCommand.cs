@@ -4,7 +4,7 @@ using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Evaluation;
 using Jarvis.Server.Platform.Formatting;
 
-namespace Jarvis.Server.Cli;
+namespace Jarvis.Bench.Scoring;
 
 /// <summary><c>score messages</c>: scores the built-in assistant on labeled messages about the demo cluster.</summary>
 internal sealed class MessageEvalCommand

@@ -5,11 +5,12 @@ using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.Queries.Journal;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Investigation.Changes;
+using Jarvis.Server.Investigation.Diagnosis;
 using Jarvis.Server.Investigation.Diagnosis.Facts;
 using YamlDotNet.Core;
 using YamlDotNet.RepresentationModel;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Scoring;
+namespace Jarvis.Bench.Scoring;
 
 /// <summary>A scenario as input for <see cref="DiagnosisEngine"/>. Its ID has the form <c>GROUP/NAME</c>.</summary>
 internal sealed record DiagnosisCase(

@@ -1,8 +1,7 @@
 using System.CommandLine;
 using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Investigation.Diagnosis.Scoring;
 
-namespace Jarvis.Server.Cli;
+namespace Jarvis.Bench.Scoring;
 
 /// <summary><c>score diagnosis</c>: scores the diagnosis without a model, on scenarios or a folder of cases.</summary>
 internal sealed class DiagnosisEvalCommand

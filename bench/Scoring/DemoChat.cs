@@ -1,14 +1,18 @@
 using Jarvis.Safety;
+using Jarvis.Server;
 using Jarvis.Server.Assistant.Chat;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Assistant.Loop;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Evaluation;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Hosting;
 using Jarvis.Server.Search;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.Extensions.DependencyInjection;
 
-namespace Jarvis.Server.Evaluation;
+namespace Jarvis.Bench.Scoring;
 
 /// <summary>
 /// Sends messages to the built-in assistant of a new server with the demo cluster. The gate refuses every change and

@@ -1,6 +1,7 @@
 using System.Globalization;
+using Jarvis.Server.Investigation.Diagnosis;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Scoring;
+namespace Jarvis.Bench.Scoring;
 
 internal enum DiagnosisVerdict
 {

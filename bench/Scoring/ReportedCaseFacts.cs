@@ -2,7 +2,7 @@ using System.Globalization;
 using Jarvis.Server.Clusters.Queries.Journal;
 using Jarvis.Server.Investigation.Diagnosis.Facts;
 
-namespace Jarvis.Server.Investigation.Diagnosis.Scoring;
+namespace Jarvis.Bench.Scoring;
 
 /// <summary>Places a reported case in a cluster like the simulator's <c>three-nodes</c>.</summary>
 internal static class ReportedCaseFacts
