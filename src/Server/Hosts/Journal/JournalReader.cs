@@ -90,7 +90,7 @@ internal sealed class JournalReader(
         return lines is null ? null : JournalEntry.Parse(node, lines, reference);
     }
 
-    private async Task<IReadOnlyList<string>?> ReadOverSshAsync(
+    private async Task<string[]?> ReadOverSshAsync(
         LiveCluster cluster,
         string node,
         int lineCount,
