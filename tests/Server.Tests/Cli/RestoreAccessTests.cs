@@ -1,6 +1,10 @@
 using System.Net;
+using System.Text.Json;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Auth.ApiKeys;
+using Jarvis.Server.Automation.Power;
+using Jarvis.Server.Automation.Power.Plans;
+using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Gate;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Persistence.Backups;
@@ -92,6 +96,35 @@ public sealed class RestoreAccessTests : IDisposable
 
         using var database = RawDatabase.OpenReadOnly(Path.Combine(Data, DataFiles.Safety));
         Assert.Equal(kept.Id, Assert.Single(database.ReadTable("file_consents")).GetText("recipient"));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_schedule_and_a_power_plan_run_again_only_if_their_owner_was_never_demoted(bool wasDemoted)
+    {
+        await using var server = await StartAsync();
+        await server.AddAccountAsync("ada", Role.Admin, TestServer.Password);
+        await AddAutomationOfAdaAsync(server);
+        var backup = await BackUpAsync(server);
+        if (wasDemoted)
+        {
+            await RoleChangeTests.ChangeAsync(server, Role.Viewer);
+            await RoleChangeTests.ChangeAsync(server, Role.Admin);
+        }
+
+        await server.DisposeAsync();
+
+        await RestoreAsync(backup);
+
+        using var database = RawDatabase.OpenReadOnly(Path.Combine(Data, AppDb.Name));
+        var schedule = Assert.Single(database.ReadTable("schedules"));
+        Assert.Equal((wasDemoted, wasDemoted), (schedule.GetNumber("paused") == 1, schedule["next_run_at"] is null));
+        var document = Assert.Single(database.ReadTable("power_settings")).GetText("document");
+        Assert.Equal(
+            wasDemoted ? "The role or scope of ada was changed. Set up the power plan again." : null,
+            JsonSerializer.Deserialize(document, PowerSettingsJson.Default.PowerSettings)!.Plan!.DisabledReason
+        );
     }
 
     [Fact]
@@ -217,6 +250,37 @@ public sealed class RestoreAccessTests : IDisposable
         Assert.DoesNotContain(ReadColumn("oidc_provider", "settings"), settings =>
             settings.Contains("\"enabled\":true", StringComparison.Ordinal)
         );
+    }
+
+    private static async Task AddAutomationOfAdaAsync(TestServer server)
+    {
+        var now = server.Time.GetUtcNow();
+        var approval = new Jarvis.Safety.ScheduleApproval
+        {
+            Tool = "restart_vm",
+            Arguments = """{"guest":102}""",
+            Tier = Jarvis.Safety.Tier.Red,
+            Guests = [],
+            ApprovedBy = "ada",
+        };
+        var schedule = new ScheduleEntity
+        {
+            Id = "yearly",
+            Cluster = "lab",
+            Tool = approval.Tool,
+            Targets = "db (102)",
+            Approval = JsonSerializer.Serialize(approval, ScheduleApprovalJson.Default.ScheduleApproval),
+            Schedule = "0 2 1 1 *",
+            TimeZone = "UTC",
+            Owner = "ada",
+            CreatedAt = now,
+            NextRunAt = now.AddDays(30),
+        };
+        await server.Services.GetRequiredService<AppDb>().WriteAsync(context => context.Upsert(schedule), Cancellation);
+        var plan = new StoredPowerPlan(approval, "ada", null, now, PowerPlanMode.ReportOnly);
+        await server
+            .Services.GetRequiredService<PowerSettingsStore>()
+            .UpdateAsync("lab", settings => settings with { Plan = plan });
     }
 
     private async Task<TestServer> StartAsync()

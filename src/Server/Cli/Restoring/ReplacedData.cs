@@ -4,7 +4,7 @@ using Jarvis.Server.Platform.Persistence.Backups;
 
 namespace Jarvis.Server.Cli.Restoring;
 
-/// <summary>The accounts and credentials in a data folder that a restore replaces.</summary>
+/// <summary>The accounts, credentials and standing approvals in a data folder that a restore replaces.</summary>
 internal sealed class ReplacedData
 {
     private static readonly string[] Tables =
@@ -22,6 +22,8 @@ internal sealed class ReplacedData
         "oauth_clients",
         "oauth_grants",
         "messenger_links",
+        "schedules",
+        "power_settings",
     ];
 
     private readonly Dictionary<string, List<RawRow>> _rows;

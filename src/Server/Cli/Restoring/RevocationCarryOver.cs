@@ -121,6 +121,7 @@ internal sealed class RevocationCarryOver(DataFolder data, IConfiguration config
         var replacedSecrets = SecretsSetup.CreateProtector(configuration, replaced.Folder.Path);
         new AccountRevocations(database, replaced, _changes).Apply();
         new CredentialRevocations(database, replaced, _changes).Apply();
+        new AutomationRevocations(database, replaced, _changes).Apply();
         TryCarryOver("watchers", () => RemoveWatchers(new(restoredSecrets), new(replacedSecrets), replaced));
         if (!replaced.IsNewer)
         {

@@ -1,0 +1,85 @@
+using System.Text.Json.Nodes;
+using Jarvis.Server.Platform.Persistence.Backups;
+using AccessScope = Jarvis.Safety.AccessScope;
+
+namespace Jarvis.Server.Cli.Restoring;
+
+/// <summary>
+/// Pauses and narrows the restored schedules, and disables the restored power plans, as in the replaced folder. The
+/// accounts do not show that: a user who was demoted can have been promoted again.
+/// </summary>
+internal sealed class AutomationRevocations(RawDatabase restored, ReplacedData replaced, List<string> changes)
+{
+    private const string Schedules = "schedules";
+    private const string PowerSettings = "power_settings";
+
+    public void Apply()
+    {
+        foreach (var schedule in restored.ReadTable(Schedules))
+        {
+            if (replaced.Find(Schedules, schedule, "id") is { } current)
+            {
+                KeepPaused(schedule, current);
+                KeepNarrowerScope(schedule, current);
+            }
+        }
+
+        foreach (var settings in restored.ReadTable(PowerSettings))
+        {
+            KeepPlanDisabled(settings);
+        }
+    }
+
+    private static JsonNode? ReadPlan(RawRow? settings) =>
+        settings is null ? null : JsonNode.Parse(settings.GetText("document"))?["plan"];
+
+    private void KeepPaused(RawRow schedule, RawRow current)
+    {
+        // In an older folder, the schedule can have been resumed since.
+        if (replaced.IsNewer && current.GetNumber("paused") != 0 && schedule["next_run_at"] is not null)
+        {
+            restored.Run("UPDATE schedules SET paused = 1, next_run_at = NULL WHERE id = $0", schedule["id"]);
+            changes.Add($"Paused a schedule of {schedule.GetText("owner")}.");
+        }
+    }
+
+    private void KeepNarrowerScope(RawRow schedule, RawRow current)
+    {
+        var scope = AccessScope.FromJson(schedule["scope"] as string);
+        var narrowed = AccessScope.Intersect(scope, AccessScope.FromJson(current["scope"] as string));
+        if (narrowed is not null && narrowed != scope && restored.HasColumn(Schedules, "scope"))
+        {
+            restored.Run("UPDATE schedules SET scope = $1 WHERE id = $0", schedule["id"], narrowed.ToJson());
+            changes.Add($"Narrowed the scope of a schedule of {schedule.GetText("owner")} ({narrowed}).");
+        }
+    }
+
+    private void KeepPlanDisabled(RawRow settings)
+    {
+        var plan = ReadPlan(settings);
+        if (plan is null || plan["disabledReason"] is not null)
+        {
+            return;
+        }
+
+        var current = ReadPlan(replaced.Find(PowerSettings, settings, "cluster"));
+        var isSamePlan = JsonNode.DeepEquals(plan["createdAt"], current?["createdAt"]);
+        if ((isSamePlan ? (string?)current?["disabledReason"] : DescribeLostRights(plan)) is { } reason)
+        {
+            restored.Run(
+                "UPDATE power_settings SET document = json_set(document, '$.plan.disabledReason', $1) WHERE cluster = $0",
+                settings["cluster"],
+                reason
+            );
+            changes.Add($"Disabled the power plan of {settings.GetText("cluster")}. {reason}");
+        }
+    }
+
+    /// <summary>For a plan that was removed or replaced since. Call it after <see cref="AccountRevocations"/>.</summary>
+    private string? DescribeLostRights(JsonNode plan)
+    {
+        var owner = (string?)plan["owner"];
+        var isAdmin = restored.Query("SELECT 1 FROM accounts WHERE name = $0 AND lower(role) = 'admin'", owner).Any();
+        return isAdmin ? null : $"{owner} is no longer an administrator. Set up the power plan again.";
+    }
+}
