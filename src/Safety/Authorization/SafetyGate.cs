@@ -209,7 +209,9 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
 
         if (call.Caller is Caller.PowerPlan plan)
         {
-            return call.ScheduleRefusal ?? EvaluateScheduledRun(call, plan.Approval, ScheduleTerms.PowerPlan);
+            // A later two-person rule would only leave its targets running until the battery is empty.
+            var onBattery = call with { RequiresTwoPersons = false };
+            return call.ScheduleRefusal ?? EvaluateScheduledRun(onBattery, plan.Approval, ScheduleTerms.PowerPlan);
         }
 
         if (call.Caller is Caller.Schedule schedule)

@@ -34,10 +34,6 @@ public sealed class PowerPlanPropertyTests
         rig => rig.Kernel.KillSwitch.SetAsync(true, Rig.Otto, Rig.Cancellation),
         rig => Task.FromResult(rig.Cluster.Roles["anna"] = Role.Operator),
         rig => Task.FromResult(rig.Cluster.Roles.TryRemove("anna", out _)),
-        rig =>
-            Task.FromResult(
-                rig.Kernel.Options = rig.Options with { TwoPersons = [new() { Kind = Kind.Guest, Tag = "prod" }] }
-            ),
     ];
 
     private static readonly Gen<int> AnyCall = Gen.Int[0, Calls.Length - 1];
@@ -109,6 +105,20 @@ public sealed class PowerPlanPropertyTests
     }
 
     [Fact]
+    public async Task A_later_two_person_rule_applies_to_a_new_power_plan_but_does_not_stop_the_approved_one()
+    {
+        var tools = new PowerPlanTools();
+        using var rig = new Rig(extraTools: [tools]);
+        var plan = await SetUpAsync(rig, tools);
+
+        rig.Kernel.Options = rig.Options with { TwoPersons = [new() { Kind = Kind.Guest, Tag = "prod" }] };
+
+        Assert.IsType<ToolOutcome.Completed>(await rig.Invoke(Run, Calls[1].Args, plan));
+        var request = await rig.RequestApproval("set_power_plan", "{}", Rig.Anna, PowerPlanTools.CreateRestTurn());
+        Assert.True(request.TwoPersons);
+    }
+
+    [Fact]
     public async Task A_refusal_does_not_call_a_power_plan_a_schedule()
     {
         var tools = new PowerPlanTools();
@@ -116,13 +126,10 @@ public sealed class PowerPlanPropertyTests
         var plan = await SetUpAsync(rig, tools);
 
         var uncovered = await rig.Invoke(Run, Calls[CoveredCount].Args, plan);
-        await Revocations[^1](rig);
-        var needsTwoPersons = await rig.Invoke(Run, Calls[1].Args, plan);
         rig.Cluster.Roles["anna"] = Role.Operator;
         var demoted = await rig.Invoke(Run, Calls[1].Args, plan);
 
         Assert.Equal("The power plan's approval does not cover this call.", uncovered.Verdict.Why);
-        Assert.EndsWith("Set up the power plan again.", needsTwoPersons.Verdict.Why, StringComparison.Ordinal);
         Assert.EndsWith("that this power plan needs.", demoted.Verdict.Why, StringComparison.Ordinal);
     }
 
