@@ -1,9 +1,6 @@
-using System.Text.Json.Nodes;
+using Jarvis.Server.Backups.Alerts;
 using Jarvis.Server.Backups.Inventory;
-using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.HealthChecks;
-using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Backups.Drills;
@@ -15,7 +12,10 @@ namespace Jarvis.Server.Backups.Drills;
 internal sealed class StrayBackupRecommendation(RestoreDrillStore store)
 {
     public const string Kind = "backup-of-restore-test";
-    private const int MaxListed = 25;
+
+    private static readonly BackupFileRecommendation Recommendation = new(Kind, "delete_backup", file =>
+        $"Delete the backup of temporary guest {file.Volume.VmId}"
+    );
 
     /// <summary>The nodes' clocks can differ from Jarvis's.</summary>
     private static readonly TimeSpan MaxClockOffset = TimeSpan.FromMinutes(10);
@@ -38,18 +38,11 @@ internal sealed class StrayBackupRecommendation(RestoreDrillStore store)
             return;
         }
 
-        scan.Checked.Add((Kind, ResourceRef.Cluster));
-        if (strays.Count > 0)
-        {
-            var listed = strays.Take(MaxListed).ToList();
-            scan.AddRecommendation(
-                Kind,
-                ResourceRef.Cluster,
-                $"A backup job has left {Plural.Format(strays.Count, "backup")} of the temporary guest of a restore test.",
-                [.. listed.Select(file => new Evidence("backup", file.VolumeId))]
-            );
-            scan.Recommendations[^1] = scan.Recommendations[^1] with { Proposals = listed.ConvertAll(CreateFix) };
-        }
+        Recommendation.AddTo(
+            scan,
+            strays,
+            $"A backup job has left {Plural.Format(strays.Count, "backup")} of the temporary guest of a restore test."
+        );
 
         bool IsStray(BackupFile file)
         {
@@ -62,21 +55,6 @@ internal sealed class StrayBackupRecommendation(RestoreDrillStore store)
             return drills.Contains(vmid)
                 ? drills[vmid].Any(drill => WasTakenDuring(file, drill))
                 : file.Volume.Notes?.Contains(DrillOwnership.NamePrefix, StringComparison.Ordinal) is true;
-        }
-
-        ProposedCall CreateFix(BackupFile file)
-        {
-            var arguments = new JsonObject { ["volume"] = file.VolumeId };
-            if (cluster.Current.Storage(file.StorageId)?.Node is { } node)
-            {
-                arguments["node"] = node;
-            }
-
-            return new(
-                "delete_backup",
-                arguments.ToJsonString(),
-                $"Delete the backup of temporary guest {file.Volume.VmId}"
-            );
         }
     }
 
