@@ -12,7 +12,7 @@ internal sealed class FailingWatcherMonitor(
     LiveClusters clusters,
     TimeProvider time,
     AlertWorkerServices services
-) : AlertWorker(services, "watcher faults")
+) : SelfAlertWorker(clusters, services, "watcher faults")
 {
     public const string Kind = "watcher-failing";
 
@@ -22,11 +22,6 @@ internal sealed class FailingWatcherMonitor(
 
     protected override TimeSpan Period => TimeSpan.FromSeconds(15);
 
-    protected override IReadOnlySet<string> Kinds { get; } =
-        AlertCatalog.GetDeclaredKinds(typeof(FailingWatcherMonitor));
-
-    protected override IEnumerable<string> Clusters => clusters.All.Select(cluster => cluster.Key);
-
     protected override bool IsConfigured => store.List().Count > 0;
 
     public override Task StartAsync(CancellationToken cancellationToken)
@@ -35,13 +30,7 @@ internal sealed class FailingWatcherMonitor(
         return base.StartAsync(cancellationToken);
     }
 
-    protected override Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(
-        string cluster,
-        IReadOnlyList<Alert> active,
-        CancellationToken cancellationToken
-    ) => Task.FromResult(Evaluate(cluster));
-
-    private IReadOnlyList<AlertCondition>? Evaluate(string cluster)
+    protected override IReadOnlyList<AlertCondition>? Evaluate(LiveCluster primary)
     {
         // After a start of Jarvis, a watcher is unknown until it checks in or counts as silent.
         var watchers = store.List();
@@ -64,8 +53,7 @@ internal sealed class FailingWatcherMonitor(
             }
         }
 
-        var selected = clusters.Primary;
-        return selected?.Key == cluster && failing.Count > 0 ? [CreateCondition(selected, failing)] : [];
+        return failing.Count > 0 ? [CreateCondition(primary, failing)] : [];
     }
 
     private static AlertCondition CreateCondition(LiveCluster cluster, List<(string Name, string Fault)> failing)
@@ -76,7 +64,7 @@ internal sealed class FailingWatcherMonitor(
             "watcher",
             $"“{watcher.Name}”: {WatcherFault.Describe(watcher.Fault)}"
         ));
-        return new(Kind, ResourceRef.Cluster, null, cluster.Entry.Name, AlertSeverity.Warning, summary, evidence)
+        return CreateWarning(Kind, cluster, summary, evidence) with
         {
             CauseKeys = failing.ConvertAll(watcher => watcher.Name),
         };

@@ -13,18 +13,13 @@ internal sealed class SilentWatcherMonitor(
     LiveClusters clusters,
     TimeProvider time,
     AlertWorkerServices services
-) : AlertWorker(services, "watchers")
+) : SelfAlertWorker(clusters, services, "watchers")
 {
     public const string Kind = "watcher-silent";
 
     private readonly DateTimeOffset _startedAt = time.GetUtcNow();
 
     protected override TimeSpan Period => TimeSpan.FromSeconds(15);
-
-    protected override IReadOnlySet<string> Kinds { get; } =
-        AlertCatalog.GetDeclaredKinds(typeof(SilentWatcherMonitor));
-
-    protected override IEnumerable<string> Clusters => clusters.All.Select(cluster => cluster.Key);
 
     protected override bool IsConfigured => store.List().Count > 0;
 
@@ -48,17 +43,10 @@ internal sealed class SilentWatcherMonitor(
         await UpdateAlertsAsync(cancellationToken);
     }
 
-    protected override Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(
-        string cluster,
-        IReadOnlyList<Alert> active,
-        CancellationToken cancellationToken
-    )
+    protected override IReadOnlyList<AlertCondition>? Evaluate(LiveCluster primary)
     {
         var silent = store.List().Where(watcher => watcher.SilentSince is not null).ToList();
-        var selected = clusters.Primary;
-        return Task.FromResult<IReadOnlyList<AlertCondition>?>(
-            selected?.Key == cluster && silent.Count > 0 ? [CreateCondition(selected, silent)] : []
-        );
+        return silent.Count > 0 ? [CreateCondition(primary, silent)] : [];
     }
 
     private DateTimeOffset? GetSilentSince(PairedWatcher watcher)
@@ -82,7 +70,7 @@ internal sealed class SilentWatcherMonitor(
             "silent watcher",
             $"{watcher.Name}, since {Timestamps.Format(watcher.SilentSince)}"
         ));
-        return new(Kind, ResourceRef.Cluster, null, cluster.Entry.Name, AlertSeverity.Warning, summary, evidence)
+        return CreateWarning(Kind, cluster, summary, evidence) with
         {
             CauseKeys = silent.ConvertAll(watcher => watcher.Name),
         };

@@ -15,7 +15,7 @@ internal sealed class DailyBackupMonitor(
     LiveClusters clusters,
     TimeProvider time,
     AlertWorkerServices services
-) : AlertWorker(services, "check of the daily backup of Jarvis")
+) : SelfAlertWorker(clusters, services, "check of the daily backup of Jarvis")
 {
     public const string Kind = "jarvis-backup-overdue";
 
@@ -24,22 +24,11 @@ internal sealed class DailyBackupMonitor(
 
     protected override TimeSpan Period => TimeSpan.FromMinutes(5);
 
-    protected override IReadOnlySet<string> Kinds { get; } = AlertCatalog.GetDeclaredKinds(typeof(DailyBackupMonitor));
-
-    protected override IEnumerable<string> Clusters => clusters.All.Select(cluster => cluster.Key);
-
     protected override bool IsConfigured => backups.IsEnabled;
 
-    protected override Task<IReadOnlyList<AlertCondition>?> EvaluateAsync(
-        string cluster,
-        IReadOnlyList<Alert> active,
-        CancellationToken cancellationToken
-    ) => Task.FromResult(Evaluate(cluster));
-
-    private IReadOnlyList<AlertCondition>? Evaluate(string cluster)
+    protected override IReadOnlyList<AlertCondition>? Evaluate(LiveCluster primary)
     {
-        var primary = clusters.Primary;
-        if (primary?.Key != cluster || !backups.IsEnabled)
+        if (!backups.IsEnabled)
         {
             return [];
         }
@@ -54,12 +43,9 @@ internal sealed class DailyBackupMonitor(
 
         return
         [
-            new(
+            CreateWarning(
                 Kind,
-                ResourceRef.Cluster,
-                null,
-                primary.Entry.Name,
-                AlertSeverity.Warning,
+                primary,
                 isStuck
                     ? $"The daily backup of Jarvis has not finished within {Durations.Format(MaxDuration)}."
                     : $"The daily backup of Jarvis failed: {status.Failure}",
