@@ -258,4 +258,24 @@ public sealed class PowerPlanTests
         await rig.RestorePowerAsync();
         await rig.AssertAllComesBackAsync();
     }
+
+    [Fact]
+    public async Task The_start_leaves_a_guest_off_whose_address_is_in_use()
+    {
+        await using var rig = await PowerRig.StartAsync();
+        await rig.SetUpPlanAsync();
+        await rig.CutPowerAsync(charge: 90);
+        await rig.WaitForStateAsync(PowerSequenceState.Paused);
+        SimulatedState.Configure(rig.Simulator, 101, "net0", "name=eth0,bridge=vmbr0,ip=10.0.0.53/24");
+        SimulatedState.Configure(rig.Simulator, 104, "net0", "virtio,bridge=vmbr0");
+        SimulatedState.Configure(rig.Simulator, 104, "ipconfig0", "ip=10.0.0.53/24");
+
+        await rig.RestorePowerAsync();
+        await rig.AdvanceUntilAsync(async () => (await rig.ListEventsAsync("power.summary")).Count > 0);
+
+        Assert.False(SimulatedState.IsRunning(rig.Simulator, 104));
+        Assert.Contains((await rig.FindSequenceAsync())!.StartProblems, problem =>
+            problem.Contains("The IP address 10.0.0.53 belongs to dns (101).", StringComparison.Ordinal)
+        );
+    }
 }

@@ -1,12 +1,14 @@
 using Jarvis.Proxmox;
+using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Monitoring.ServiceChecks;
+using Jarvis.Server.Operations.Addresses;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Automation.Power.Sequences;
 
 /// <summary>Starts the guests that were running before a shutdown, and checks their services.</summary>
-internal sealed class GuestStartSteps(Lazy<IGuestServiceChecks> serviceChecks)
+internal sealed class GuestStartSteps(Lazy<IGuestServiceChecks> serviceChecks, AddressOwnerFinder owners)
 {
     private const int MaxAttempts = 3;
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(10);
@@ -15,7 +17,7 @@ internal sealed class GuestStartSteps(Lazy<IGuestServiceChecks> serviceChecks)
     private static readonly TimeSpan HaStartTimeout = TimeSpan.FromSeconds(90);
     private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(15);
 
-    public static async Task StartAllAsync(
+    public async Task StartAllAsync(
         PowerSession session,
         IReadOnlyList<SequenceGuest> guests,
         CancellationToken cancellationToken
@@ -107,7 +109,7 @@ internal sealed class GuestStartSteps(Lazy<IGuestServiceChecks> serviceChecks)
         }
     }
 
-    private static async Task StartAsync(
+    private async Task StartAsync(
         PowerSession session,
         SequenceGuest guest,
         GuestHandle handle,
@@ -131,7 +133,7 @@ internal sealed class GuestStartSteps(Lazy<IGuestServiceChecks> serviceChecks)
         }
     }
 
-    private static async Task StartOnceAsync(
+    private async Task StartOnceAsync(
         PowerSession session,
         SequenceGuest guest,
         GuestHandle handle,
@@ -170,6 +172,12 @@ internal sealed class GuestStartSteps(Lazy<IGuestServiceChecks> serviceChecks)
             return;
         }
 
+        if (await FindAddressConflictAsync(session, handle, cancellationToken) is { } conflict)
+        {
+            await session.AddProblemAsync(conflict, guest.GetDisplayName());
+            return;
+        }
+
         var upid = await client.StartGuestAsync(node, handle.Type, guest.Vmid, cancellationToken);
         string? exitStatus = null;
         await session.WaitUntilAsync(
@@ -183,6 +191,29 @@ internal sealed class GuestStartSteps(Lazy<IGuestServiceChecks> serviceChecks)
         if (!await session.WaitUntilAsync(() => IsRunningAsync(handle, cancellationToken), timeout, cancellationToken))
         {
             throw new TaskFailedException(exitStatus is null or "OK" ? "it did not start in time" : exitStatus);
+        }
+    }
+
+    /// <summary>As for a schedule, no user has read a plan of the start that a power plan runs.</summary>
+    private async Task<string?> FindAddressConflictAsync(
+        PowerSession session,
+        GuestHandle handle,
+        CancellationToken cancellationToken
+    )
+    {
+        if (session.Run.Caller is not Caller.PowerPlan)
+        {
+            return null;
+        }
+
+        try
+        {
+            await owners.RequireFreeForStartAsync(handle, cancellationToken);
+            return null;
+        }
+        catch (WrongStateException e)
+        {
+            return e.Message;
         }
     }
 

@@ -46,7 +46,7 @@ internal sealed class StartRunner(
         // The guests of a missing node wait for a later start.
         var reachable = pending.FindAll(guest => SequenceGuests.Find(session, guest) is not null);
         await session.BeginStepAsync(PowerSequenceStep.StartGuests, "Starting the guests.", cancellationToken);
-        await GuestStartSteps.StartAllAsync(session, reachable.FindAll(guest => guest.WasRunning), cancellationToken);
+        await guestSteps.StartAllAsync(session, reachable.FindAll(guest => guest.WasRunning), cancellationToken);
 
         await session.BeginStepAsync(
             PowerSequenceStep.RestoreSettings,
