@@ -87,6 +87,8 @@ internal static class DependencyRules
         ["Operations.NodeNetworks.NetworkChangeReconciler"] = "Only reads the result of an approved network change.",
         ["Operations.Nodes.HaMaintenanceCleanupWorker"] =
             "Only ends an HA maintenance mode that an approved run started.",
+        ["Operations.Provisioning.InterruptedCopyFinisher"] =
+            "Only disconnects the copy that an approved run created, and removes its tags and Start at boot, as planned.",
         ["Showcase.DemoUpdateChecker"] = "Lists the pending packages of guests in the embedded simulator only.",
         ["Gate.Targets.TargetStateProvider.SnapshotAsync"] = "The gate itself calls it before an approved change.",
     };

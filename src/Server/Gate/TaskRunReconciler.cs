@@ -4,11 +4,12 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Nodes;
+using Jarvis.Server.Operations.Provisioning;
 
 namespace Jarvis.Server.Gate;
 
 /// <summary>Determines the outcome of an unfinished run that keeps no record, from its task and the state of the cluster.</summary>
-internal sealed class TaskRunReconciler(LiveClusters clusters, LiveStateReader facts, TimeProvider time)
+internal sealed class TaskRunReconciler(LiveClusters clusters, LiveStateReader facts, InterruptedCopyFinisher copies, TimeProvider time)
 {
     /// <summary>After this time, a guest's power state says nothing about a request to HA.</summary>
     private static readonly TimeSpan MaxHaRequestAge = TimeSpan.FromHours(2);
@@ -55,9 +56,14 @@ internal sealed class TaskRunReconciler(LiveClusters clusters, LiveStateReader f
                 return await ReconcileHaRequestAsync(cluster, run, expected, cancellationToken);
             }
 
-            return await facts.GetTaskResultAsync(cluster, upid, cancellationToken) is var (ok, text)
-                ? new(ok ? RunState.Completed : RunState.Failed, text)
-                : new(RunState.Unknown, "Its task is still running.");
+            if (await facts.GetTaskResultAsync(cluster, upid, cancellationToken) is not var (ok, text))
+            {
+                return new(RunState.Unknown, "Its task is still running.");
+            }
+
+            return ok
+                ? await copies.FinishAsync(cluster, run, cancellationToken) ?? new(RunState.Completed, text)
+                : new(RunState.Failed, text);
         }
         // This includes cancellation caused by the cluster being edited meanwhile.
         catch (Exception e) when (!cancellationToken.IsCancellationRequested)

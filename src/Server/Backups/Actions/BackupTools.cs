@@ -37,7 +37,7 @@ internal sealed class BackupTools(
     BackupVolumeReader backups,
     BackupCreator creator,
     ProxmoxTaskRunner taskRunner,
-    NewGuestFinisher finisher,
+    CopySeparator separator,
     AddressOwnerFinder owners
 )
 {
@@ -365,6 +365,7 @@ internal sealed class BackupTools(
     )
     {
         var (cluster, client, node, type, vmid) = guest;
+        await separator.BeginAsync(guest, changes, run);
         var report = await taskRunner.RunAsync(
             cluster,
             client,
@@ -374,7 +375,7 @@ internal sealed class BackupTools(
             cancellationToken
         );
         var config = await run.RequireNewGuestAsync(client, node, vmid);
-        var nextStep = await GuestCopies.FinishAsync(finisher, guest, changes, run, cancellationToken);
+        var nextStep = await separator.FinishAsync(guest, changes, run, cancellationToken);
         return new(vmid, report) { NextStep = nextStep, Undo = UndoCall.ForNewGuest(cluster, vmid, config) };
     }
 

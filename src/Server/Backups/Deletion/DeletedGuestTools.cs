@@ -23,7 +23,7 @@ internal sealed class DeletedGuestTools(
     DeletedGuestLister lister,
     BackupVolumeReader backups,
     ProxmoxTaskRunner taskRunner,
-    NewGuestFinisher finisher,
+    CopySeparator separator,
     AddressOwnerFinder owners,
     TimeProvider time
 )
@@ -163,6 +163,8 @@ internal sealed class DeletedGuestTools(
         var type = guest.Type is GuestType.Container ? Jarvis.Proxmox.GuestType.Lxc : Jarvis.Proxmox.GuestType.Qemu;
         guest.RestoredVmid = vmid;
         await store.SaveAsync(guest);
+        var restored = new NewGuest(restore.Cluster, client, restore.Node, type, vmid);
+        await separator.BeginAsync(restored, restore.Changes, run);
         var report = await taskRunner.RunAsync(
             restore.Cluster,
             client,
@@ -174,13 +176,7 @@ internal sealed class DeletedGuestTools(
         var config = await run.RequireNewGuestAsync(client, restore.Node, vmid);
         guest.RestoredAt = time.GetUtcNow();
         await store.SaveAsync(guest);
-        var nextStep = await GuestCopies.FinishAsync(
-            finisher,
-            new(restore.Cluster, client, restore.Node, type, vmid),
-            restore.Changes,
-            run,
-            cancellationToken
-        );
+        var nextStep = await separator.FinishAsync(restored, restore.Changes, run, cancellationToken);
         return new(vmid, report) { NextStep = nextStep, Undo = UndoCall.ForNewGuest(restore.Cluster, vmid, config) };
     }
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using Jarvis.Proxmox;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Operations;
+using Jarvis.Server.Operations.Provisioning;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Backups.Drills;
@@ -66,18 +67,7 @@ internal static class DrillIsolation
     /// <summary>Returns the configuration changes that isolate a restored guest. Empty if it is isolated.</summary>
     public static Dictionary<string, string> GetChanges(GuestConfig config)
     {
-        var changes = new Dictionary<string, string>(StringComparer.Ordinal);
-        foreach (var (key, _) in config.Networks.Where(network => network.Value["link_down"] != "1"))
-        {
-            var parts = config[key]!.Split(',').Where(part => !part.StartsWith("link_down=", StringComparison.Ordinal));
-            changes[key] = string.Join(',', parts.Append("link_down=1"));
-        }
-
-        if (config.OnBoot)
-        {
-            changes["onboot"] = "0";
-        }
-
+        var changes = GuestCopies.IsolateFully(config);
         var devices = config
             .Settings.Keys.Where(key => GuestDevice.GetKind(key) is "hostpci" or "usb" or "virtiofs")
             .Concat(GuestVolume.From(config).Where(v => v.IsHostPath || v.Source == "cdrom").Select(v => v.Slot))

@@ -15,6 +15,7 @@ namespace Jarvis.Server.Operations.Migration;
 internal sealed class MigrateAndCloneTools(
     TargetResolver resolver,
     ProxmoxTaskRunner taskRunner,
+    CopySeparator separator,
     AddressOwnerFinder owners,
     GuestMigrator migrator,
     ManagedSnapshotService snapshots
@@ -158,7 +159,7 @@ internal sealed class MigrateAndCloneTools(
         var options = new CloneOptions(name, newVmid, targetNode, full, storage);
         var clone = await GuestCloner.PrepareAsync(owners, handle, options, cancellationToken);
         return new(clone.Plan, (run, cancellationToken) =>
-            GuestCloner.CloneAsync(taskRunner, clone, run, cancellationToken)
+            GuestCloner.CloneAsync(taskRunner, separator, clone, run, cancellationToken)
         );
     }
 

@@ -54,6 +54,7 @@ internal static class GuestCloner
 
     public static async Task<CloneReport> CloneAsync(
         ProxmoxTaskRunner taskRunner,
+        CopySeparator separator,
         PreparedClone clone,
         ToolRun run,
         CancellationToken cancellationToken
@@ -65,6 +66,8 @@ internal static class GuestCloner
             ? await GuestIds.SuggestAsync(handle.Cluster, handle.Client, cancellationToken)
             : clone.Request.NewId;
         var request = clone.Request with { NewId = vmid };
+        var guest = new NewGuest(handle.Cluster, handle.Client, clone.Node, handle.Type, vmid);
+        await separator.BeginAsync(guest, clone.Copy.Changes, run);
         var report = await taskRunner.RunAsync(
             handle,
             $"Cloning {handle.DisplayName}",
@@ -74,13 +77,7 @@ internal static class GuestCloner
         );
         var config = await run.RequireNewGuestAsync(handle.Client, clone.Node, vmid);
         // A clone request takes no settings.
-        var nextStep = await GuestCopies.FinishAsync(
-            new(taskRunner),
-            new(handle.Cluster, handle.Client, clone.Node, handle.Type, vmid),
-            clone.Copy.Changes,
-            run,
-            cancellationToken
-        );
+        var nextStep = await separator.FinishAsync(guest, clone.Copy.Changes, run, cancellationToken);
         return new(vmid, report) { NextStep = nextStep, Undo = UndoCall.ForNewGuest(handle.Cluster, vmid, config) };
     }
 

@@ -1,6 +1,5 @@
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Addresses;
@@ -170,37 +169,36 @@ internal static class GuestCopies
     public static string? FindNewName(IReadOnlyList<Change> changes) =>
         changes.FirstOrDefault(change => change.What is NameLabel)?.After;
 
-    /// <summary>Applies the rows of a <see cref="CopyPlan"/>, and then starts the guest if that is requested.</summary>
-    /// <returns>How to connect the guest, or null if nothing was disconnected.</returns>
-    /// <exception cref="TaskFailedException">A step failed, and the guest was not started.</exception>
-    public static async Task<string?> FinishAsync(
-        NewGuestFinisher finisher,
-        NewGuest guest,
-        IReadOnlyList<Change> changes,
-        ToolRun run,
-        CancellationToken cancellationToken
-    )
+    /// <summary>Returns the requests that apply the rows of a <see cref="CopyPlan"/>, each from the copy's configuration.</summary>
+    public static List<Func<GuestConfig, IReadOnlyDictionary<string, string>>> ListRequests(IReadOnlyList<Change> changes)
     {
+        List<Func<GuestConfig, IReadOnlyDictionary<string, string>>> requests = [];
         var keys = ListDisconnected(changes);
         var stopsOnBoot = changes.Contains(StartAtBootChange);
         if (keys.Count > 0 || stopsOnBoot)
         {
-            var isolating = guest with { GetSettings = config => Isolate(config, keys, stopsOnBoot), Start = false };
-            await finisher.FinishAsync(isolating, run, cancellationToken);
+            requests.Add(config => Isolate(config, keys, stopsOnBoot));
         }
 
         // In a request of its own, because a registered tag needs a further privilege.
-        var removesTags = changes.Any(change => change.What is TagsLabel);
-        await finisher.FinishAsync(
-            guest with
-            {
-                GetSettings = removesTags ? RemoveTags : null,
-            },
-            run,
-            cancellationToken
-        );
+        if (changes.Any(change => change.What is TagsLabel))
+        {
+            requests.Add(RemoveTags);
+        }
+
+        return requests;
+    }
+
+    /// <summary>Returns how to connect the guest, or null if the rows disconnect nothing.</summary>
+    public static string? DescribeNextStep(IReadOnlyList<Change> changes)
+    {
+        var keys = ListDisconnected(changes);
         return keys.Count == 0 ? null : $"The new guest is disconnected from the network. {DescribeConnecting(keys)}";
     }
+
+    /// <summary>Returns the settings that disconnect all interfaces of a guest, and turn off its Start at boot.</summary>
+    public static Dictionary<string, string> IsolateFully(GuestConfig config) =>
+        Isolate(config, [NetworkLabel], stopsOnBoot: true);
 
     private static Change Disconnect(string key) => new(key, "connected", "disconnected");
 

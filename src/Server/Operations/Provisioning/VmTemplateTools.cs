@@ -18,6 +18,7 @@ namespace Jarvis.Server.Operations.Provisioning;
 internal sealed class VmTemplateTools(
     TargetResolver resolver,
     ProxmoxTaskRunner taskRunner,
+    CopySeparator separator,
     NewGuestFinisher finisher,
     ReferenceService references,
     AddressOwnerFinder owners
@@ -145,7 +146,7 @@ internal sealed class VmTemplateTools(
         CancellationToken cancellationToken
     )
     {
-        var report = await GuestCloner.CloneAsync(taskRunner, clone, run, cancellationToken);
+        var report = await GuestCloner.CloneAsync(taskRunner, separator, clone, run, cancellationToken);
         var guest = new NewGuest(clone.Source.Cluster, clone.Source.Client, clone.Node, GuestType.Qemu, report.Vmid)
         {
             // The clone has its own MAC addresses, so the settings start from its configuration.

@@ -1,8 +1,10 @@
 using Jarvis.Proxmox;
+using Jarvis.Safety;
 using Jarvis.Server.Backups.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Operations.Provisioning;
 using Jarvis.Server.Tests.Backups.Deletion;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Operations.Provisioning;
 
@@ -243,6 +245,44 @@ public sealed class GuestCopyTests
         Assert.Equal("1", copy.Networks["net0"]["link_down"]);
         Assert.Empty(copy.Tags);
         Assert.Contains("select Connected", result.GetProperty("nextStep").GetString(), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("clone_guest")]
+    [InlineData("restore_backup")]
+    public async Task A_copy_is_separated_from_its_original_if_Jarvis_restarts_during_its_task(string tool)
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.PutToProxmoxAsync("/nodes/pve1/qemu/100/config", ("onboot", "1"), ("tags", "prod"));
+        var original = await ReadConfigAsync(rig, "pve1/qemu/100");
+        var args = new Dictionary<string, object?> { ["new_vmid"] = 140 };
+        if (tool is "clone_guest")
+        {
+            (args["guest"], args["name"]) = (100, "copy");
+        }
+        else
+        {
+            (args["volume"], args["node"]) = (await BackUpAsync(rig, 100), "pve1");
+        }
+
+        var (_, started) = await rig.CallAsync(tool, args, confirmed: true, respondAsync: true);
+        var runId = started.GetProperty("auditId").GetString()!;
+        while (!GetInvoker().ListRunning().Any(run => run.Upid is not null))
+        {
+            Assert.IsType<ToolOutcome.Running>(GetInvoker().Find(runId));
+            await rig.TickAsync();
+        }
+
+        await rig.Cluster.RestartAsync();
+        await rig.Cluster.Server.Time.RunForAsync(TimeSpan.FromMinutes(10), TimeSpan.FromSeconds(5));
+
+        var outcome = Assert.IsType<ToolOutcome.Completed>(GetInvoker().Find(runId));
+        Assert.Contains("separated it from its original", outcome.Output.Text, StringComparison.Ordinal);
+        var copy = await ReadConfigAsync(rig, "pve1/qemu/140");
+        Assert.Equal(("1", false, 0), (copy.Networks["net0"]["link_down"], copy.OnBoot, copy.Tags.Count));
+        Assert.Equal(original.Settings, (await ReadConfigAsync(rig, "pve1/qemu/100")).Settings);
+
+        ToolInvoker GetInvoker() => rig.Cluster.Server.Services.GetRequiredService<SafetyKernel>().Invoker;
     }
 
     [Fact]

@@ -1,0 +1,93 @@
+using Jarvis.Proxmox;
+using Jarvis.Safety;
+using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.State;
+
+namespace Jarvis.Server.Operations.Provisioning;
+
+/// <summary>Separates a clone or a restored guest from its original, if its run has ended before its task.</summary>
+internal sealed class InterruptedCopyFinisher(
+    CopySeparator separator,
+    TargetResolver resolver,
+    Func<SafetyKernel> getKernel,
+    TimeProvider time
+)
+{
+    /// <summary>Later, a user has probably put the copy to use.</summary>
+    [Limit("Time after its request within which Jarvis separates an interrupted copy from its original")]
+    private static readonly TimeSpan MaxAge = TimeSpan.FromDays(1);
+
+    /// <summary>Call it once the run's task has succeeded. Returns null if the run has left no copy to separate.</summary>
+    /// <exception cref="ProxmoxException">The copy cannot be read or changed now.</exception>
+    public async Task<Reconciled?> FinishAsync(
+        LiveCluster cluster,
+        UnfinishedRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        if (await separator.FindPendingAsync(run.AuditId, cancellationToken) is not { } copy)
+        {
+            return null;
+        }
+
+        var client = resolver.GetClient(cluster);
+        var node = cluster.Current.Guest(copy.Vmid)?.Node ?? copy.Node;
+        var filter = new TaskFilter { VmId = copy.Vmid, Since = run.At };
+        var tasks = await client.GetNodeTasksNowAsync(node, filter, cancellationToken);
+        if (tasks.Any(task => task.Type is "qmdestroy" or "vzdestroy" && IsAfterTask(task.Upid, run)))
+        {
+            return null;
+        }
+
+        if (time.GetUtcNow() - run.At > MaxAge)
+        {
+            return new(
+                RunState.Failed,
+                $"Created guest {copy.Vmid}, but it may still have the address, tags and Start at boot of its original."
+            );
+        }
+
+        if (getKernel().KillSwitch.State.Active)
+        {
+            return new(RunState.Unknown, "The kill switch is on, so the copy is not separated from its original yet.");
+        }
+
+        var guest = new NewGuest(cluster, client, node, copy.Type, copy.Vmid);
+        foreach (var request in GuestCopies.ListRequests(copy.Changes))
+        {
+            if (!await TryApplyAsync(guest, request, cancellationToken))
+            {
+                return new(RunState.Unknown, "The copy is not separated from its original yet.");
+            }
+        }
+
+        await separator.CloseAsync(copy, run.AuditId);
+        var text = $"Created {guest.DisplayName}, and separated it from its original.";
+        return new(RunState.Completed, $"{text} {GuestCopies.DescribeNextStep(copy.Changes)}".TrimEnd());
+    }
+
+    /// <summary>Compares by Proxmox's clock, because an earlier guest with the VMID can have been deleted just before.</summary>
+    private static bool IsAfterTask(string? upid, UnfinishedRun run) =>
+        Upid.TryParse(upid, out var task) && Upid.TryParse(run.Upid, out var own) && task.StartTime > own.StartTime;
+
+    private static async Task<bool> TryApplyAsync(
+        NewGuest guest,
+        Func<GuestConfig, IReadOnlyDictionary<string, string>> getSettings,
+        CancellationToken cancellationToken
+    )
+    {
+        var (_, client, node, type, vmid) = guest;
+        var settings = getSettings(await client.GetGuestConfigNowAsync(node, type, vmid, cancellationToken));
+        if (settings.Count == 0)
+        {
+            return true;
+        }
+
+        if (await client.ConfigureGuestAsync(node, type, vmid, settings, cancellationToken) is { } task)
+        {
+            await client.WaitAsync(task, onLine: null, cancellationToken);
+        }
+
+        return getSettings(await client.GetGuestConfigNowAsync(node, type, vmid, cancellationToken)).Count == 0;
+    }
+}
