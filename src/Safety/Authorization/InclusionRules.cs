@@ -54,6 +54,13 @@ internal static class InclusionRules
         return touched.Effect is Effect.Interrupts ? dependents.Select(held => touched with { State = held }) : [];
     }
 
+    /// <summary>Adds the way that works to the refusal of a protected target, if the tool has one.</summary>
+    public static string AddAdvice(string refusal, Tool tool, Touched touched) =>
+        tool.CanIncludeProtected && touched.Effect is not Effect.Removes
+            ? $"{refusal} An administrator can select it under “Protected targets to include” in the dashboard "
+                + $"({Argument} in the API)."
+            : refusal;
+
     /// <summary>A runbook that a user starts has that user as its caller, so the channel is checked too.</summary>
     public static Verdict? CheckRequester(GateInput call)
     {

@@ -64,7 +64,7 @@ internal sealed class SafetyGate(ProtectedTargets protectedTargets)
         {
             if (call.Tier > Tier.Green && protectedTargets.GetRefusalReason(target) is { } reason)
             {
-                return new(VerdictCode.DenyProtected, reason);
+                return new(VerdictCode.DenyProtected, InclusionRules.AddAdvice(reason, call.Tool, target));
             }
         }
 

@@ -11,13 +11,14 @@ internal sealed class PlanSurveyor(
     LiveClusters clusters,
     DependentsSurveyor dependents,
     RunningWorkSurveyor runningWork,
-    PrivilegeCheck privileges
+    PrivilegeCheck privileges,
+    ProtectionReader protections
 )
 {
     /// <exception cref="WrongStateException">The call cannot work.</exception>
     public async ValueTask<Surroundings> SurveyAsync(Intended call, CancellationToken cancellationToken)
     {
-        List<PlanWarning> warnings = [];
+        List<PlanWarning> warnings = [.. WarnOfProtectedTargets(call)];
         List<Consequence> consequences = [];
         var keys = call.Touched.Select(touched => touched.State.Target.Cluster).Distinct(StringComparer.Ordinal);
         foreach (var cluster in keys.Select(clusters.Find).OfType<LiveCluster>().Where(c => !c.Entry.Paused))
@@ -32,6 +33,17 @@ internal sealed class PlanSurveyor(
         }
 
         return new([.. warnings.Distinct()], consequences);
+    }
+
+    /// <summary>An administrator can include protected targets in an action on a node. A shutdown's plan lists them itself.</summary>
+    private IEnumerable<PlanWarning> WarnOfProtectedTargets(Intended call)
+    {
+        var planned = call.Plan?.WarningDetails ?? [];
+        return from touched in call.Touched
+            where touched.Effect is Effect.Interrupts && touched.State.Target.Kind is Kind.Node
+            from reason in protections.ListOnNode(touched.State)
+            where !planned.Any(warning => warning.Text.StartsWith(reason, StringComparison.Ordinal))
+            select PlanWarning.Downtime($"{reason} This action can interrupt it.");
     }
 
     /// <summary>A start, a stop or a backup gets no warning, because it leaves the guest's definition as it is.</summary>

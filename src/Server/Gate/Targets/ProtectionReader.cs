@@ -20,6 +20,10 @@ internal sealed class ProtectionReader(Func<SafetyKernel> getKernel, TargetState
     public async Task<string?> FindForNodeAsync(string cluster, string node, CancellationToken cancellationToken) =>
         Describe(await FindNodeAsync(cluster, node, cancellationToken));
 
+    /// <summary>Lists a node and the guests that stop with it, as far as they are protected.</summary>
+    public IEnumerable<string> ListOnNode(TargetState node) =>
+        node.Holds.Prepend(node).Select(Describe).OfType<string>();
+
     /// <summary>For a storage that the cluster state lacks. A rule can name it as shared, or on any node.</summary>
     public string? FindForStorage(LiveCluster cluster, string name) =>
         cluster

@@ -52,6 +52,24 @@ public sealed class OwnNodeRebootTests
         Assert.DoesNotMatch("crash|reboot|offline", (await rig.Cluster.RequestAsync("/api/problems")).ToString());
     }
 
+    [Theory]
+    [InlineData("reboot_node")]
+    [InlineData("maintain_node")]
+    public async Task The_refusal_says_how_to_include_a_protected_guest_and_the_plan_then_flags_it(string tool)
+    {
+        await using var rig = await StartAsync(101);
+
+        var (_, refusal) = await rig.CallAsync(tool, new { node = "pve1" });
+        var plan = await rig.PlanTextAsync(tool, new { node = "pve1", include_protected = Include(101) });
+
+        Assert.EndsWith(
+            "An administrator can select it under “Protected targets to include” in the dashboard (include_protected in the API).",
+            refusal.GetProperty("detail").GetString(),
+            StringComparison.Ordinal
+        );
+        Assert.Matches(@"dns \(101\) is protected: .* This action can interrupt it\.", plan);
+    }
+
     [Fact]
     public async Task A_rolling_update_ends_with_the_own_node_and_restores_Ceph_HA_and_the_guests()
     {
