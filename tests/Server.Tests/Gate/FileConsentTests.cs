@@ -4,6 +4,7 @@ using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Tests.Assistant.Support;
 using Jarvis.Server.Tests.Automation.GuestChanges;
+using Jarvis.Server.Tests.Gate.OAuth;
 using Jarvis.Server.Tests.Mcp;
 using Jarvis.Server.Tests.Operations;
 
@@ -244,6 +245,37 @@ public sealed class FileConsentTests
             $"{await client.WaitForEndAsync(call, McpTestClient.AllTools)}",
             StringComparison.Ordinal
         );
+    }
+
+    [Fact]
+    public async Task A_connected_app_keeps_its_consent_with_new_tokens_and_shares_it_with_no_other_connection()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var app = await OAuthTestClient.RegisterAsync(rig.Cluster.Server);
+        var tokens = await app.ConnectAsync(rig.Cluster.Signed.Access, OAuthTestClient.Operator);
+        Assert.False(await ReadsAsync(tokens));
+
+        var request = (await rig.Cluster.RequestAsync("/api/approvals"))[0];
+        await rig.DecideAsync(request, new { decision = "approve", always = true });
+
+        tokens = await app.RefreshAsync(tokens);
+        Assert.True(await ReadsAsync(tokens));
+        var grant = Assert.Single((await rig.Cluster.RequestAsync("/api/oauth/grants")).EnumerateArray());
+        Assert.True(grant.GetProperty("readsFiles").GetBoolean());
+        Assert.False(await ReadsAsync(await app.ConnectAsync(rig.Cluster.Signed.Access, OAuthTestClient.Operator)));
+
+        var setting = $"/api/oauth/grants/{grant.GetProperty("id")}/file-consent";
+        using var revoked = await rig.Cluster.RequestAsync(HttpMethod.Put, setting, new { always = false });
+        Assert.Equal(HttpStatusCode.NoContent, revoked.StatusCode);
+        Assert.False(await ReadsAsync(tokens));
+
+        async Task<bool> ReadsAsync(OAuthReply connection)
+        {
+            var answer = await rig.WithClockAsync(app.CallAsync(connection, "read_file", File));
+            var hasContent = answer.Contains(Content, StringComparison.Ordinal);
+            Assert.True(hasContent || answer.Contains("the content of files", StringComparison.Ordinal), answer);
+            return hasContent;
+        }
     }
 
     private static LlmReply Call(string id, string tool, object arguments) =>

@@ -47,6 +47,27 @@ public sealed class TelegramRequestTests
     }
 
     [Fact]
+    public async Task A_hosted_model_reads_a_file_only_after_the_button_for_the_conversation()
+    {
+        const string Content = "client_max_body_size";
+        const string File = """{"guest":100,"path":"/etc/nginx/conf.d/shop.conf"}""";
+        await using var llm = await FakeLlm.StartAsync();
+        await using var rig = await StartWithModelAsync(llm);
+        llm.Add(new(new LlmBlock.ToolCall("c1", "read_file", File)), new(new LlmBlock.Output("It is 1 MB.")));
+
+        var plan = await rig.AskAsync(Admin, "is the upload limit of the shop big enough for our photos", PlanHeading);
+
+        Assert.Contains("read the content of files", plan.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain(Content, Assert.Single(llm.Requests).Text, StringComparison.Ordinal);
+        await rig.PressAsync(plan, "Allow for this conversation", "It is 1 MB.");
+        Assert.Contains(Content, llm.Requests.Last().Text, StringComparison.Ordinal);
+
+        llm.Add(new(new LlmBlock.ToolCall("c2", "read_file", File)), new(new LlmBlock.Output("Still 1 MB.")));
+        await rig.AskAsync(Admin, "is that limit of the shop still the same for our photos", "Still 1 MB.");
+        Assert.Single(rig.Api.Messages, message => message.Text.StartsWith(PlanHeading, StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task Two_steps_without_a_model_need_one_button()
     {
         await using var llm = await FakeLlm.StartAsync();

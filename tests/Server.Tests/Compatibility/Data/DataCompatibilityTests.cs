@@ -73,6 +73,24 @@ public sealed class DataCompatibilityTests : IDisposable
         await restarted.VerifyPowerCutAsync();
     }
 
+    [Fact]
+    public async Task A_power_plan_of_an_earlier_release_shuts_down_protected_guests()
+    {
+        var data = new ReleasedData("0.4.0").Interrupted;
+        data.ExtractDataFolder(DataFolder);
+        await using var restarted = await InterruptedInstallation.StartAsync(
+            data,
+            DataFolder,
+            _folder.File("simulator")
+        );
+        await restarted.VerifyRecoveryAsync();
+        Assert.NotEqual(0, await restarted.ProtectRunningGuestsAsync());
+
+        await restarted.VerifyPowerCutAsync();
+
+        restarted.AssertCleanShutdown();
+    }
+
     [Theory]
     [Trait(TestLevel.Name, TestLevel.Full)]
     [InlineData("1e896eb7")]

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json.Nodes;
+using Jarvis.Server.Tests.Automation.Power;
 using Jarvis.Simulator;
 
 namespace Jarvis.Server.Tests.Compatibility.Data;
@@ -85,6 +86,23 @@ internal sealed class InterruptedInstallation : IAsyncDisposable
                 Assert.NotNull(report["undo"]);
             }
         }
+    }
+
+    /// <summary>Protects every guest of the power plan's cluster that still runs, and returns their number.</summary>
+    public async Task<int> ProtectRunningGuestsAsync()
+    {
+        var simulator = _clusters[PoweredCluster];
+        var vmids = simulator.Cluster.Read(cluster => cluster.Guests.Keys.ToList());
+        var running = vmids.FindAll(vmid => SimulatedState.IsRunning(simulator, vmid));
+        running.ForEach(vmid => SimulatedState.Configure(simulator, vmid, "tags", "jarvis-protected"));
+        await _time.RunForAsync(TimeSpan.FromSeconds(30), Step);
+        return running.Count;
+    }
+
+    public void AssertCleanShutdown()
+    {
+        Assert.True(SimulatedState.IsAllOff(_clusters[PoweredCluster]));
+        SimulatedState.AssertNothingWasLost(_clusters[PoweredCluster]);
     }
 
     /// <summary>The plan runs only with its stored approval, and must continue the stored shutdown, not start another.</summary>
