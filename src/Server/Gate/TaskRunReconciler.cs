@@ -9,7 +9,12 @@ using Jarvis.Server.Operations.Provisioning;
 namespace Jarvis.Server.Gate;
 
 /// <summary>Determines the outcome of an unfinished run that keeps no record, from its task and the state of the cluster.</summary>
-internal sealed class TaskRunReconciler(LiveClusters clusters, LiveStateReader facts, InterruptedCopyFinisher copies, TimeProvider time)
+internal sealed class TaskRunReconciler(
+    LiveClusters clusters,
+    LiveStateReader facts,
+    InterruptedCopyFinisher copies,
+    TimeProvider time
+)
 {
     /// <summary>After this time, a guest's power state says nothing about a request to HA.</summary>
     private static readonly TimeSpan MaxHaRequestAge = TimeSpan.FromHours(2);

@@ -38,7 +38,11 @@ internal static class OperationsSetup
         builder.Services.AddSingleton<SettingWriter>();
         builder.Services.AddSingleton<SettingChanger>().AddSingleton<SettingEditReader>();
         builder.Services.AddSingleton<IApiWriteCatalog, SettingTable>();
-        builder.Services.AddSingleton<NewGuestFinisher>().AddSingleton<CopySeparator>().AddSingleton<InterruptedCopyFinisher>().AddSingleton<DownloadUrlChecker>();
+        builder
+            .Services.AddSingleton<NewGuestFinisher>()
+            .AddSingleton<CopySeparator>()
+            .AddSingleton<InterruptedCopyFinisher>()
+            .AddSingleton<DownloadUrlChecker>();
         builder.Services.AddSingleton<ProvisioningChoicesReader>();
         builder.Services.AddSingleton<IsoUploader>();
         builder.Services.AddSingleton<NodeWaker>().AddSingleton<MaintenanceRunner>();

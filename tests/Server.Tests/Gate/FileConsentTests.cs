@@ -137,16 +137,7 @@ public sealed class FileConsentTests
     {
         await using var rig = await ToolRig.StartAsync();
         await rig.SetKeywordAsync();
-        var key = await ApiKeyTests.AddAsync(
-            rig.Cluster.Server,
-            rig.Cluster.Signed.Access,
-            new
-            {
-                name = "robot",
-                role = "operator",
-                ceiling = "yellow",
-            }
-        );
+        var key = await AddKeyAsync(rig);
         var change = new
         {
             guest = 100,
@@ -198,20 +189,26 @@ public sealed class FileConsentTests
     }
 
     [Fact]
+    public async Task A_key_is_told_to_repeat_a_read_that_waits_for_consent()
+    {
+        await using var rig = await ToolRig.StartAsync();
+        var key = await AddKeyAsync(rig);
+
+        var (status, answer) = await rig.CallAsync("read_file", File, bearer: key);
+
+        Assert.Equal(HttpStatusCode.Accepted, status);
+        Assert.Equal(
+            "A user must agree before the API key “robot” reads the content of files. Repeat this call after it is approved.",
+            answer.GetProperty("reason").GetString()
+        );
+    }
+
+    [Fact]
     public async Task The_events_give_a_key_no_output_of_a_failed_change()
     {
         await using var rig = await ToolRig.StartAsync();
         await rig.SetKeywordAsync();
-        var key = await ApiKeyTests.AddAsync(
-            rig.Cluster.Server,
-            rig.Cluster.Signed.Access,
-            new
-            {
-                name = "robot",
-                role = "operator",
-                ceiling = "yellow",
-            }
-        );
+        var key = await AddKeyAsync(rig);
         var change = new
         {
             guest = 100,
@@ -277,6 +274,18 @@ public sealed class FileConsentTests
             return hasContent;
         }
     }
+
+    private static Task<string> AddKeyAsync(ToolRig rig) =>
+        ApiKeyTests.AddAsync(
+            rig.Cluster.Server,
+            rig.Cluster.Signed.Access,
+            new
+            {
+                name = "robot",
+                role = "operator",
+                ceiling = "yellow",
+            }
+        );
 
     private static LlmReply Call(string id, string tool, object arguments) =>
         new(new LlmBlock.ToolCall(id, tool, JsonSerializer.Serialize(arguments)));

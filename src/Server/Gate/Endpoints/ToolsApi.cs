@@ -165,7 +165,12 @@ internal static class ToolsApi
         if (outcome is ToolOutcome.Waiting { Approval: var approval } waiting)
         {
             var plan = kernel.FileConsents.WithholdDiffs(approval.Plan, caller, turn);
-            outcome = waiting with { Approval = approval with { Plan = plan } };
+            var nextStep = approval.IsOnlyFileConsent ? " Repeat this call after it is approved." : "";
+            outcome = waiting with
+            {
+                Approval = approval with { Plan = plan },
+                Verdict = waiting.Verdict with { Why = waiting.Verdict.Why + nextStep },
+            };
         }
 
         return VerdictResults.FromOutcome(WithoutUntrustedProgress(outcome, caller, kernel));

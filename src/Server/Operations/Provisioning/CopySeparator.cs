@@ -7,7 +7,13 @@ using GuestType = Jarvis.Proxmox.GuestType;
 namespace Jarvis.Server.Operations.Provisioning;
 
 /// <summary>A copy that a run has requested, and the rows of its <see cref="CopyPlan"/>.</summary>
-internal sealed record PendingCopy(string Cluster, string Node, GuestType Type, int Vmid, IReadOnlyList<Change> Changes);
+internal sealed record PendingCopy(
+    string Cluster,
+    string Node,
+    GuestType Type,
+    int Vmid,
+    IReadOnlyList<Change> Changes
+);
 
 /// <summary>
 /// Separates a copy from its original. The event log records the work that is left, so that

@@ -170,7 +170,9 @@ internal static class GuestCopies
         changes.FirstOrDefault(change => change.What is NameLabel)?.After;
 
     /// <summary>Returns the requests that apply the rows of a <see cref="CopyPlan"/>, each from the copy's configuration.</summary>
-    public static List<Func<GuestConfig, IReadOnlyDictionary<string, string>>> ListRequests(IReadOnlyList<Change> changes)
+    public static List<Func<GuestConfig, IReadOnlyDictionary<string, string>>> ListRequests(
+        IReadOnlyList<Change> changes
+    )
     {
         List<Func<GuestConfig, IReadOnlyDictionary<string, string>>> requests = [];
         var keys = ListDisconnected(changes);
