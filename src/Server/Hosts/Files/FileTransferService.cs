@@ -13,6 +13,9 @@ namespace Jarvis.Server.Hosts.Files;
 /// </summary>
 internal sealed record FileDestination(string Folder, string Path, RemoteFileInfo? Existing);
 
+/// <summary>A validated copy of a file. Both hosts can be the same.</summary>
+internal sealed record FileCopy(SshHost From, RemoteFileInfo Source, SshHost To, FileDestination Destination);
+
 /// <summary>The content of an upload or download.</summary>
 /// <param name="Content">Can be read only once.</param>
 /// <param name="Size">Null if the size is not known in advance.</param>
@@ -105,7 +108,7 @@ internal sealed class FileTransferService(
     /// <exception cref="WrongStateException">
     /// The destination exists, there is not enough space, or the source is not a file.
     /// </exception>
-    public async Task<(RemoteFileInfo Source, FileDestination Place)> ValidateCopyAsync(
+    public async Task<FileCopy> ValidateCopyAsync(
         SshHost from,
         string path,
         SshHost to,
@@ -131,36 +134,30 @@ internal sealed class FileTransferService(
 
         using var channel = await pool.AcquireAsync(to, SshPurpose.Transfers, cancellationToken);
         await EnsureFreeSpaceAsync(to, channel.Sftp, destination, source.Size, cancellationToken);
-        return (source, destination);
+        return new(from, source, to, destination);
     }
 
     /// <summary>
     /// Copies a file. A copy within one host runs on that host; a copy between hosts is streamed through this server.
     /// </summary>
-    /// <param name="from">The source host.</param>
-    /// <param name="path">The source path.</param>
-    /// <param name="to">The destination host, which may be the source host.</param>
-    /// <param name="target">The full destination path.</param>
+    /// <param name="copy">The result of <see cref="ValidateCopyAsync"/>.</param>
     /// <param name="progress">Receives the fraction copied.</param>
     /// <param name="cancellationToken">Cancels the copy and removes the partial file.</param>
-    /// <exception cref="WrongStateException">Validation failed, or the source changed during the copy.</exception>
+    /// <exception cref="WrongStateException">The source has changed since it was validated.</exception>
     public async Task<WrittenFile> CopyAsync(
-        SshHost from,
-        string path,
-        SshHost to,
-        string target,
+        FileCopy copy,
         Action<double> progress,
         CancellationToken cancellationToken
     )
     {
-        var (source, destination) = await ValidateCopyAsync(from, path, to, target, cancellationToken);
+        var (from, source, to, destination) = copy;
         return await WriteViaTempFileAsync(to, destination, async tempPath =>
         {
             var hash =
                 from == to
                     ? await CopyOnHostAsync(to, source, tempPath, progress, cancellationToken)
                     : await CopyBetweenHostsAsync(from, source, to, tempPath, progress, cancellationToken);
-            if (await files.ResolveAsync(from, path, cancellationToken) != source)
+            if (await files.ResolveAsync(from, source.Path, cancellationToken) != source)
             {
                 throw new WrongStateException(
                     $"{source.Path} on {from.Node} changed during the copy. Nothing was written."
@@ -275,16 +272,15 @@ internal sealed class FileTransferService(
     /// version is saved as <c>.bak</c>.
     /// </summary>
     /// <exception cref="WrongStateException">
-    /// The existing file cannot be replaced, or there is not enough space.
+    /// The existing file cannot be replaced or has changed, or there is not enough space.
     /// </exception>
     public async Task<WrittenFile> WriteAsync(
         SshHost host,
-        string path,
+        FileDestination destination,
         string text,
         CancellationToken cancellationToken
     )
     {
-        var destination = await ResolveDestinationAsync(host, path, allowExisting: true, cancellationToken);
         var bytes = Encoding.UTF8.GetBytes(text);
         EnsureReplaceable(host, destination);
         using var channel = await pool.AcquireAsync(host, SshPurpose.Files, cancellationToken);
@@ -308,10 +304,13 @@ internal sealed class FileTransferService(
             }
             else
             {
-                if (
-                    (await ResolveDestinationAsync(host, path, allowExisting: true, cancellationToken)).Existing
-                    != destination.Existing
-                )
+                var current = await ResolveDestinationAsync(
+                    host,
+                    destination.Path,
+                    allowExisting: true,
+                    cancellationToken
+                );
+                if (current.Existing != destination.Existing)
                 {
                     throw new WrongStateException(
                         $"{destination.Path} on {host.Node} changed in the meantime. Nothing was written."
@@ -365,22 +364,15 @@ internal sealed class FileTransferService(
     }
 
     /// <summary>Deletes a file, a link or an empty folder.</summary>
-    /// <exception cref="WrongStateException">The path does not exist, or the folder is not empty.</exception>
-    public async Task<FileDestination> DeleteAsync(SshHost host, string path, CancellationToken cancellationToken)
-    {
-        var destination = await ResolveDestinationAsync(host, path, allowExisting: true, cancellationToken);
-        if (destination.Existing is null)
-        {
-            throw new WrongStateException($"{destination.Path} does not exist on {host.Node}.");
-        }
-
-        await RunCheckedAsync(
+    /// <exception cref="WrongStateException">The folder is not empty.</exception>
+    public Task DeleteAsync(SshHost host, FileDestination destination, CancellationToken cancellationToken) =>
+        RunCheckedAsync(
             host,
-            destination.Existing.IsFolder ? ["rmdir", "--", destination.Path] : ["rm", "-f", "--", destination.Path],
+            destination.Existing is { IsFolder: true }
+                ? ["rmdir", "--", destination.Path]
+                : ["rm", "-f", "--", destination.Path],
             cancellationToken
         );
-        return destination;
-    }
 
     /// <summary>Compares the file at its final path with what was written.</summary>
     public async Task<Verification> ReadBackAsync(

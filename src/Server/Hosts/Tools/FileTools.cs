@@ -58,7 +58,7 @@ internal sealed class FileTools(
         return new(shell.Cluster.Key, shell.Node, file.Path, file.Size);
     }
 
-    [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 3600, Plan = nameof(PlanCopyFileAsync))]
+    [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 3600)]
     [Description("Copies a file on a node. Never overwrites.")]
     [Examples(
         "copy /etc/hosts to /root/hosts.bak on {node}",
@@ -69,24 +69,19 @@ internal sealed class FileTools(
     [ReadBack("the file's size and hash on the node")]
     [Phrase("copy a file on {node}")]
     [Traits(ToolTraits.Slow)]
-    public Task<FileWritten> CopyFileAsync(
+    public Task<Planned<FileWritten>> CopyFileAsync(
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
         RemotePath path,
         [Description("full destination path")] RemotePath targetPath,
-        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) =>
-        CopyAsync(
-            shellService.GetShell(node, cluster),
-            path,
-            shellService.GetShell(node, cluster),
-            targetPath,
-            run,
-            cancellationToken
-        );
+    )
+    {
+        var shell = shellService.GetShell(node, cluster);
+        return PlanCopyAsync(shell, path, shell, targetPath, cancellationToken);
+    }
 
-    [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 3600, Plan = nameof(PlanTransferFileAsync))]
+    [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 3600)]
     [Description("Copies a file from one node to another. Never overwrites.")]
     [Examples(
         "copy a file from {node} to {node}",
@@ -97,25 +92,23 @@ internal sealed class FileTools(
     [ReadBack("the file's size and hash on the node")]
     [Phrase("copy a file from {node} to {target_node}")]
     [Traits(ToolTraits.Slow | ToolTraits.NotSchedulable)]
-    public Task<FileWritten> TransferFileAsync(
+    public Task<Planned<FileWritten>> TransferFileAsync(
         [Target(Kind.Node, Effect = Effect.Reads)] NodeName node,
         RemotePath path,
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName targetNode,
-        ToolRun run,
         [Description("full destination path; default: the same path")] RemotePath? targetPath = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     ) =>
-        CopyAsync(
+        PlanCopyAsync(
             shellService.GetShell(node, cluster),
             path,
             shellService.GetShell(targetNode, cluster),
             targetPath ?? path,
-            run,
             cancellationToken
         );
 
-    [Tool(Tier.Yellow, Outside = true, Sends = true, TimeoutSeconds = 3600, Plan = nameof(PlanDownloadFileAsync))]
+    [Tool(Tier.Yellow, Outside = true, Sends = true, TimeoutSeconds = 3600)]
     [Description(
         "Downloads a file, such as an installation ISO, from the internet to a node. "
             + "Never overwrites: if the name exists, a number is added."
@@ -129,32 +122,39 @@ internal sealed class FileTools(
     [ReadBack("the file's size and hash on the node")]
     [Phrase("download a file to {node}")]
     [Traits(ToolTraits.Slow)]
-    public async Task<FileWritten> DownloadFileAsync(
+    public async Task<Planned<FileWritten>> DownloadFileAsync(
         PublicUrl url,
         [Target(Kind.Node, Effect = Effect.Adds)] NodeName node,
         [Description("full destination path")] RemotePath path,
-        ToolRun run,
         [Description("expected checksum; a mismatch fails")] FileHash? sha256 = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
+        web.Validate(url);
         var shell = shellService.GetShell(node, cluster);
-        await using var file = await web.OpenAsync(url, cancellationToken);
-        return await FinishWriteAsync(
-            run,
-            shell,
-            await transfers.ReceiveAsync(
+        var destination = await transfers.FindUnusedDestinationAsync(shell.Host, path.Value, cancellationToken);
+        var plan = new Plan
+        {
+            Summary =
+                $"Download {url} to {destination.Path} on {shell.Node}{(sha256 is null ? "" : $", if its SHA-256 is {sha256}")}.",
+            Undo = $"delete {destination.Path}",
+        };
+        return new(plan, async (run, cancellationToken) =>
+        {
+            await using var file = await web.OpenAsync(url, cancellationToken);
+            var written = await transfers.ReceiveAsync(
                 shell.Host,
                 path.Value,
                 new(file, file.Size, web.MaxDownloadBytes, sha256?.Value),
                 fraction => run.Progress($"Downloading from {url.Value.Host} to {shell.Node}.", fraction),
                 cancellationToken
-            )
-        );
+            );
+            return await FinishWriteAsync(run, shell, written);
+        });
     }
 
-    [Tool(Tier.Orange, Outside = true, TimeoutSeconds = 180, Plan = nameof(PlanWriteFileAsync))]
+    [Tool(Tier.Orange, Outside = true, TimeoutSeconds = 180)]
     [Description("Writes a text file on a node. An existing file is kept beside it as .bak.")]
     [Examples(
         "write this text to a file on {node}",
@@ -165,178 +165,12 @@ internal sealed class FileTools(
     )]
     [ReadBack("the file's size and hash on the node")]
     [Phrase("write a file on {node}")]
-    public async Task<FileWritten> WriteFileAsync(
+    public async Task<Planned<FileWritten>> WriteFileAsync(
         [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
         RemotePath path,
         [Length(0, MaxContentLength)] string content,
-        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    )
-    {
-        var shell = shellService.GetShell(node, cluster);
-        return await FinishWriteAsync(
-            run,
-            shell,
-            await transfers.WriteAsync(shell.Host, path.Value, content, cancellationToken)
-        );
-    }
-
-    [Tool(Tier.Orange, Outside = true, TimeoutSeconds = 3600, Plan = nameof(PlanUploadFileAsync))]
-    [Description(
-        "Uploads a file from the user's browser; only the node's dashboard page can call this. "
-            + "Never overwrites: if the name exists, a number is added."
-    )]
-    [Examples(
-        "upload a file to {node}",
-        "put a file from my computer on {node}",
-        "copy a script from my laptop to the host",
-        "upload from my browser"
-    )]
-    [ReadBack("the file's size and hash on the node")]
-    [Phrase("upload a file to {node}")]
-    [Traits(ToolTraits.NotSchedulable)]
-    public async Task<FileWritten> UploadFileAsync(
-        [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
-        RemotePath path,
-        [Description("the browser's upload ID"), Format(ValueFormat.Strict), Length(32, 32)] string upload,
-        [Description("bytes"), Range(0, 1_000_000_000_000_000)] long size,
-        ToolRun run,
-        ClusterKey? cluster = null,
-        CancellationToken cancellationToken = default
-    )
-    {
-        var shell = shellService.GetShell(node, cluster);
-        return await FinishWriteAsync(
-            run,
-            shell,
-            await uploadBroker.ReceiveAsync(
-                run.Caller.Person ?? "",
-                upload,
-                content =>
-                    transfers.ReceiveAsync(
-                        shell.Host,
-                        path.Value,
-                        new(content, size, size, null),
-                        fraction => run.Progress($"Writing {path}.", fraction),
-                        cancellationToken
-                    ),
-                cancellationToken
-            )
-        );
-    }
-
-    [Tool(Tier.Orange, Outside = true, Plan = nameof(PlanDeleteFileAsync))]
-    [Description("Deletes one file or empty directory on a node.")]
-    [Examples(
-        "delete /tmp/old.log on {node}",
-        "remove that file from {node}",
-        "rm a file on {node}",
-        "erase the empty folder on {node}"
-    )]
-    [ReadBack("the path on the node")]
-    [Destructive]
-    [Phrase("delete a file on {node}")]
-    [SucceedsOnce("it deletes its target")]
-    public async Task<FileDeleted> DeleteFileAsync(
-        [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
-        RemotePath path,
-        ToolRun run,
-        ClusterKey? cluster = null,
-        CancellationToken cancellationToken = default
-    )
-    {
-        var shell = shellService.GetShell(node, cluster);
-        var deleted = await transfers.DeleteAsync(shell.Host, path.Value, cancellationToken);
-        await run.VerifyAsync(async token =>
-            await transfers.StatAsync(shell.Host, deleted.Path, token) is null
-                ? Verification.Verified($"the path no longer exists on {shell.Node}")
-                : Verification.Contradicted($"{deleted.Path} still exists on {shell.Node}")
-        );
-        await shellService.RefreshAsync(shell);
-        return new(shell.Cluster.Key, shell.Node, deleted.Path);
-    }
-
-    private Task<Plan> PlanCopyFileAsync(
-        NodeName node,
-        RemotePath path,
-        RemotePath targetPath,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    ) =>
-        PlanAsync(
-            shellService.GetShell(node, cluster),
-            path,
-            shellService.GetShell(node, cluster),
-            targetPath,
-            cancellationToken
-        );
-
-    private Task<Plan> PlanTransferFileAsync(
-        NodeName node,
-        RemotePath path,
-        NodeName targetNode,
-        RemotePath? targetPath,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    ) =>
-        PlanAsync(
-            shellService.GetShell(node, cluster),
-            path,
-            shellService.GetShell(targetNode, cluster),
-            targetPath ?? path,
-            cancellationToken
-        );
-
-    private async Task<Plan> PlanAsync(
-        NodeShell from,
-        RemotePath path,
-        NodeShell to,
-        RemotePath target,
-        CancellationToken cancellationToken
-    )
-    {
-        var (source, destination) = await transfers.ValidateCopyAsync(
-            from.Host,
-            path.Value,
-            to.Host,
-            target.Value,
-            cancellationToken
-        );
-        return new()
-        {
-            Summary =
-                $"Copy {source.Path} on {from.Node} ({FormatSize(source.Size)}) to {destination.Path} on {to.Node}.",
-            Undo = $"delete {destination.Path}",
-        };
-    }
-
-    private async Task<Plan> PlanDownloadFileAsync(
-        PublicUrl url,
-        NodeName node,
-        RemotePath path,
-        FileHash? sha256,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        web.Validate(url);
-        var shell = shellService.GetShell(node, cluster);
-        var destination = await transfers.FindUnusedDestinationAsync(shell.Host, path.Value, cancellationToken);
-        return new()
-        {
-            Summary =
-                $"Download {url} to {destination.Path} on {shell.Node}{(sha256 is null ? "" : $", if its SHA-256 is {sha256}")}.",
-            Undo = $"delete {destination.Path}",
-        };
-    }
-
-    private async Task<Plan> PlanWriteFileAsync(
-        NodeName node,
-        RemotePath path,
-        string content,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
     )
     {
         var shell = shellService.GetShell(node, cluster);
@@ -347,7 +181,7 @@ internal sealed class FileTools(
             cancellationToken
         );
         FileTransferService.EnsureReplaceable(shell.Host, destination);
-        return new()
+        var plan = new Plan
         {
             Summary = $"Write {destination.Path} on {shell.Node} with this content: {content}",
             Changes =
@@ -362,30 +196,79 @@ internal sealed class FileTools(
                 ? $"delete {destination.Path}"
                 : $"restore the previous file from {destination.Path}.bak, which replaces any older .bak file",
         };
+        return new(plan, async (run, cancellationToken) =>
+        {
+            var written = await transfers.WriteAsync(shell.Host, destination, content, cancellationToken);
+            return await FinishWriteAsync(run, shell, written);
+        });
     }
 
-    private async Task<Plan> PlanUploadFileAsync(
-        NodeName node,
+    [Tool(Tier.Orange, Outside = true, TimeoutSeconds = 3600)]
+    [Description(
+        "Uploads a file from the user's browser; only the node's dashboard page can call this. "
+            + "Never overwrites: if the name exists, a number is added."
+    )]
+    [Examples(
+        "upload a file to {node}",
+        "put a file from my computer on {node}",
+        "copy a script from my laptop to the host",
+        "upload from my browser"
+    )]
+    [ReadBack("the file's size and hash on the node")]
+    [Phrase("upload a file to {node}")]
+    [Traits(ToolTraits.NotSchedulable)]
+    public async Task<Planned<FileWritten>> UploadFileAsync(
+        [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
         RemotePath path,
-        long size,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
+        [Description("the browser's upload ID"), Format(ValueFormat.Strict), Length(32, 32)] string upload,
+        [Description("bytes"), Range(0, 1_000_000_000_000_000)] long size,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
     )
     {
         var shell = shellService.GetShell(node, cluster);
         var destination = await transfers.FindUnusedDestinationAsync(shell.Host, path.Value, cancellationToken);
-        return new()
+        var plan = new Plan
         {
             Summary = $"Upload a file from your browser ({FormatSize(size)}) to {destination.Path} on {shell.Node}.",
             Undo = $"delete {destination.Path}",
         };
+        return new(plan, async (run, cancellationToken) =>
+        {
+            var written = await uploadBroker.ReceiveAsync(
+                run.Caller.Person ?? "",
+                upload,
+                content =>
+                    transfers.ReceiveAsync(
+                        shell.Host,
+                        path.Value,
+                        new(content, size, size, null),
+                        fraction => run.Progress($"Writing {path}.", fraction),
+                        cancellationToken
+                    ),
+                cancellationToken
+            );
+            return await FinishWriteAsync(run, shell, written);
+        });
     }
 
-    private async Task<Plan> PlanDeleteFileAsync(
-        NodeName node,
+    [Tool(Tier.Orange, Outside = true)]
+    [Description("Deletes one file or empty directory on a node.")]
+    [Examples(
+        "delete /tmp/old.log on {node}",
+        "remove that file from {node}",
+        "rm a file on {node}",
+        "erase the empty folder on {node}"
+    )]
+    [ReadBack("the path on the node")]
+    [Destructive]
+    [Phrase("delete a file on {node}")]
+    [SucceedsOnce("it deletes its target")]
+    public async Task<Planned<FileDeleted>> DeleteFileAsync(
+        [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
         RemotePath path,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
     )
     {
         var shell = shellService.GetShell(node, cluster);
@@ -395,45 +278,69 @@ internal sealed class FileTools(
             allowExisting: true,
             cancellationToken
         );
-        return destination.Existing is not { } existing
-            ? throw new WrongStateException($"{destination.Path} does not exist on {shell.Node}.")
-            : new()
-            {
-                Summary = $"Delete {destination.Path} on {shell.Node}.",
-                Changes =
-                [
-                    new(
-                        destination.Path,
-                        existing.IsFolder
-                            ? "directory (must be empty)"
-                            : $"{existing.Kind}, {FormatSize(existing.Size)}, modified {Timestamps.FormatExact(existing.ChangedAt)}",
-                        "deleted"
-                    ),
-                ],
-                WarningDetails = [PlanWarning.DataLoss("This cannot be undone.")],
-            };
+        var existing = destination.Existing
+            ?? throw new WrongStateException($"{destination.Path} does not exist on {shell.Node}.");
+        var plan = new Plan
+        {
+            Summary = $"Delete {destination.Path} on {shell.Node}.",
+            Changes =
+            [
+                new(
+                    destination.Path,
+                    existing.IsFolder
+                        ? "directory (must be empty)"
+                        : $"{existing.Kind}, {FormatSize(existing.Size)}, modified {Timestamps.FormatExact(existing.ChangedAt)}",
+                    "deleted"
+                ),
+            ],
+            WarningDetails = [PlanWarning.DataLoss("This cannot be undone.")],
+        };
+        return new(plan, (run, cancellationToken) => DeleteAsync(shell, destination, run, cancellationToken));
     }
 
-    private async Task<FileWritten> CopyAsync(
+    private async Task<Planned<FileWritten>> PlanCopyAsync(
         NodeShell from,
         RemotePath path,
         NodeShell to,
         RemotePath target,
-        ToolRun run,
         CancellationToken cancellationToken
-    ) =>
-        await FinishWriteAsync(
-            run,
-            to,
-            await transfers.CopyAsync(
-                from.Host,
-                path.Value,
-                to.Host,
-                target.Value,
+    )
+    {
+        var copy = await transfers.ValidateCopyAsync(from.Host, path.Value, to.Host, target.Value, cancellationToken);
+        var plan = new Plan
+        {
+            Summary =
+                $"Copy {copy.Source.Path} on {from.Node} ({FormatSize(copy.Source.Size)}) "
+                + $"to {copy.Destination.Path} on {to.Node}.",
+            Undo = $"delete {copy.Destination.Path}",
+        };
+        return new(plan, async (run, cancellationToken) =>
+        {
+            var written = await transfers.CopyAsync(
+                copy,
                 fraction => run.Progress($"Copying {path} to {to.Node}.", fraction),
                 cancellationToken
-            )
+            );
+            return await FinishWriteAsync(run, to, written);
+        });
+    }
+
+    private async Task<FileDeleted> DeleteAsync(
+        NodeShell shell,
+        FileDestination destination,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        await transfers.DeleteAsync(shell.Host, destination, cancellationToken);
+        await run.VerifyAsync(async token =>
+            await transfers.StatAsync(shell.Host, destination.Path, token) is null
+                ? Verification.Verified($"the path no longer exists on {shell.Node}")
+                : Verification.Contradicted($"{destination.Path} still exists on {shell.Node}")
         );
+        await shellService.RefreshAsync(shell);
+        return new(shell.Cluster.Key, shell.Node, destination.Path);
+    }
 
     private async Task<FileWritten> FinishWriteAsync(ToolRun run, NodeShell shell, WrittenFile writtenFile)
     {

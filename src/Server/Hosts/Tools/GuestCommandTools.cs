@@ -21,13 +21,7 @@ internal sealed class GuestCommandTools(
     /// <summary>Binds an approval to the shell that its plan named.</summary>
     private const string PowerShellBinding = "shell: PowerShell";
 
-    [Tool(
-        Tier.Yellow,
-        Outside = true,
-        Scope = ScopeAccess.AnyScope,
-        TimeoutSeconds = 180,
-        Plan = nameof(PlanInspectGuestAsync)
-    )]
+    [Tool(Tier.Yellow, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = 180)]
     [Description(
         "Runs one read-only command inside a guest and returns its output: "
             + "disk space, memory, processes, logs, services, network. A VM needs the guest agent; "
@@ -54,20 +48,31 @@ internal sealed class GuestCommandTools(
     [ShowLog("output")]
     [ShowLog("errors", Title = "Error output")]
     [ShowText("{?bytesLeftOut}{bytesLeftOut} of the output are not shown.")]
-    public async Task<CommandOutput> InspectGuestAsync(
+    public async Task<Planned<CommandOutput>> InspectGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
         ReadCommand command,
-        ToolRun run,
         [Description("seconds"), Range(1, 120)] int timeoutS = 15,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
-        var handle = resolver.GetGuest(guest, cluster);
+        var handle = RequireRunning(resolver.GetGuest(guest, cluster));
+        if (await GuestCommandRunner.IsWindowsAsync(handle, cancellationToken))
+        {
+            throw new WrongStateException(
+                $"Cannot inspect {handle.DisplayName}: it runs Windows, and the read-only commands are Linux "
+                    + $"commands. Use “Run shell command in guest” with PowerShell."
+            );
+        }
+
         await CheckPathsAsync(handle, command, cancellationToken);
-        var arguments = FileCommandOutput.GetArguments(command);
-        var output = await commands.RunAsync(handle, arguments, TimeSpan.FromSeconds(timeoutS), cancellationToken);
-        return output with { Output = FileCommandOutput.Redact(command, output.Output, run.RedactFile) };
+        var plan = new Plan { Summary = $"Run the read-only command {command} inside {handle.DisplayName}." };
+        return new(plan, async (run, cancellationToken) =>
+        {
+            var arguments = FileCommandOutput.GetArguments(command);
+            var output = await commands.RunAsync(handle, arguments, TimeSpan.FromSeconds(timeoutS), cancellationToken);
+            return output with { Output = FileCommandOutput.Redact(command, output.Output, run.RedactFile) };
+        });
     }
 
     [Tool(
@@ -75,7 +80,6 @@ internal sealed class GuestCommandTools(
         Outside = true,
         Scope = ScopeAccess.AnyScope,
         TimeoutSeconds = 660 + GuestCommandRunner.MaxBootSeconds,
-        Plan = nameof(PlanExecuteInGuestAsync),
         Raise = nameof(RaiseExecuteInGuest)
     )]
     [Description(
@@ -94,65 +98,38 @@ internal sealed class GuestCommandTools(
     [Title("Run shell command in guest")]
     [Phrase("run a shell command in {guest}")]
     [ReturnsFileContent]
-    public async Task<CommandOutput> ExecuteInGuestAsync(
+    public async Task<Planned<CommandOutput>> ExecuteInGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Length(1, 10_000)] string command,
-        ToolRun run,
         [Description("seconds"), Range(1, 600)] int timeoutS = 60,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
-        var arguments = run.Plan?.Binds.Contains(PowerShellBinding) is true
-            ? PowerShellCommand.Create(command)
-            : ["sh", "-c", command];
-        var handle = resolver.GetGuest(guest, cluster);
-        await commands.WaitForAgentAsync(handle, cancellationToken);
-        var output = await commands.RunAsync(handle, arguments, TimeSpan.FromSeconds(timeoutS), cancellationToken);
-        return output with { Output = FileCommandOutput.RedactShell(command, output.Output, run.RedactFile) };
+        var handle = RequireRunning(resolver.GetGuest(guest, cluster));
+        var isWindows = await GuestCommandRunner.IsWindowsAsync(handle, cancellationToken);
+        var plan = isWindows ? CreatePowerShellPlan(handle, command) : CreateShellPlan(handle, command);
+        return new(plan, async (run, cancellationToken) =>
+        {
+            var arguments = isWindows ? PowerShellCommand.Create(command) : ["sh", "-c", command];
+            await commands.WaitForAgentAsync(handle, cancellationToken);
+            var output = await commands.RunAsync(handle, arguments, TimeSpan.FromSeconds(timeoutS), cancellationToken);
+            return output with { Output = FileCommandOutput.RedactShell(command, output.Output, run.RedactFile) };
+        });
     }
 
     private static Raised? RaiseExecuteInGuest(string command) => ShellTools.RaiseExecuteCommand(command);
 
-    private async Task<Plan> PlanInspectGuestAsync(
-        GuestRef guest,
-        ReadCommand command,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var handle = RequireRunning(resolver.GetGuest(guest, cluster));
-        if (await GuestCommandRunner.IsWindowsAsync(handle, cancellationToken))
+    private static Plan CreatePowerShellPlan(GuestHandle handle, string command) =>
+        new()
         {
-            throw new WrongStateException(
-                $"Cannot inspect {handle.DisplayName}: it runs Windows, and the read-only commands are Linux "
-                    + $"commands. Use “Run shell command in guest” with PowerShell."
-            );
-        }
+            Summary = $"Run in PowerShell inside {handle.DisplayName}, as SYSTEM: {command}",
+            WarningDetails = ["Jarvis does not recognize dangerous Windows commands. Review the command yourself."],
+            Binds = [PowerShellBinding],
+        };
 
-        await CheckPathsAsync(handle, command, cancellationToken);
-        return new() { Summary = $"Run the read-only command {command} inside {handle.DisplayName}." };
-    }
-
-    private async Task<Plan> PlanExecuteInGuestAsync(
-        GuestRef guest,
-        string command,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var handle = RequireRunning(resolver.GetGuest(guest, cluster));
-        if (await GuestCommandRunner.IsWindowsAsync(handle, cancellationToken))
-        {
-            return new()
-            {
-                Summary = $"Run in PowerShell inside {handle.DisplayName}, as SYSTEM: {command}",
-                WarningDetails = ["Jarvis does not recognize dangerous Windows commands. Review the command yourself."],
-                Binds = [PowerShellBinding],
-            };
-        }
-
-        return new()
+    private static Plan CreateShellPlan(GuestHandle handle, string command) =>
+        new()
         {
             Summary = $"Run in a shell inside {handle.DisplayName}, as root: {command}",
             WarningDetails =
@@ -161,7 +138,6 @@ internal sealed class GuestCommandTools(
                 .. ShellTools.GetWarnings(CommandPolicy.Read(command, null, null)),
             ],
         };
-    }
 
     private GuestHandle RequireRunning(GuestHandle handle)
     {

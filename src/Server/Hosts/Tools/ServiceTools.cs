@@ -49,13 +49,7 @@ internal sealed class ServiceTools(NodeShellService shellService, ApiServiceRest
         "tailscale",
     ];
 
-    [Tool(
-        Tier.Yellow,
-        Outside = true,
-        TimeoutSeconds = 180,
-        Plan = nameof(PlanRestartServiceAsync),
-        Raise = nameof(RaiseRestartService)
-    )]
+    [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 180, Raise = nameof(RaiseRestartService))]
     [Description(
         "Restarts a service on a node; Proxmox's own also without SSH. Succeeds only if it is running afterwards."
     )]
@@ -71,36 +65,33 @@ internal sealed class ServiceTools(NodeShellService shellService, ApiServiceRest
     [Phrase("restart {service} on {node}")]
     [Traits(ToolTraits.PublicPlan)]
     [OfferedTo(Audiences.SmallChat | Audiences.InvestigationFix)]
-    public async Task<ServiceReport> RestartServiceAsync(
+    public async Task<Planned<ServiceReport>> RestartServiceAsync(
         [Target(Kind.Node, Effect = Effect.Reads)] NodeName node,
         [Target(Kind.Service, Effect = Effect.Interrupts)] ServiceUnit service,
-        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) =>
-        await FindInApiAsync(node, service, cluster, cancellationToken) is { } found
-            ? await api.RestartAsync(
-                resolver.GetNode(node, cluster).Cluster,
-                found.Node,
-                service,
-                run,
-                cancellationToken
-            )
-            : await RunSystemctlAsync(
-                shellService.GetShell(node, cluster),
-                ServiceAction.Restart,
-                service,
-                run,
-                cancellationToken
+    )
+    {
+        var (live, view) = resolver.GetNode(node, cluster);
+        // SSH comes first, because it also works while the API's own services are down.
+        if (
+            shellService.FindShell(live, view.Name) is null
+            && await api.FindAsync(live, view.Name, service, cancellationToken) is { } listed
+        )
+        {
+            return new(CreateRestartPlan(listed), (run, cancellationToken) =>
+                api.RestartAsync(live, listed.Node, service, run, cancellationToken)
             );
+        }
 
-    [Tool(
-        Tier.Orange,
-        Outside = true,
-        TimeoutSeconds = 180,
-        Plan = nameof(PlanManageServiceAsync),
-        Raise = nameof(RaiseManageService)
-    )]
+        var shell = shellService.GetShell(live, view.Name);
+        var properties = await ReadPropertiesAsync(shell, service, cancellationToken);
+        return new(CreateRestartPlan(ToReport(shell, service, properties)), (run, cancellationToken) =>
+            RunSystemctlAsync(shell, ServiceAction.Restart, service, properties, run, cancellationToken)
+        );
+    }
+
+    [Tool(Tier.Orange, Outside = true, TimeoutSeconds = 180, Raise = nameof(RaiseManageService))]
     [Description("Starts, stops, restarts, enables or disables a service on a node.")]
     [Examples(
         "stop the service {name} on {node}",
@@ -120,14 +111,43 @@ internal sealed class ServiceTools(NodeShellService shellService, ApiServiceRest
         "change {service} on {node}"
     )]
     [Traits(ToolTraits.PublicPlan)]
-    public Task<ServiceReport> ManageServiceAsync(
+    public async Task<Planned<ServiceReport>> ManageServiceAsync(
         [Target(Kind.Node, Effect = Effect.Reads)] NodeName node,
         [Target(Kind.Service, Effect = Effect.Adds)] ServiceUnit service,
         ServiceAction action,
-        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) => RunSystemctlAsync(shellService.GetShell(node, cluster), action, service, run, cancellationToken);
+    )
+    {
+        var shell = shellService.GetShell(node, cluster);
+        var properties = await ReadPropertiesAsync(shell, service, cancellationToken);
+        var current = ToReport(shell, service, properties);
+        if (action is ServiceAction.Start or ServiceAction.Restart)
+        {
+            RequireStartable(current);
+        }
+
+        var (before, after, undo) = action switch
+        {
+            ServiceAction.Start => (current.ActiveState, "active", "stop the service"),
+            ServiceAction.Stop => (current.ActiveState, "inactive", "start the service"),
+            ServiceAction.Restart => (current.ActiveState, "restarted", UndoTexts.Restart),
+            ServiceAction.Enable => (current.UnitState, "enabled", "disable it"),
+            _ => (current.UnitState, "disabled", "enable it"),
+        };
+        var plan = new Plan
+        {
+            Summary = $"Run systemctl {GetVerb(action)} {service} on {current.Node}.",
+            Changes = [new(service.Value, before, after)],
+            Touches = action is ServiceAction.Start or ServiceAction.Enable
+                ? []
+                : [new(new(Kind.Service, service.Value, current.Cluster, current.Node), Effect.Interrupts)],
+            Undo = undo,
+        };
+        return new(plan, (run, cancellationToken) =>
+            RunSystemctlAsync(shell, action, service, properties, run, cancellationToken)
+        );
+    }
 
     private static Raised? RaiseRestartService(ServiceUnit service) =>
         RaiseManageService(service)
@@ -159,20 +179,13 @@ internal sealed class ServiceTools(NodeShellService shellService, ApiServiceRest
         );
     }
 
-    private async Task<Plan> PlanRestartServiceAsync(
-        NodeName node,
-        ServiceUnit service,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
+    private static Plan CreateRestartPlan(ServiceReport current)
     {
-        var current = await FindInApiAsync(node, service, cluster, cancellationToken)
-            ?? await ReadStateAsync(shellService.GetShell(node, cluster), service, cancellationToken);
         RequireStartable(current);
         return new()
         {
-            Summary = $"Restart {service} on {current.Node}.",
-            Changes = [new(service.Value, current.ActiveState, "restarted")],
+            Summary = $"Restart {current.Service} on {current.Node}.",
+            Changes = [new(current.Service, current.ActiveState, "restarted")],
             WarningDetails = current.ActiveState is "failed" or "inactive"
                 ? []
                 : ["The service will be unavailable briefly."],
@@ -180,62 +193,15 @@ internal sealed class ServiceTools(NodeShellService shellService, ApiServiceRest
         };
     }
 
-    /// <summary>SSH comes first, because it also works while the API's own services are down.</summary>
-    private async Task<ServiceReport?> FindInApiAsync(
-        NodeName node,
-        ServiceUnit service,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var (live, view) = resolver.GetNode(node, cluster);
-        return shellService.FindShell(live, view.Name) is null
-            ? await api.FindAsync(live, view.Name, service, cancellationToken)
-            : null;
-    }
-
-    private async Task<Plan> PlanManageServiceAsync(
-        NodeName node,
-        ServiceUnit service,
-        ServiceAction action,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var current = await ReadStateAsync(shellService.GetShell(node, cluster), service, cancellationToken);
-        if (action is ServiceAction.Start or ServiceAction.Restart)
-        {
-            RequireStartable(current);
-        }
-
-        var (before, after, undo) = action switch
-        {
-            ServiceAction.Start => (current.ActiveState, "active", "stop the service"),
-            ServiceAction.Stop => (current.ActiveState, "inactive", "start the service"),
-            ServiceAction.Restart => (current.ActiveState, "restarted", UndoTexts.Restart),
-            ServiceAction.Enable => (current.UnitState, "enabled", "disable it"),
-            _ => (current.UnitState, "disabled", "enable it"),
-        };
-        return new()
-        {
-            Summary = $"Run systemctl {GetVerb(action)} {service} on {current.Node}.",
-            Changes = [new(service.Value, before, after)],
-            Touches = action is ServiceAction.Start or ServiceAction.Enable
-                ? []
-                : [new(new(Kind.Service, service.Value, current.Cluster, current.Node), Effect.Interrupts)],
-            Undo = undo,
-        };
-    }
-
     private async Task<ServiceReport> RunSystemctlAsync(
         NodeShell shell,
         ServiceAction action,
         ServiceUnit service,
+        Dictionary<string, string> before,
         ToolRun run,
         CancellationToken cancellationToken
     )
     {
-        var before = await ReadPropertiesAsync(shell, service, cancellationToken);
         var starts = action is ServiceAction.Start or ServiceAction.Restart;
         var advice =
             starts && before.GetValueOrDefault("ActiveState") is "failed"
@@ -340,12 +306,6 @@ internal sealed class ServiceTools(NodeShellService shellService, ApiServiceRest
             properties.GetValueOrDefault("ActiveState") ?? "unknown",
             properties.GetValueOrDefault("UnitFileState") ?? "unknown"
         );
-
-    private async Task<ServiceReport> ReadStateAsync(
-        NodeShell shell,
-        ServiceUnit service,
-        CancellationToken cancellationToken
-    ) => ToReport(shell, service, await ReadPropertiesAsync(shell, service, cancellationToken));
 
     /// <exception cref="WrongStateException">The node has no such service.</exception>
     private async Task<Dictionary<string, string>> ReadPropertiesAsync(

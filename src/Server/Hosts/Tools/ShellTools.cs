@@ -11,7 +11,7 @@ namespace Jarvis.Server.Hosts.Tools;
 [RequiresIntegration(Integration.Ssh)]
 internal sealed class ShellTools(NodeShellService shellService, PathPolicy pathPolicy)
 {
-    [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 180, Plan = nameof(PlanExecuteSshAsync))]
+    [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 180)]
     [Description(
         "Runs one read-only command on a node and returns its output: "
             + "disk space, memory, processes, logs, services, network, ZFS, SMART, guest configuration."
@@ -36,38 +36,40 @@ internal sealed class ShellTools(NodeShellService shellService, PathPolicy pathP
     [ShowLog("output")]
     [ShowLog("errors", Title = "Error output")]
     [ShowText("{?bytesLeftOut}{bytesLeftOut} of the output are not shown.")]
-    public async Task<CommandOutput> ExecuteSshAsync(
+    public async Task<Planned<CommandOutput>> ExecuteSshAsync(
         [Target(Kind.Node, Effect = Effect.Reads)] NodeName node,
         ReadCommand command,
-        ToolRun run,
         [Description("seconds"), Range(1, 120)] int timeoutS = 15,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
         var shell = shellService.GetShell(node, cluster);
-        // Checked again just before running: a path may have been replaced by a symlink since planning.
-        await CheckPathsAsync(shell, command, cancellationToken);
-        var result = await shellService.RunAsync(
-            shell,
-            new(FileCommandOutput.GetArguments(command))
-            {
-                AsRoot = command.AsRoot,
-                Timeout = TimeSpan.FromSeconds(timeoutS),
-            },
-            cancellationToken
+        await RemotePathResolver.ResolveAsync(pathPolicy, command.Paths, arguments =>
+            shellService.RunAsync(shell, new(arguments), cancellationToken)
         );
-        var output = NodeShellService.ToOutput(shell, shell.Node, result);
-        return output with { Output = FileCommandOutput.Redact(command, output.Output, run.RedactFile) };
+        var plan = new Plan
+        {
+            Summary =
+                $"Run the read-only command {command} on {shell.Node} as {(command.AsRoot ? "root" : shell.Host.User)}.",
+        };
+        return new(plan, async (run, cancellationToken) =>
+        {
+            var result = await shellService.RunAsync(
+                shell,
+                new(FileCommandOutput.GetArguments(command))
+                {
+                    AsRoot = command.AsRoot,
+                    Timeout = TimeSpan.FromSeconds(timeoutS),
+                },
+                cancellationToken
+            );
+            var output = NodeShellService.ToOutput(shell, shell.Node, result);
+            return output with { Output = FileCommandOutput.Redact(command, output.Output, run.RedactFile) };
+        });
     }
 
-    [Tool(
-        Tier.Orange,
-        Outside = true,
-        TimeoutSeconds = 660,
-        Plan = nameof(PlanExecuteCommand),
-        Raise = nameof(RaiseExecuteCommand)
-    )]
+    [Tool(Tier.Orange, Outside = true, TimeoutSeconds = 660, Raise = nameof(RaiseExecuteCommand))]
     [Description("Runs any shell command on a node after a user approves it. Prefer a dedicated tool if there is one.")]
     [Examples(
         "run this command on {node}",
@@ -80,54 +82,16 @@ internal sealed class ShellTools(NodeShellService shellService, PathPolicy pathP
     [Title("Run shell command on node")]
     [Phrase("run a shell command on {node}")]
     [ReturnsFileContent]
-    public async Task<CommandOutput> ExecuteCommandAsync(
+    public Planned<CommandOutput> ExecuteCommand(
         [Target(Kind.Node, Effect = Effect.Changes)] NodeName node,
         [Length(1, 10_000)] string command,
-        ToolRun run,
         [Description("seconds"), Range(1, 600)] int timeoutS = 60,
-        ClusterKey? cluster = null,
-        CancellationToken cancellationToken = default
+        ClusterKey? cluster = null
     )
-    {
-        var shell = shellService.GetShell(node, cluster);
-        var result = await shellService.RunAsync(
-            shell,
-            new("bash", "-c", command) { Timeout = TimeSpan.FromSeconds(timeoutS) },
-            cancellationToken
-        );
-        await shellService.RefreshAsync(shell);
-        var output = NodeShellService.ToOutput(shell, shell.Node, result);
-        return output with { Output = FileCommandOutput.RedactShell(command, output.Output, run.RedactFile) };
-    }
-
-    internal static Raised? RaiseExecuteCommand(string command) =>
-        CommandPolicy.Read(command, null, null).Never is { } reason ? new(Tier.Black, reason) : null;
-
-    /// <summary>Returns the plan warnings for an arbitrary shell command.</summary>
-    internal static IReadOnlyList<string> GetWarnings(CommandReading analysis) =>
-        [.. analysis.Secrets.Select(path => $"The command refers to {path}, which contains secrets.")];
-
-    private async Task<Plan> PlanExecuteSshAsync(
-        NodeName node,
-        ReadCommand command,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var shell = shellService.GetShell(node, cluster);
-        await CheckPathsAsync(shell, command, cancellationToken);
-        return new()
-        {
-            Summary =
-                $"Run the read-only command {command} on {shell.Node} as {(command.AsRoot ? "root" : shell.Host.User)}.",
-        };
-    }
-
-    private Plan PlanExecuteCommand(NodeName node, string command, ClusterKey? cluster)
     {
         var shell = shellService.GetShell(node, cluster);
         var analysis = CommandPolicy.Read(command, shell.Cluster.Key, shell.Node);
-        return new()
+        var plan = new Plan
         {
             Summary = $"Run in a shell on {shell.Node}, as {shell.Host.User}: {command}",
             Touches = analysis.Touches,
@@ -137,14 +101,23 @@ internal sealed class ShellTools(NodeShellService shellService, PathPolicy pathP
                 .. GetWarnings(analysis),
             ],
         };
+        return new(plan, async (run, cancellationToken) =>
+        {
+            var result = await shellService.RunAsync(
+                shell,
+                new("bash", "-c", command) { Timeout = TimeSpan.FromSeconds(timeoutS) },
+                cancellationToken
+            );
+            await shellService.RefreshAsync(shell);
+            var output = NodeShellService.ToOutput(shell, shell.Node, result);
+            return output with { Output = FileCommandOutput.RedactShell(command, output.Output, run.RedactFile) };
+        });
     }
 
-    private Task<IReadOnlyList<RemoteFileInfo>> CheckPathsAsync(
-        NodeShell shell,
-        ReadCommand command,
-        CancellationToken cancellationToken
-    ) =>
-        RemotePathResolver.ResolveAsync(pathPolicy, command.Paths, arguments =>
-            shellService.RunAsync(shell, new(arguments), cancellationToken)
-        );
+    internal static Raised? RaiseExecuteCommand(string command) =>
+        CommandPolicy.Read(command, null, null).Never is { } reason ? new(Tier.Black, reason) : null;
+
+    /// <summary>Returns the plan warnings for an arbitrary shell command.</summary>
+    internal static IReadOnlyList<string> GetWarnings(CommandReading analysis) =>
+        [.. analysis.Secrets.Select(path => $"The command refers to {path}, which contains secrets.")];
 }

@@ -5,6 +5,7 @@ using System.Net.Sockets;
 using Jarvis.Server.Hosts.Commands;
 using Jarvis.Server.Hosts.Files;
 using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Server.Tests.Hosts.Files;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
 
@@ -277,7 +278,9 @@ public sealed class SshCommandTests
         Assert.Equal(
             finished,
             (
-                await rig.Server.Services.GetRequiredService<FileTransferService>().WriteAsync(host, finished, "", Stop)
+                await rig
+                    .Server.Services.GetRequiredService<FileTransferService>()
+                    .WriteTextAsync(host, finished, "", Stop)
             ).Path
         );
 

@@ -35,16 +35,15 @@ public sealed class FileTransferTests
 
         using var cancelled = CancellationTokenSource.CreateLinkedTokenSource(Stop);
         var hosts = rig.Server.Services.GetRequiredService<SshHostResolver>();
-        var copying = rig
-            .Server.Services.GetRequiredService<FileTransferService>()
-            .CopyAsync(
-                hosts.Get("lab", "pve1"),
-                $"{folder}/one",
-                hosts.Get("lab", "pve2"),
-                $"{folder}/two",
-                _ => { },
-                cancelled.Token
-            );
+        var transfers = rig.Server.Services.GetRequiredService<FileTransferService>();
+        var copy = await transfers.ValidateCopyAsync(
+            hosts.Get("lab", "pve1"),
+            $"{folder}/one",
+            hosts.Get("lab", "pve2"),
+            $"{folder}/two",
+            Stop
+        );
+        var copying = transfers.CopyAsync(copy, _ => { }, cancelled.Token);
         await Polling.UntilAsync("the first bytes", () =>
             copying.IsCompleted
             || Directory.EnumerateFiles(folder, ".*.part").Any(part => new FileInfo(part).Length > 0)
@@ -89,14 +88,14 @@ public sealed class FileTransferTests
         foreach (var folder in new[] { worldWritable, below })
         {
             var error = await Assert.ThrowsAsync<PathRefusedException>(() =>
-                transfers.WriteAsync(host, $"{folder}/file", "text", Stop)
+                transfers.WriteTextAsync(host, $"{folder}/file", "text", Stop)
             );
             Assert.Contains($"will not write below {worldWritable}", error.Message, StringComparison.Ordinal);
         }
 
         // With the sticky bit, as on /tmp, users cannot replace each other's files.
         File.SetUnixFileMode(worldWritable, (UnixFileMode)0b001_111_111_111);
-        Assert.Equal($"{below}/file", (await transfers.WriteAsync(host, $"{below}/file", "text", Stop)).Path);
+        Assert.Equal($"{below}/file", (await transfers.WriteTextAsync(host, $"{below}/file", "text", Stop)).Path);
     }
 
     [Fact]
@@ -109,7 +108,7 @@ public sealed class FileTransferTests
         );
         var folder = Directory.CreateDirectory(Path.Combine(rig.Host.StubFolder, "closed")).FullName;
         var path = $"{folder}/file";
-        await transfers.WriteAsync(host, path, "text", Stop);
+        await transfers.WriteTextAsync(host, path, "text", Stop);
         var destination = await transfers.ResolveDestinationAsync(host, path, allowExisting: true, Stop);
 
         var foreign = Assert.Throws<WrongStateException>(() =>
@@ -157,7 +156,7 @@ public sealed class FileTransferTests
                 expected,
                 (
                     await Assert.ThrowsAsync<WrongStateException>(() =>
-                        transfers.WriteAsync(host, $"{folder}/{name}", "other", Stop)
+                        transfers.WriteTextAsync(host, $"{folder}/{name}", "other", Stop)
                     )
                 ).Message,
                 StringComparison.Ordinal

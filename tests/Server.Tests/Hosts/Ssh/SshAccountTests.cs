@@ -6,6 +6,7 @@ using Jarvis.Server.Hosts.Files;
 using Jarvis.Server.Hosts.Ssh;
 using Jarvis.Server.Tests.Clusters;
 using Jarvis.Server.Tests.Hosts.Commands;
+using Jarvis.Server.Tests.Hosts.Files;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
@@ -123,14 +124,14 @@ public sealed class SshAccountTests
             var transfers = services.GetRequiredService<FileTransferService>();
             Assert.Equal(
                 "/home/jarvis/notes",
-                (await transfers.WriteAsync(host, "/home/jarvis/notes", "text", Stop)).Path
+                (await transfers.WriteTextAsync(host, "/home/jarvis/notes", "text", Stop)).Path
             );
             Assert.Equal(
                 "jarvis:jarvis 644 text",
                 (await RunAsync(new("sh", "-c", "stat -c '%U:%G %a' ~/notes | tr '\\n' ' '; cat ~/notes"))).Output
             );
             var refusal = await Assert.ThrowsAsync<PathRefusedException>(() =>
-                transfers.WriteAsync(host, "/root/notes", "text", Stop)
+                transfers.WriteTextAsync(host, "/root/notes", "text", Stop)
             );
             Assert.Contains("permissions of the SSH account", refusal.Message, StringComparison.Ordinal);
 

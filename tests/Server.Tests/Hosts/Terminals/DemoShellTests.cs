@@ -5,6 +5,7 @@ using Jarvis.Server.Demo;
 using Jarvis.Server.Hosts.Commands;
 using Jarvis.Server.Hosts.Files;
 using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Server.Tests.Hosts.Files;
 using Microsoft.Extensions.DependencyInjection;
 using Renci.SshNet.Common;
 
@@ -76,14 +77,14 @@ public sealed class DemoShellTests
         var host = server.Services.GetRequiredService<SshHostResolver>().Get("demo", nodes[1]);
         await server
             .Services.GetRequiredService<FileTransferService>()
-            .WriteAsync(host, "/srv/plan.txt", "by SFTP", Stop);
+            .WriteTextAsync(host, "/srv/plan.txt", "by SFTP", Stop);
         // The ISO folder is writable even though its parent folders cannot be read.
         Assert.Equal(
             "/var/lib/vz/template/iso/small.iso",
             (
                 await server
                     .Services.GetRequiredService<FileTransferService>()
-                    .WriteAsync(host, "/var/lib/vz/template/iso/small.iso", "an image", Stop)
+                    .WriteTextAsync(host, "/var/lib/vz/template/iso/small.iso", "an image", Stop)
             ).Path
         );
         var listing = await server
