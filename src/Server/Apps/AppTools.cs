@@ -250,13 +250,7 @@ internal sealed class AppTools(
         );
     }
 
-    [Tool(
-        Tier.Yellow,
-        Outside = true,
-        Scope = ScopeAccess.AnyScope,
-        TimeoutSeconds = 420,
-        Plan = nameof(PlanRestartAppAsync)
-    )]
+    [Tool(Tier.Yellow, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = 420)]
     [ClusterWide]
     [Description(
         "Restarts an app inside a guest: a Docker or Podman container, or a service. Starts it if it is stopped."
@@ -276,30 +270,21 @@ internal sealed class AppTools(
     )]
     [Traits(ToolTraits.PublicPlan)]
     [OfferedTo(Audiences.LargeChat | Audiences.SmallChat | Audiences.InvestigationFix)]
-    public async Task<AppRow> RestartAppAsync(
+    public async Task<Planned<AppRow>> RestartAppAsync(
         [Description("name or ID"), Length(1, 300)] string app,
-        ToolRun run,
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef? guest = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
-        // Acts on the app of the plan, whose guest the gate has checked.
-        var id = run.Plan?.Binds[0] ?? app;
-        var target = await FindReachableAsync(id, guest, cluster, prefersFailed: false, cancellationToken);
-        return ToRow((await restarter.RestartAsync(target, run, cancellationToken)).Item);
+        var target = await FindReachableAsync(app, guest, cluster, prefersFailed: false, cancellationToken);
+        var plan = await restarter.PlanAsync(target, cancellationToken);
+        return new(plan, async (run, cancellationToken) =>
+        {
+            var restarted = await restarter.RestartAsync(target, run, cancellationToken);
+            return ToRow(restarted.Item);
+        });
     }
-
-    private async Task<Plan> PlanRestartAppAsync(
-        string app,
-        GuestRef? guest,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    ) =>
-        await restarter.PlanAsync(
-            await FindReachableAsync(app, guest, cluster, prefersFailed: false, cancellationToken),
-            cancellationToken
-        );
 
     private static IReadOnlyList<CurrentApp> Select(IReadOnlyList<CurrentGuestApps> guests, string? app)
     {

@@ -20,7 +20,7 @@ internal sealed class MemoryTools(
 {
     private const int MaxResults = 10;
 
-    [Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanRemember)), ClusterWide]
+    [Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.AnyScope), ClusterWide]
     [Description(
         "Remembers a fact or preference of the user, as one plain sentence. "
             + "Anything the user did not say themselves becomes a proposal for them to accept. "
@@ -39,39 +39,14 @@ internal sealed class MemoryTools(
     [Phrase("{own}remember “{text:sentence}”", "save a memory")]
     [Traits(ToolTraits.Foreground | ToolTraits.NotSchedulable | ToolTraits.Personal)]
     [OfferedTo(Audiences.SmallChat)]
-    public async Task<RememberResult> RememberAsync(
+    public Planned<RememberResult> Remember(
         [Length(1, MemoryStore.MaxTextLength)] string text,
-        ToolRun run,
         [Description("semantic: permanent; episodic: an event, kept for a month")]
-            StorableMemoryTier tier = StorableMemoryTier.Semantic,
-        CancellationToken cancellationToken = default
+            StorableMemoryTier tier = StorableMemoryTier.Semantic
     )
     {
-        var isFromUser =
-            run.Caller is Caller.Operator || run.Caller is Caller.Model && IsVerbatimIn(run.Turn.Said, text);
-        var source = run.Caller switch
-        {
-            _ when isFromUser => "You said so",
-            Caller.Model => "Gathered from a conversation",
-            _ => $"Written by {run.Caller.Actor}",
-        };
-        var entry = await memoryStore.AddAsync(
-            new(
-                GetUser(run),
-                tier is StorableMemoryTier.Episodic ? MemoryTier.Episodic : MemoryTier.Semantic,
-                text,
-                source
-            )
-            {
-                // An API client's text may come from anywhere, and a model's from anything that it has read.
-                Confidence = isFromUser ? 1 : 0.6,
-                Proposed = !isFromUser && !run.IsApprovedByUser,
-                Tainted = !isFromUser && (run.Turn.Tainted || run.Caller is not Caller.Model),
-            },
-            cancellationToken
-        );
-        await VerifyStoredAsync(run, entry.Id, expected: true);
-        return new(entry.Id, entry.Proposed, entry.ExpiresAt);
+        var plan = new Plan { Summary = $"Remember: {text}", Undo = "delete the memory" };
+        return new(plan, (run, cancellationToken) => SaveAsync(text, tier, run, cancellationToken));
     }
 
     [
@@ -122,7 +97,7 @@ internal sealed class MemoryTools(
             : rows;
     }
 
-    [Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanForget)), ClusterWide]
+    [Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.AnyScope), ClusterWide]
     [Description("Forgets the memory with an ID from recall. With undo, restores it within a day.")]
     [Examples(
         "forget what I told you about {name}",
@@ -140,11 +115,55 @@ internal sealed class MemoryTools(
         "delete a memory"
     )]
     [Traits(ToolTraits.Foreground | ToolTraits.NotSchedulable | ToolTraits.Personal)]
-    public async Task<ForgetResult> ForgetAsync(
-        [Range(1, long.MaxValue)] long id,
+    public Planned<ForgetResult> Forget([Range(1, long.MaxValue)] long id, bool undo = false)
+    {
+        var plan = new Plan
+        {
+            Summary = undo ? $"Restore memory {id}." : $"Forget memory {id}.",
+            Undo = undo ? "delete the memory again" : "restore the memory within a day",
+        };
+        return new(plan, (run, cancellationToken) => DeleteOrRestoreAsync(id, undo, run, cancellationToken));
+    }
+
+    private async Task<RememberResult> SaveAsync(
+        string text,
+        StorableMemoryTier tier,
         ToolRun run,
-        bool undo = false,
-        CancellationToken cancellationToken = default
+        CancellationToken cancellationToken
+    )
+    {
+        var isFromUser =
+            run.Caller is Caller.Operator || run.Caller is Caller.Model && IsVerbatimIn(run.Turn.Said, text);
+        var source = run.Caller switch
+        {
+            _ when isFromUser => "You said so",
+            Caller.Model => "Gathered from a conversation",
+            _ => $"Written by {run.Caller.Actor}",
+        };
+        var entry = await memoryStore.AddAsync(
+            new(
+                GetUser(run),
+                tier is StorableMemoryTier.Episodic ? MemoryTier.Episodic : MemoryTier.Semantic,
+                text,
+                source
+            )
+            {
+                // An API client's text may come from anywhere, and a model's from anything that it has read.
+                Confidence = isFromUser ? 1 : 0.6,
+                Proposed = !isFromUser && !run.IsApprovedByUser,
+                Tainted = !isFromUser && (run.Turn.Tainted || run.Caller is not Caller.Model),
+            },
+            cancellationToken
+        );
+        await VerifyStoredAsync(run, entry.Id, expected: true);
+        return new(entry.Id, entry.Proposed, entry.ExpiresAt);
+    }
+
+    private async Task<ForgetResult> DeleteOrRestoreAsync(
+        long id,
+        bool undo,
+        ToolRun run,
+        CancellationToken cancellationToken
     )
     {
         var succeeded = undo
@@ -170,16 +189,6 @@ internal sealed class MemoryTools(
                 isStored ? "the memory is stored" : "the memory is gone"
             );
         });
-
-    private static Plan PlanRemember(string text) =>
-        new() { Summary = $"Remember: {text}", Undo = "delete the memory" };
-
-    private static Plan PlanForget(long id, bool undo) =>
-        new()
-        {
-            Summary = undo ? $"Restore memory {id}." : $"Forget memory {id}.",
-            Undo = undo ? "delete the memory again" : "restore the memory within a day",
-        };
 
     private static Rows<MemoryRow> ToRows(IEnumerable<MemoryEntry> entries, HashSet<long> withheld) =>
         new(

@@ -19,7 +19,7 @@ internal sealed class CameraAnalysisTools(
     TimeProvider clock
 )
 {
-    [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 200, Plan = nameof(PlanAnalyzeCameraSnapshot)), ClusterWide]
+    [Tool(Tier.Yellow, Outside = true, TimeoutSeconds = 200), ClusterWide]
     [Description(
         "Asks a vision model a question about a camera's current image. "
             + "Models outside the local network see only cameras that an administrator has allowed."
@@ -35,11 +35,23 @@ internal sealed class CameraAnalysisTools(
     [Phrase("ask a model about a camera's image")]
     [Traits(ToolTraits.Foreground)]
     [Headline("{answer}")]
-    public async Task<SnapshotAnalysis> AnalyzeCameraSnapshotAsync(
+    public Planned<SnapshotAnalysis> AnalyzeCameraSnapshot(
         [Length(1, 64), Description(CameraTools.CameraDescription)] string camera,
+        [Length(1, 300)] string question = "What can be seen?"
+    )
+    {
+        var plan = new Plan
+        {
+            Summary = $"Send the current image of camera {PlainText.Shown(camera, 64)} to a model for analysis.",
+        };
+        return new(plan, (run, cancellationToken) => AnalyzeAsync(camera, question, run, cancellationToken));
+    }
+
+    private async Task<SnapshotAnalysis> AnalyzeAsync(
+        string camera,
+        string question,
         ToolRun run,
-        [Length(1, 300)] string question = "What can be seen?",
-        CancellationToken cancellationToken = default
+        CancellationToken cancellationToken
     )
     {
         var cameraInfo = await CameraTools.QueryNvrAsync(() => Task.FromResult(queryService.Find(camera)));
@@ -70,9 +82,6 @@ internal sealed class CameraAnalysisTools(
             throw new ReadFailedException(e.Message);
         }
     }
-
-    private static Plan PlanAnalyzeCameraSnapshot(string camera) =>
-        new() { Summary = $"Send the current image of camera {PlainText.Shown(camera, 64)} to a model for analysis." };
 }
 
 /// <summary>A model's answer about a snapshot.</summary>

@@ -22,7 +22,7 @@ public sealed record Reminder([Unit(UnitKind.Identifier)] long Id, DateTimeOffse
 internal sealed class ReminderTools(StandingRequestStore store, DeliveryDescriber delivery, TimeProvider time)
 {
     [
-        Tool(Tier.Yellow, Outside = false, Sends = true, Plan = nameof(PlanSetReminder)),
+        Tool(Tier.Yellow, Outside = false, Sends = true),
         ClusterWide,
         Description("Schedules a short reminder, sent to the notification channels and shown in the feed.")
     ]
@@ -37,27 +37,22 @@ internal sealed class ReminderTools(StandingRequestStore store, DeliveryDescribe
     [Phrase("{own}set a reminder for {at:time}", "set a reminder")]
     [OfferedTo(Audiences.SmallChat)]
     [Traits(ToolTraits.Personal)]
-    public async Task<Reminder> SetReminderAsync(
-        [Length(1, 200)] string text,
-        Moment at,
-        ToolRun run,
-        CancellationToken cancellationToken = default
-    )
+    public Planned<Reminder> SetReminder([Length(1, 200)] string text, Moment at)
     {
-        var request = StandingRequestEntity.CreateReminder(GetOwner(run.Caller), text, at.At, time.GetUtcNow());
-        if (!await store.TryAddAsync(request, cancellationToken))
+        var now = time.GetUtcNow();
+        if (at.At <= now)
         {
             throw new WrongStateException(
-                $"The limit of {StandingRequestStore.MaxRemindersPerUser} reminders per user, or "
-                    + $"{StandingRequestStore.MaxRequests} in total, has been reached. Cancel some first."
+                $"{Timestamps.FormatExact(at.At)} is in the past. The current time is {Timestamps.FormatExact(now)}."
             );
         }
 
-        await VerifyPendingAsync(run, request.Id, expected: true);
-        return ToReminder(request) with
+        var plan = new Plan
         {
-            Delivery = await delivery.DescribeAsync(request, run.Caller, cancellationToken),
+            Summary = $"Set a reminder for {Timestamps.Format(at.At)}: {text}",
+            Undo = "cancel the reminder",
         };
+        return new(plan, (run, cancellationToken) => AddAsync(text, at, run, cancellationToken));
     }
 
     [Tool(Tier.Green, Outside = false), Description("Lists the user's pending reminders, soonest first.")]
@@ -76,11 +71,7 @@ internal sealed class ReminderTools(StandingRequestStore store, DeliveryDescribe
     public async Task<Rows<Reminder>> ListRemindersAsync(ToolRun run, CancellationToken cancellationToken = default) =>
         new(await ListVisibleAsync(run.Caller, cancellationToken), 0, []);
 
-    [
-        Tool(Tier.Yellow, Outside = false, Plan = nameof(PlanCancelReminder)),
-        ClusterWide,
-        Description("Cancels a reminder.")
-    ]
+    [Tool(Tier.Yellow, Outside = false), ClusterWide, Description("Cancels a reminder.")]
     [Examples(
         "cancel the reminder",
         "delete my reminder about {name}",
@@ -91,11 +82,37 @@ internal sealed class ReminderTools(StandingRequestStore store, DeliveryDescribe
     [ReadBack("the stored reminders")]
     [Phrase("cancel a reminder")]
     [Traits(ToolTraits.Personal)]
-    public async Task<Reminder> CancelReminderAsync(
-        [Description("from list_reminders"), ValuesFrom("list_reminders")] long id,
-        ToolRun run,
-        CancellationToken cancellationToken = default
-    )
+    public Planned<Reminder> CancelReminder([Description("from list_reminders"), ValuesFrom("list_reminders")] long id)
+    {
+        // A plan has no caller, so it cannot show a reminder, which only its owner may see.
+        var plan = new Plan { Summary = $"Cancel reminder {id}." };
+        return new(plan, (run, cancellationToken) => CancelAsync(id, run, cancellationToken));
+    }
+
+    private static string GetOwner(Caller caller) => caller.Person ?? caller.Actor;
+
+    private static Reminder ToReminder(StandingRequestEntity request) =>
+        new(request.Id, request.ExpiresAt, request.Description, request.UserName);
+
+    private async Task<Reminder> AddAsync(string text, Moment at, ToolRun run, CancellationToken cancellationToken)
+    {
+        var request = StandingRequestEntity.CreateReminder(GetOwner(run.Caller), text, at.At, time.GetUtcNow());
+        if (!await store.TryAddAsync(request, cancellationToken))
+        {
+            throw new WrongStateException(
+                $"The limit of {StandingRequestStore.MaxRemindersPerUser} reminders per user, or "
+                    + $"{StandingRequestStore.MaxRequests} in total, has been reached. Cancel some first."
+            );
+        }
+
+        await VerifyPendingAsync(run, request.Id, expected: true);
+        return ToReminder(request) with
+        {
+            Delivery = await delivery.DescribeAsync(request, run.Caller, cancellationToken),
+        };
+    }
+
+    private async Task<Reminder> CancelAsync(long id, ToolRun run, CancellationToken cancellationToken)
     {
         var reminder = (await ListVisibleAsync(run.Caller, cancellationToken)).Find(r => r.Id == id)
             ?? throw new WrongStateException($"You have no reminder {id}. List the pending reminders to find its ID.");
@@ -103,11 +120,6 @@ internal sealed class ReminderTools(StandingRequestStore store, DeliveryDescribe
         await VerifyPendingAsync(run, id, expected: false);
         return reminder;
     }
-
-    private static string GetOwner(Caller caller) => caller.Person ?? caller.Actor;
-
-    private static Reminder ToReminder(StandingRequestEntity request) =>
-        new(request.Id, request.ExpiresAt, request.Description, request.UserName);
 
     private async Task<List<Reminder>> ListVisibleAsync(Caller caller, CancellationToken cancellationToken) =>
         [
@@ -127,14 +139,4 @@ internal sealed class ReminderTools(StandingRequestStore store, DeliveryDescribe
                 isPending ? "the reminder is pending" : "the reminder is not pending"
             );
         });
-
-    private Plan PlanSetReminder(string text, Moment at) =>
-        at.At > time.GetUtcNow()
-            ? new() { Summary = $"Set a reminder for {Timestamps.Format(at.At)}: {text}", Undo = "cancel the reminder" }
-            : throw new WrongStateException(
-                $"{Timestamps.FormatExact(at.At)} is in the past. The current time is {Timestamps.FormatExact(time.GetUtcNow())}."
-            );
-
-    /// <summary>A plan has no caller, so it cannot show a reminder, which only its owner may see.</summary>
-    private static Plan PlanCancelReminder(long id) => new() { Summary = $"Cancel reminder {id}." };
 }

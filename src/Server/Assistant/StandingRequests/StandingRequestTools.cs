@@ -20,7 +20,7 @@ internal sealed class StandingRequestTools(
     internal const int MaxQuestionLength = 300;
     private const string ZoneDescription = "IANA name; default: the server's setting";
 
-    [Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanConditionAsync)), ClusterWide]
+    [Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.AnyScope), ClusterWide]
     [Description(
         "Watches a guest, node or storage and notifies the user once when a condition is met: high usage, up, down, "
             + "or the end of a task, resilver or scrub. Otherwise reports the peak when it expires. Never acts."
@@ -37,9 +37,8 @@ internal sealed class StandingRequestTools(
     [ReadBack("the stored requests")]
     [Phrase("set a standing request[ for {guest}]")]
     [Traits(ToolTraits.Foreground | ToolTraits.NotSchedulable | ToolTraits.Personal)]
-    public async Task<StandingRequestResult> SetStandingRequestAsync(
+    public async Task<Planned<StandingRequestResult>> SetStandingRequestAsync(
         StandingCondition condition,
-        ToolRun run,
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef? guest = null,
         [Target(Kind.Node, Effect = Effect.Reads)] NodeName? node = null,
         [Target(Kind.Storage, Effect = Effect.Reads)] StorageId? storage = null,
@@ -72,10 +71,10 @@ internal sealed class StandingRequestTools(
             terms,
             cancellationToken
         );
-        return await AddAsync(request, run, cancellationToken);
+        return PlanAdd(request);
     }
 
-    [Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanScheduledAsync)), ClusterWide]
+    [Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.AnyScope), ClusterWide]
     [Description(
         "Answers a question later or repeatedly, with fresh reads, and sends the answer to the user's chat and "
             + "notification channel. Never acts; to run an action later, use create_schedule."
@@ -89,7 +88,7 @@ internal sealed class StandingRequestTools(
     [ReadBack("the stored requests")]
     [Phrase("{own}set a report of “{question}” for {schedule}", "set a scheduled report")]
     [Traits(ToolTraits.Foreground | ToolTraits.NotSchedulable | ToolTraits.Personal)]
-    public async Task<StandingRequestResult> SetScheduledReportAsync(
+    public async Task<Planned<StandingRequestResult>> SetScheduledReportAsync(
         [Length(1, MaxQuestionLength), Description("complete in itself: the conversation is not available then")]
             string question,
         [
@@ -98,17 +97,11 @@ internal sealed class StandingRequestTools(
             Format(ValueFormat.Strict)
         ]
             string schedule,
-        ToolRun run,
         [Length(1, ScheduleReader.MaxLength), Description("default: in 365 days"), Format(ValueFormat.Strict)]
             string? until = null,
         [Length(1, 64), Description(ZoneDescription), Format(ValueFormat.Strict)] string? timeZone = null,
         CancellationToken cancellationToken = default
-    ) =>
-        await AddAsync(
-            await factory.CreateScheduledAsync(schedule, new(question, until, timeZone), cancellationToken),
-            run,
-            cancellationToken
-        );
+    ) => PlanAdd(await factory.CreateScheduledAsync(schedule, new(question, until, timeZone), cancellationToken));
 
     [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope)]
     [Description("Lists the user's standing requests and scheduled reports, with what has been seen so far.")]
@@ -131,7 +124,7 @@ internal sealed class StandingRequestTools(
         return new(own.FindAll(request => request.Kind is not StandingRequestKind.Reminder), 0, []);
     }
 
-    [Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanCancel)), ClusterWide]
+    [Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.AnyScope), ClusterWide]
     [Description("Cancels one of the user's standing requests or scheduled reports.")]
     [Examples(
         "cancel standing request {number}",
@@ -142,20 +135,14 @@ internal sealed class StandingRequestTools(
     [ReadBack("the stored requests")]
     [Phrase("cancel standing request {id}")]
     [Traits(ToolTraits.Foreground | ToolTraits.NotSchedulable | ToolTraits.Personal)]
-    public async Task<string> CancelStandingRequestAsync(
+    public Planned<string> CancelStandingRequest(
         [Range(1, long.MaxValue), Description("from list_standing_requests"), ValuesFrom("list_standing_requests")]
-            long id,
-        ToolRun run,
-        CancellationToken cancellationToken = default
+            long id
     )
     {
-        if (!await requests.CancelAsync(id, run.Caller, cancellationToken))
-        {
-            throw new WrongStateException($"You have no standing request {id}. List them to find its number.", "id");
-        }
-
-        await VerifyStoredAsync(run, id, expected: false);
-        return "It sends no further report.";
+        // A plan has no caller, so it cannot show a request, which only its owner may see.
+        var plan = new Plan { Summary = $"Cancel standing request {id}." };
+        return new(plan, (run, cancellationToken) => CancelAsync(id, run, cancellationToken));
     }
 
     private static string Summarize(StandingRequestEntity request) =>
@@ -163,8 +150,9 @@ internal sealed class StandingRequestTools(
             ? $"{request.Description}."
             : $"{request.Description}. The request ends on {Timestamps.Format(request.ExpiresAt)}.";
 
-    private static Plan CreatePlan(StandingRequestEntity request) =>
-        new()
+    private Planned<StandingRequestResult> PlanAdd(StandingRequestEntity request)
+    {
+        var plan = new Plan
         {
             Summary = Summarize(request),
             WarningDetails = request.Question is null
@@ -177,37 +165,8 @@ internal sealed class StandingRequestTools(
                 ],
             Undo = "cancel the request under Automation",
         };
-
-    /// <summary>A plan has no caller, so it cannot show a request, which only its owner may see.</summary>
-    private static Plan PlanCancel(long id) => new() { Summary = $"Cancel standing request {id}." };
-
-    private async Task<Plan> PlanConditionAsync(
-        StandingCondition condition,
-        GuestRef? guest,
-        NodeName? node,
-        StorageId? storage,
-        int? percent,
-        string? until,
-        string? question,
-        string? timeZone,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var target = FindTarget(guest, node, storage, cluster);
-        var terms = new RequestTerms(question, until, timeZone);
-        return CreatePlan(
-            await factory.CreateConditionAsync(condition, cluster?.Value, target, percent, terms, cancellationToken)
-        );
+        return new(plan, (run, cancellationToken) => AddAsync(request, run, cancellationToken));
     }
-
-    private async Task<Plan> PlanScheduledAsync(
-        string question,
-        string schedule,
-        string? until,
-        string? timeZone,
-        CancellationToken cancellationToken
-    ) => CreatePlan(await factory.CreateScheduledAsync(schedule, new(question, until, timeZone), cancellationToken));
 
     /// <summary>Next to a guest or a storage, the node only says where that is.</summary>
     private ResourceRef? FindTarget(GuestRef? guest, NodeName? node, StorageId? storage, ClusterKey? cluster)
@@ -242,6 +201,17 @@ internal sealed class StandingRequestTools(
         await VerifyStoredAsync(run, request.Id, expected: true);
         var place = await delivery.DescribeAsync(request, run.Caller, cancellationToken);
         return new(request.Id, $"{Summarize(request)} {place}", request.ExpiresAt);
+    }
+
+    private async Task<string> CancelAsync(long id, ToolRun run, CancellationToken cancellationToken)
+    {
+        if (!await requests.CancelAsync(id, run.Caller, cancellationToken))
+        {
+            throw new WrongStateException($"You have no standing request {id}. List them to find its number.", "id");
+        }
+
+        await VerifyStoredAsync(run, id, expected: false);
+        return "It sends no further report.";
     }
 
     private Task<Verification> VerifyStoredAsync(ToolRun run, long id, bool expected) =>
