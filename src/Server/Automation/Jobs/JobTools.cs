@@ -34,16 +34,7 @@ internal sealed class JobTools(
     /// <summary>After a restart, a job waits this long for the first state of its clusters.</summary>
     private static readonly TimeSpan ClusterTimeout = TimeSpan.FromMinutes(5);
 
-    [
-        Tool(
-            Tier.Yellow,
-            Outside = true,
-            Scope = ScopeAccess.AnyScope,
-            TimeoutSeconds = OneDay,
-            Plan = nameof(PlanJobAsync)
-        ),
-        ClusterWide
-    ]
+    [Tool(Tier.Yellow, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = OneDay), ClusterWide]
     [Description(
         "Runs several changes in order on one approval. Use it whenever a request needs more than one. A failed step "
             + "stops the job. A step can name a guest that an earlier step creates, but cannot use any other result. "
@@ -64,10 +55,10 @@ internal sealed class JobTools(
     )]
     [Traits(ToolTraits.NotInRunbooks)]
     [OfferedTo(Audiences.Chat)]
-    public async Task<JobReport> RunJobAsync(
+    public async Task<Planned<JobReport>> RunJobAsync(
         [Length(1, MaxTitleLength)] string title,
         [Length(1, JobLimits.MaxSteps)] IReadOnlyList<JobStepCall> steps,
-        ToolRun run,
+        CallOrigin origin,
         [Description(
             "default: true; false, if all steps use one tool, also runs those on other targets after a failure"
         )]
@@ -76,18 +67,11 @@ internal sealed class JobTools(
         CancellationToken cancellationToken = default
     )
     {
-        using var longRun = runs.Begin(RunKind, cluster?.Value ?? "", run);
-        var job = await run.Job!.RunAsync(
-            (current, index, token) =>
-            {
-                longRun.BeginPart($"Step {index + 1} of {steps.Count}.", (double)index / steps.Count);
-                return WaitForClustersAsync(current, token);
-            },
-            cancellationToken
-        );
-        var report = reporter.Create(job, JobStatus.Completed, run.Caller);
-        await addresses.WaitAsync(report, cancellationToken);
-        return await addresses.AddAsync(report, cancellationToken);
+        var plan =
+            origin is CallOrigin.Restart
+                ? new Plan { Summary = "Continue the job after the restart." }
+                : await PlanJobAsync(title, steps, stopAtFailure, cluster, cancellationToken);
+        return new(plan, (run, cancellationToken) => RunStepsAsync(steps.Count, cluster, run, cancellationToken));
     }
 
     [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope)]
@@ -161,6 +145,27 @@ internal sealed class JobTools(
 
         const string note = "If a step fails, the job continues, unless a later step has the same target.";
         return plan with { WarningDetails = [PlanWarning.Note(note)], Binds = [note] };
+    }
+
+    private async Task<JobReport> RunStepsAsync(
+        int stepCount,
+        ClusterKey? cluster,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        using var longRun = runs.Begin(RunKind, cluster?.Value ?? "", run);
+        var job = await run.Job!.RunAsync(
+            (current, index, token) =>
+            {
+                longRun.BeginPart($"Step {index + 1} of {stepCount}.", (double)index / stepCount);
+                return WaitForClustersAsync(current, token);
+            },
+            cancellationToken
+        );
+        var report = reporter.Create(job, JobStatus.Completed, run.Caller);
+        await addresses.WaitAsync(report, cancellationToken);
+        return await addresses.AddAsync(report, cancellationToken);
     }
 
     private async Task WaitForClustersAsync(Job job, CancellationToken cancellationToken)

@@ -34,8 +34,7 @@ internal sealed class WaitTools(
         Outside = true,
         Scope = ScopeAccess.AnyScope,
         TimeoutSeconds = ToolTimeoutSeconds,
-        Waits = WaitKind.Task,
-        Plan = nameof(PlanWaitForTasksAsync)
+        Waits = WaitKind.Task
     )]
     [Description(
         "A step for run_job: waits until a guest's running Proxmox tasks, such as a backup, have ended. Fails if one "
@@ -48,9 +47,8 @@ internal sealed class WaitTools(
         "make the job wait for the task on {guest}"
     )]
     [Phrase("wait for the tasks of {guest}")]
-    public async Task<string> WaitForTasksAsync(
+    public async Task<Planned<string>> WaitForTasksAsync(
         [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
-        ToolRun run,
         [Range(10, MaxWaitSeconds)] int timeoutS = MaxWaitSeconds,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
@@ -58,6 +56,126 @@ internal sealed class WaitTools(
     {
         var handle = resolver.GetGuest(guest, cluster);
         HashSet<Upid> awaited = [];
+        // A job accepts the guest's state after this step, so the step must not run unless there is a task.
+        if (await FindRunningWorkAsync(handle, awaited, cancellationToken) is null)
+        {
+            throw StateErrors.AlreadyDone($"{handle.Guest.DisplayName} has no running task.");
+        }
+
+        var plan = CreatePlan($"the running tasks of {handle.Guest.DisplayName} have ended", timeoutS);
+        return new(plan, (run, cancellationToken) =>
+            WaitUntilIdleAsync(handle, awaited, timeoutS, run, cancellationToken)
+        );
+    }
+
+    [Tool(
+        Tier.Green,
+        Outside = false,
+        Scope = ScopeAccess.AnyScope,
+        TimeoutSeconds = ToolTimeoutSeconds,
+        Waits = WaitKind.Check
+    )]
+    [Description("A step for run_job: waits until all service checks of a guest pass. Fails after the timeout.")]
+    [Examples(
+        "add a step that waits for the service checks of {guest}",
+        "hold the next step until the checks of {guest} pass",
+        "pause the job until the checks of {guest} pass",
+        "make the job wait for the checks of {guest}"
+    )]
+    [Phrase("wait for the service checks of {guest}")]
+    public async Task<Planned<string>> WaitForServiceChecksAsync(
+        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
+        [Range(10, MaxWaitSeconds)] int timeoutS = 300,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        if (await checks.ListAsync(handle.Cluster.Key, handle.Vmid, cancellationToken) is [])
+        {
+            throw NoChecks(handle);
+        }
+
+        var plan = CreatePlan($"the service checks of {handle.Guest.DisplayName} pass", timeoutS);
+        return new(plan, async (run, cancellationToken) =>
+        {
+            await WaitAsync(
+                handle,
+                () => FindFailingCheckAsync(handle, cancellationToken),
+                timeoutS,
+                run,
+                cancellationToken
+            );
+            return $"All service checks of {handle.Guest.DisplayName} pass.";
+        });
+    }
+
+    [Tool(
+        Tier.Green,
+        Outside = true,
+        Scope = ScopeAccess.AnyScope,
+        TimeoutSeconds = ToolTimeoutSeconds,
+        Waits = WaitKind.Check
+    )]
+    [Description(
+        "A step for run_job: waits until a guest that was just created or started has an IP address. A VM needs the guest "
+            + "agent. Fails after the timeout."
+    )]
+    [Examples(
+        "add a step that waits for the network of {guest}",
+        "hold the next step until {guest} is on the network",
+        "pause the job until {guest} has its DHCP lease",
+        "make the job wait for the network of {guest}"
+    )]
+    [Phrase("wait for the network of {guest}")]
+    [OfferedTo(Audiences.LargeChat)]
+    public Planned<string> WaitForNetwork(
+        [Target(Kind.Guest, Effect = Effect.Reads, NoSelector = true)] GuestRef guest,
+        [Range(10, MaxWaitSeconds)] int timeoutS = 300,
+        ClusterKey? cluster = null
+    )
+    {
+        var handle = resolver.GetGuest(guest, cluster);
+        var plan = CreatePlan($"{handle.Guest.DisplayName} has an IP address", timeoutS);
+        return new(plan, (run, cancellationToken) =>
+            WaitForAddressAsync(handle, guest, cluster, timeoutS, run, cancellationToken)
+        );
+    }
+
+    [Tool(
+        Tier.Green,
+        Outside = false,
+        Scope = ScopeAccess.AnyScope,
+        TimeoutSeconds = ToolTimeoutSeconds,
+        Waits = WaitKind.Check
+    )]
+    [Description("A step for run_job: waits for a fixed time before the next step.")]
+    [Examples(
+        "add a step that waits {number} seconds",
+        "put a delay between two steps of the job",
+        "hold the next step for {number} seconds",
+        "make the job wait between its steps"
+    )]
+    [Phrase("wait {seconds} seconds")]
+    public Planned<string> WaitSeconds([Range(1, MaxWaitSeconds)] int seconds)
+    {
+        var duration = TimeSpan.FromSeconds(seconds);
+        var plan = new Plan { Summary = $"Wait {Durations.FormatSeconds(duration)}." };
+        return new(plan, async (_, cancellationToken) =>
+        {
+            await Task.Delay(duration, time, cancellationToken);
+            return $"Waited {Durations.FormatSeconds(duration)}.";
+        });
+    }
+
+    private async Task<string> WaitUntilIdleAsync(
+        GuestHandle handle,
+        HashSet<Upid> awaited,
+        int timeoutS,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
         await WaitAsync(
             handle,
             () => FindRunningWorkAsync(handle, awaited, cancellationToken),
@@ -80,71 +198,16 @@ internal sealed class WaitTools(
         return $"{handle.Guest.DisplayName} has no running task.";
     }
 
-    [Tool(
-        Tier.Green,
-        Outside = false,
-        Scope = ScopeAccess.AnyScope,
-        TimeoutSeconds = ToolTimeoutSeconds,
-        Waits = WaitKind.Check,
-        Plan = nameof(PlanWaitForServiceChecksAsync)
-    )]
-    [Description("A step for run_job: waits until all service checks of a guest pass. Fails after the timeout.")]
-    [Examples(
-        "add a step that waits for the service checks of {guest}",
-        "hold the next step until the checks of {guest} pass",
-        "pause the job until the checks of {guest} pass",
-        "make the job wait for the checks of {guest}"
-    )]
-    [Phrase("wait for the service checks of {guest}")]
-    public async Task<string> WaitForServiceChecksAsync(
-        [Target(Kind.Guest, Effect = Effect.Reads)] GuestRef guest,
+    private async Task<string> WaitForAddressAsync(
+        GuestHandle handle,
+        GuestRef guest,
+        ClusterKey? cluster,
+        int timeoutS,
         ToolRun run,
-        [Range(10, MaxWaitSeconds)] int timeoutS = 300,
-        ClusterKey? cluster = null,
-        CancellationToken cancellationToken = default
-    )
-    {
-        var handle = resolver.GetGuest(guest, cluster);
-        await WaitAsync(
-            handle,
-            () => FindFailingCheckAsync(handle, cancellationToken),
-            timeoutS,
-            run,
-            cancellationToken
-        );
-        return $"All service checks of {handle.Guest.DisplayName} pass.";
-    }
-
-    [Tool(
-        Tier.Green,
-        Outside = true,
-        Scope = ScopeAccess.AnyScope,
-        TimeoutSeconds = ToolTimeoutSeconds,
-        Waits = WaitKind.Check,
-        Plan = nameof(PlanWaitForNetwork)
-    )]
-    [Description(
-        "A step for run_job: waits until a guest that was just created or started has an IP address. A VM needs the guest "
-            + "agent. Fails after the timeout."
-    )]
-    [Examples(
-        "add a step that waits for the network of {guest}",
-        "hold the next step until {guest} is on the network",
-        "pause the job until {guest} has its DHCP lease",
-        "make the job wait for the network of {guest}"
-    )]
-    [Phrase("wait for the network of {guest}")]
-    [OfferedTo(Audiences.LargeChat)]
-    public async Task<string> WaitForNetworkAsync(
-        [Target(Kind.Guest, Effect = Effect.Reads, NoSelector = true)] GuestRef guest,
-        ToolRun run,
-        [Range(10, MaxWaitSeconds)] int timeoutS = 300,
-        ClusterKey? cluster = null,
-        CancellationToken cancellationToken = default
+        CancellationToken cancellationToken
     )
     {
         var startedAt = time.GetTimestamp();
-        var handle = resolver.GetGuest(guest, cluster);
         var address = "";
         await WaitAsync(handle, FindObstacleAsync, timeoutS, run, cancellationToken);
         return $"{resolver.GetGuest(guest, cluster).Guest.DisplayName} has the address {address}.";
@@ -164,38 +227,6 @@ internal sealed class WaitTools(
             }
         }
     }
-
-    [Tool(
-        Tier.Green,
-        Outside = false,
-        Scope = ScopeAccess.AnyScope,
-        TimeoutSeconds = ToolTimeoutSeconds,
-        Waits = WaitKind.Check,
-        Plan = nameof(PlanWaitSeconds)
-    )]
-    [Description("A step for run_job: waits for a fixed time before the next step.")]
-    [Examples(
-        "add a step that waits {number} seconds",
-        "put a delay between two steps of the job",
-        "hold the next step for {number} seconds",
-        "make the job wait between its steps"
-    )]
-    [Phrase("wait {seconds} seconds")]
-    public async Task<string> WaitSecondsAsync(
-        [Range(1, MaxWaitSeconds)] int seconds,
-        CancellationToken cancellationToken = default
-    )
-    {
-        var duration = TimeSpan.FromSeconds(seconds);
-        await Task.Delay(duration, time, cancellationToken);
-        return $"Waited {Durations.FormatSeconds(duration)}.";
-    }
-
-    private Plan PlanWaitForNetwork(GuestRef guest, int timeoutS, ClusterKey? cluster) =>
-        CreatePlan($"{resolver.GetGuest(guest, cluster).Guest.DisplayName} has an IP address", timeoutS);
-
-    private static Plan PlanWaitSeconds(int seconds) =>
-        new() { Summary = $"Wait {Durations.FormatSeconds(TimeSpan.FromSeconds(seconds))}." };
 
     /// <summary>
     /// Returns what the guest is busy with, or null, and adds its running tasks to the set. It asks the node, because the
@@ -286,33 +317,6 @@ internal sealed class WaitTools(
             run.Progress(obstacle);
             await Task.Delay(PollInterval, time, cancellationToken);
         }
-    }
-
-    // A job accepts the guest's state after this step, so the step must not run unless there is a task.
-    private async Task<Plan> PlanWaitForTasksAsync(
-        GuestRef guest,
-        int timeoutS,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var handle = resolver.GetGuest(guest, cluster);
-        return await FindRunningWorkAsync(handle, [], cancellationToken) is null
-            ? throw StateErrors.AlreadyDone($"{handle.Guest.DisplayName} has no running task.")
-            : CreatePlan($"the running tasks of {handle.Guest.DisplayName} have ended", timeoutS);
-    }
-
-    private async Task<Plan> PlanWaitForServiceChecksAsync(
-        GuestRef guest,
-        int timeoutS,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var handle = resolver.GetGuest(guest, cluster);
-        return await checks.ListAsync(handle.Cluster.Key, handle.Vmid, cancellationToken) is []
-            ? throw NoChecks(handle)
-            : CreatePlan($"the service checks of {handle.Guest.DisplayName} pass", timeoutS);
     }
 
     private static Plan CreatePlan(string condition, int seconds) =>

@@ -22,7 +22,7 @@ internal sealed class RestorePointTools(
 
     private const int Hour = 3600;
 
-    [Tool(Tier.Yellow, Outside = true, MinRole = Role.Admin, TimeoutSeconds = Hour, Plan = nameof(PlanDeleteAsync))]
+    [Tool(Tier.Yellow, Outside = true, MinRole = Role.Admin, TimeoutSeconds = Hour)]
     [Description("Deletes a guest's expired restore points. Jarvis runs this by itself every hour.")]
     [Examples(
         "delete the expired restore points of {guest}",
@@ -40,30 +40,33 @@ internal sealed class RestorePointTools(
             | ToolTraits.NotForModels
     )]
     [ReportsTargets]
-    public Task DeleteExpiredRestorePointsAsync(
+    public async Task<Planned> DeleteExpiredRestorePointsAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
-        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
-        return sequence.RunAsync(run, "Deleted the expired restore points of", DeleteAsync, cancellationToken);
-
-        async Task<string?> DeleteAsync(GuestHandle handle)
-        {
-            var deleted = await restorePoints.DeleteExpiredAsync(handle, run, cancellationToken);
-            return deleted.Count == 0 ? null : $"Deleted {ManagedSnapshotService.Describe(deleted)}.";
-        }
-    }
-
-    private async Task<Plan> PlanDeleteAsync(GuestRef guest, ClusterKey? cluster, CancellationToken cancellationToken)
-    {
         var handle = resolver.GetGuest(guest, cluster);
         var expired = await restorePoints.ListExpiredAsync(handle, cancellationToken);
-        return new()
+        var plan = new Plan
         {
             Summary = $"Delete {Plural.Format(expired.Count, "expired restore point")} of {handle.DisplayName}.",
             Changes = [.. expired.Select(point => new Change(point.Name, "expired", "deleted"))],
         };
+        return new(plan, (run, cancellationToken) =>
+            sequence.RunAsync(
+                run,
+                "Deleted the expired restore points of",
+                current => DeleteAsync(current, run, cancellationToken),
+                cancellationToken
+            )
+        );
+    }
+
+    /// <summary>Lists the restore points again, because an update can change them while the run waits for the guest's lock.</summary>
+    private async Task<string?> DeleteAsync(GuestHandle handle, ToolRun run, CancellationToken cancellationToken)
+    {
+        var deleted = await restorePoints.DeleteExpiredAsync(handle, run, cancellationToken);
+        return deleted.Count == 0 ? null : $"Deleted {ManagedSnapshotService.Describe(deleted)}.";
     }
 }

@@ -23,7 +23,7 @@ internal sealed class ScheduleTools(
 
     private static readonly string[] RunLabels = ["First run", "Second run", "Third run"];
 
-    [Tool(Tier.Red, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanCreateAsync)), ClusterWide]
+    [Tool(Tier.Red, Outside = false, Scope = ScopeAccess.AnyScope), ClusterWide]
     [Description(
         "Schedules another tool to run once or repeatedly, such as a nightly snapshot or a reboot at 03:00. "
             + "For snapshots use create_scheduled_snapshot."
@@ -39,7 +39,7 @@ internal sealed class ScheduleTools(
     [ReadBack("the stored schedule")]
     [Phrase("create a schedule to {call}", "schedule {tool:title}[ for {guests}]", "create a schedule")]
     [CausesEvents("schedule.created")]
-    public async Task<ScheduleView> CreateScheduleAsync(
+    public async Task<Planned<ScheduleView>> CreateScheduleAsync(
         [Length(1, 64)] string tool,
         [Description("the tool's arguments")] ToolArguments args,
         [
@@ -48,21 +48,48 @@ internal sealed class ScheduleTools(
             Format(ValueFormat.Strict)
         ]
             string schedule,
-        ToolRun run,
         [Length(1, 64), Description("IANA name; default: the server's setting")] string? timeZone = null,
         CancellationToken cancellationToken = default
     )
     {
-        // The approval is bound to the timing in the plan, in which a word such as "tomorrow" is already resolved.
-        if (run.Plan?.Binds is not [var text, var zone, ..])
+        var now = time.GetUtcNow();
+        var zone = timeZone is null
+            ? NotificationRouter.GetTimeZone(await channels.ReadSettingsAsync(cancellationToken))
+            : ParseArgument("time_zone", () => TimeZones.Parse(timeZone));
+        var timing = ParseArgument("schedule", () => ScheduleReader.Read(schedule, zone, now));
+        var runs = ParseArgument("schedule", () => timing.RequireRuns(now, RunLabels.Length))
+            .Select(timing.FormatLocal);
+        var isDelay = ScheduleReader.IsDelay(schedule);
+        var action = SelectAction(tool, args.Json, timing);
+        var (arguments, advice) =
+            tool is JobTools.RunTool
+                ? await AdviseOnJobAsync(args.Json, timing, cancellationToken)
+                : (action.Arguments, await advisor.GetWarningsAsync(action, timing, cancellationToken));
+        var plan = new Plan
         {
-            throw new InvalidOperationException("The schedule has no plan.");
-        }
-
-        var timing = ScheduleReader.IsDelay(schedule)
-            ? ScheduleReader.Read(schedule, TimeZones.Parse(zone), time.GetUtcNow())
-            : ScheduleTiming.FromStored(text, zone);
-        return await run.VerifyCreatedAsync(schedules, await schedules.CreateAsync(timing, run, cancellationToken));
+            Summary = $"Run {timing.Describe()} ({timing.Zone.Id}):",
+            Changes = timing.IsRecurring ? [.. RunLabels.Zip(runs, (label, at) => new Change(label, null, at))] : [],
+            WarningDetails =
+            [
+                timing.IsRecurring
+                    ? "This approval covers every run until the schedule is deleted."
+                    : PlanWarning.Note("The run starts without asking again."),
+                .. ScheduleReader.HasBothDayFields(schedule) ? (string[])[BothDayFieldsWarning] : [],
+                .. isDelay
+                    ? (string[])["The delay counts from the approval, so the run can start later than shown."]
+                    : [],
+                .. advice,
+                PlanWarning.Note(
+                    "A run is planned again when it starts, so its guests and figures can differ from these."
+                ),
+            ],
+            Undo = "delete the schedule under Automation",
+            Binds = [isDelay ? schedule : timing.Text, timing.Zone.Id],
+            Schedules = new(action.Tool, arguments) { Title = $"“{ToolTitles.Describe(action.Tool)}”" },
+        };
+        return new(plan, async (run, cancellationToken) =>
+            await run.VerifyCreatedAsync(schedules, await schedules.CreateAsync(timing, run, cancellationToken))
+        );
     }
 
     [
@@ -106,7 +133,7 @@ internal sealed class ScheduleTools(
         CancellationToken cancellationToken = default
     ) => new(await schedules.ListAsync(run.Caller, cluster?.Value, cancellationToken), 0, []);
 
-    [Tool(Tier.Red, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanDeleteAsync)), ClusterWide]
+    [Tool(Tier.Red, Outside = false, Scope = ScopeAccess.AnyScope), ClusterWide]
     [Description("Deletes a schedule and revokes its approval.")]
     [Examples(
         "delete the schedule",
@@ -119,16 +146,17 @@ internal sealed class ScheduleTools(
     [Phrase("{own}delete the schedule", "delete a schedule")]
     [Traits(ToolTraits.NotSchedulable)]
     [CausesEvents("schedule.deleted")]
-    public async Task<string> DeleteScheduleAsync(
+    public async Task<Planned<string>> DeleteScheduleAsync(
         [Length(1, 64), Description("from get_schedules"), ValuesFrom("get_schedules")] string id,
-        ToolRun run,
         CancellationToken cancellationToken = default
-    ) =>
-        await schedules.DeleteAsync(id, run.Caller, cancellationToken) is { } error
-            ? throw new WrongStateException(error.Detail)
-            : await run.VerifyDeletedAsync(schedules, id, "Deleted the schedule.");
+    )
+    {
+        var warning = PlanWarning.Note("Snapshots and backups that the schedule created will be kept.");
+        var plan = await PlanChangeAsync(id, "Delete", warning, cancellationToken);
+        return new(plan, (run, cancellationToken) => DeleteAsync(id, run, cancellationToken));
+    }
 
-    [Tool(Tier.Red, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanPauseAsync)), ClusterWide]
+    [Tool(Tier.Red, Outside = false, Scope = ScopeAccess.AnyScope), ClusterWide]
     [Description("Pauses a schedule.")]
     [Examples(
         "pause the schedule",
@@ -140,13 +168,17 @@ internal sealed class ScheduleTools(
     [Phrase("{own}pause the schedule", "pause a schedule")]
     [Traits(ToolTraits.NotSchedulable)]
     [CausesEvents("schedule.paused")]
-    public async Task<string> PauseScheduleAsync(
+    public async Task<Planned<string>> PauseScheduleAsync(
         [Length(1, 64), Description("from get_schedules"), ValuesFrom("get_schedules")] string id,
-        ToolRun run,
         CancellationToken cancellationToken = default
-    ) => await SetPausedAsync(id, paused: true, run, cancellationToken);
+    )
+    {
+        var warning = PlanWarning.Note("Runs are skipped until the schedule is resumed.");
+        var plan = await PlanChangeAsync(id, "Pause", warning, cancellationToken);
+        return new(plan, (run, cancellationToken) => SetPausedAsync(id, paused: true, run, cancellationToken));
+    }
 
-    [Tool(Tier.Red, Outside = false, Scope = ScopeAccess.AnyScope, Plan = nameof(PlanResumeAsync)), ClusterWide]
+    [Tool(Tier.Red, Outside = false, Scope = ScopeAccess.AnyScope), ClusterWide]
     [Description("Resumes a paused schedule.")]
     [Examples(
         "resume the schedule",
@@ -158,11 +190,19 @@ internal sealed class ScheduleTools(
     [Phrase("{own}resume the schedule", "resume a schedule")]
     [Traits(ToolTraits.NotSchedulable)]
     [CausesEvents("schedule.resumed")]
-    public async Task<string> ResumeScheduleAsync(
+    public async Task<Planned<string>> ResumeScheduleAsync(
         [Length(1, 64), Description("from get_schedules"), ValuesFrom("get_schedules")] string id,
-        ToolRun run,
         CancellationToken cancellationToken = default
-    ) => await SetPausedAsync(id, paused: false, run, cancellationToken);
+    )
+    {
+        var plan = await PlanChangeAsync(id, "Resume", "The runs start without asking again.", cancellationToken);
+        return new(plan, (run, cancellationToken) => SetPausedAsync(id, paused: false, run, cancellationToken));
+    }
+
+    private async Task<string> DeleteAsync(string id, ToolRun run, CancellationToken cancellationToken) =>
+        await schedules.DeleteAsync(id, run.Caller, cancellationToken) is { } error
+            ? throw new WrongStateException(error.Detail)
+            : await run.VerifyDeletedAsync(schedules, id, "Deleted the schedule.");
 
     private async Task<string> SetPausedAsync(
         string id,
@@ -173,51 +213,6 @@ internal sealed class ScheduleTools(
         await schedules.SetPausedAsync(id, paused, run.Caller, cancellationToken) is { } error
             ? throw new WrongStateException(error.Detail)
             : await run.VerifyPausedAsync(schedules, id, paused, $"{(paused ? "Paused" : "Resumed")} the schedule.");
-
-    private async Task<Plan> PlanCreateAsync(
-        string tool,
-        ToolArguments args,
-        string schedule,
-        string? timeZone,
-        CancellationToken cancellationToken
-    )
-    {
-        var now = time.GetUtcNow();
-        var zone = timeZone is null
-            ? NotificationRouter.GetTimeZone(await channels.ReadSettingsAsync(cancellationToken))
-            : ParseArgument("time_zone", () => TimeZones.Parse(timeZone));
-        var timing = ParseArgument("schedule", () => ScheduleReader.Read(schedule, zone, now));
-        var runs = ParseArgument("schedule", () => timing.RequireRuns(now, RunLabels.Length))
-            .Select(timing.FormatLocal);
-        var isDelay = ScheduleReader.IsDelay(schedule);
-        var action = SelectAction(tool, args.Json, timing);
-        var (arguments, advice) =
-            tool is JobTools.RunTool
-                ? await AdviseOnJobAsync(args.Json, timing, cancellationToken)
-                : (action.Arguments, await advisor.GetWarningsAsync(action, timing, cancellationToken));
-        return new()
-        {
-            Summary = $"Run {timing.Describe()} ({timing.Zone.Id}):",
-            Changes = timing.IsRecurring ? [.. RunLabels.Zip(runs, (label, at) => new Change(label, null, at))] : [],
-            WarningDetails =
-            [
-                timing.IsRecurring
-                    ? "This approval covers every run until the schedule is deleted."
-                    : PlanWarning.Note("The run starts without asking again."),
-                .. ScheduleReader.HasBothDayFields(schedule) ? (string[])[BothDayFieldsWarning] : [],
-                .. isDelay
-                    ? (string[])["The delay counts from the approval, so the run can start later than shown."]
-                    : [],
-                .. advice,
-                PlanWarning.Note(
-                    "A run is planned again when it starts, so its guests and figures can differ from these."
-                ),
-            ],
-            Undo = "delete the schedule under Automation",
-            Binds = [isDelay ? schedule : timing.Text, timing.Zone.Id],
-            Schedules = new(action.Tool, arguments) { Title = $"“{ToolTitles.Describe(action.Tool)}”" },
-        };
-    }
 
     /// <summary>Applies the rules for a scheduled call to each step. The gate reports steps that are not well-formed.</summary>
     private async Task<(string Arguments, List<PlanWarning> Warnings)> AdviseOnJobAsync(
@@ -270,25 +265,6 @@ internal sealed class ScheduleTools(
                 }
             );
     }
-
-    private Task<Plan> PlanDeleteAsync(string id, CancellationToken cancellationToken) =>
-        PlanChangeAsync(
-            id,
-            "Delete",
-            PlanWarning.Note("Snapshots and backups that the schedule created will be kept."),
-            cancellationToken
-        );
-
-    private Task<Plan> PlanPauseAsync(string id, CancellationToken cancellationToken) =>
-        PlanChangeAsync(
-            id,
-            "Pause",
-            PlanWarning.Note("Runs are skipped until the schedule is resumed."),
-            cancellationToken
-        );
-
-    private Task<Plan> PlanResumeAsync(string id, CancellationToken cancellationToken) =>
-        PlanChangeAsync(id, "Resume", "The runs start without asking again.", cancellationToken);
 
     private async Task<Plan> PlanChangeAsync(
         string id,

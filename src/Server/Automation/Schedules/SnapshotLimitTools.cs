@@ -11,7 +11,7 @@ internal sealed class SnapshotLimitTools(ScheduleStore store)
 {
     public const string ToolName = "limit_schedule_snapshots";
 
-    [Tool(Tier.Red, Outside = false, Plan = nameof(PlanLimitAsync)), ClusterWide]
+    [Tool(Tier.Red, Outside = false), ClusterWide]
     [Description("Makes an existing schedule that keeps all of its snapshots delete old ones.")]
     [Examples(
         "limit the snapshots of the schedule",
@@ -23,26 +23,25 @@ internal sealed class SnapshotLimitTools(ScheduleStore store)
     [Title("Limit snapshots of schedule")]
     [Phrase("limit the snapshots of a schedule")]
     [Traits(ToolTraits.NotSchedulable | ToolTraits.NotInRunbooks)]
-    public async Task<string> LimitScheduleSnapshotsAsync(
+    public async Task<Planned<string>> LimitScheduleSnapshotsAsync(
         [Length(1, 64), Description("from get_schedules"), ValuesFrom("get_schedules")] string id,
-        ToolRun run,
         CancellationToken cancellationToken = default
     )
     {
-        var approval = run.ScheduleApproval
-            ?? throw new WrongStateException("A job cannot change a schedule. Run this action by itself.");
         var schedule = await FindAsync(id, cancellationToken);
-        schedule.Approval = JsonSerializer.Serialize(
-            WithGuestsOf(schedule.GetApproval(), approval),
-            ScheduleApprovalJson.Default.ScheduleApproval
-        );
-        await store.SaveNarrowedAsync(schedule, cancellationToken);
-        await run.VerifyAsync(async token =>
+        var arguments = SnapshotLimits.FindLimitedArguments(schedule)
+            ?? throw new WrongStateException("The schedule does not accumulate snapshots.", "id");
+        var plan = new Plan
         {
-            var isLimited = SnapshotLimits.FindLimitedArguments(await FindAsync(id, token)) is null;
-            return Verification.FromRead(isLimited, $"the schedule has {(isLimited ? "a" : "no")} snapshot limit");
-        });
-        return "Limited the snapshots of the schedule. Its next run deletes the old ones.";
+            Summary = $"Limit the snapshots of the schedule {ScheduleService.DescribeWithoutTargets(schedule)}:",
+            WarningDetails =
+            [
+                PlanWarning.DataLoss("The limit also applies to the snapshots that the schedule has already created."),
+                "This approval covers every run until the schedule is deleted.",
+            ],
+            Schedules = new(schedule.Tool, arguments) { Title = $"“{ToolTitles.Describe(schedule.Tool)}”" },
+        };
+        return new(plan, (run, cancellationToken) => SaveApprovalAsync(schedule, run, cancellationToken));
     }
 
     /// <summary>The schedule stays bound to the guests that it was created for, also if one has been replaced since.</summary>
@@ -55,21 +54,25 @@ internal sealed class SnapshotLimitTools(ScheduleStore store)
                 .ToList(),
         };
 
-    private async Task<Plan> PlanLimitAsync(string id, CancellationToken cancellationToken)
+    private async Task<string> SaveApprovalAsync(
+        ScheduleEntity schedule,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
     {
-        var schedule = await FindAsync(id, cancellationToken);
-        var arguments = SnapshotLimits.FindLimitedArguments(schedule)
-            ?? throw new WrongStateException("The schedule does not accumulate snapshots.", "id");
-        return new()
+        var approval = run.ScheduleApproval
+            ?? throw new WrongStateException("A job cannot change a schedule. Run this action by itself.");
+        schedule.Approval = JsonSerializer.Serialize(
+            WithGuestsOf(schedule.GetApproval(), approval),
+            ScheduleApprovalJson.Default.ScheduleApproval
+        );
+        await store.SaveNarrowedAsync(schedule, cancellationToken);
+        await run.VerifyAsync(async token =>
         {
-            Summary = $"Limit the snapshots of the schedule {ScheduleService.DescribeWithoutTargets(schedule)}:",
-            WarningDetails =
-            [
-                PlanWarning.DataLoss("The limit also applies to the snapshots that the schedule has already created."),
-                "This approval covers every run until the schedule is deleted.",
-            ],
-            Schedules = new(schedule.Tool, arguments) { Title = $"“{ToolTitles.Describe(schedule.Tool)}”" },
-        };
+            var isLimited = SnapshotLimits.FindLimitedArguments(await FindAsync(schedule.Id, token)) is null;
+            return Verification.FromRead(isLimited, $"the schedule has {(isLimited ? "a" : "no")} snapshot limit");
+        });
+        return "Limited the snapshots of the schedule. Its next run deletes the old ones.";
     }
 
     private async Task<ScheduleEntity> FindAsync(string id, CancellationToken cancellationToken) =>

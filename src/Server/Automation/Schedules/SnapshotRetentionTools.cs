@@ -6,7 +6,6 @@ using Jarvis.Safety;
 using Jarvis.Server.Automation.Bulk;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Gate.Targets;
-using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Formatting;
@@ -38,7 +37,6 @@ internal sealed class SnapshotRetentionTools(
             Outside = true,
             Scope = ScopeAccess.AnyScope,
             TimeoutSeconds = TwelveHours,
-            Plan = nameof(PlanCreateAsync),
             Raise = nameof(RaiseForRetention)
         ),
         ClusterWide,
@@ -56,8 +54,7 @@ internal sealed class SnapshotRetentionTools(
     [Phrase("create snapshots of {guests}")]
     [Traits(ToolTraits.PublicPlan | ToolTraits.EndsWithTask | ToolTraits.NotInRunbooks | ToolTraits.OnlySnapshots)]
     [ReportsTargets]
-    public async Task CreateScheduledSnapshotAsync(
-        ToolRun run,
+    public async Task<Planned> CreateScheduledSnapshotAsync(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef? guest = null,
         GuestSelector? selector = null,
         [Range(0, 365), Description("snapshots to keep per guest, 0 for all; default: 7 if recurring")]
@@ -67,73 +64,6 @@ internal sealed class SnapshotRetentionTools(
         [Description("include the RAM of a running VM")] bool withMemory = false,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    )
-    {
-        if (run.Caller is not Caller.Schedule schedule)
-        {
-            throw new WrongStateException("This action runs only from a schedule. Use “Create snapshot” instead.");
-        }
-
-        await sequence.RunAsync(run, "Created snapshots of", CreateAndPruneAsync, cancellationToken);
-
-        async Task<string?> CreateAndPruneAsync(GuestHandle handle)
-        {
-            var view = handle.Guest;
-            var key = handle.Cluster.Key;
-            var timestamp = Timestamps.FormatForName(time.GetUtcNow());
-            var snapshot = $"{name?.Value ?? "auto"}-{timestamp}";
-            await RunTaskAsync(
-                handle,
-                $"Creating a snapshot of {handle.DisplayName}",
-                token =>
-                    handle.Client.CreateSnapshotAsync(
-                        view.Node,
-                        handle.Type,
-                        handle.Vmid,
-                        snapshot,
-                        description ?? $"Created by Jarvis schedule {schedule.Id}",
-                        withMemory && view.Type is GuestType.Vm,
-                        token
-                    ),
-                run,
-                cancellationToken
-            );
-            await run.RequireSnapshotAsync(handle, snapshot, exists: true);
-            try
-            {
-                await records.RecordAsync(handle.Client, key, view, snapshot, schedule.Id, cancellationToken);
-            }
-            catch (DbException)
-            {
-                throw new TaskFailedException(
-                    $"Created {snapshot}, but could not record it, so retention will not delete it. "
-                        + "Check the free space of Jarvis's data folder."
-                );
-            }
-
-            var vmid = PlanText.FormatNumber(handle.Vmid);
-            var mayDelete = run.Targets.Any(t => t.State.Target.Id == vmid && t.Effect is not Effect.Adds);
-            if (keep is not { } count || !mayDelete)
-            {
-                return $"Created {snapshot}.";
-            }
-
-            var own = await FindExistingAsync(handle, schedule.Id, cancellationToken);
-            var deleted = await DeleteAsync(handle, [.. own.SkipLast(count)], run, cancellationToken);
-            return $"Created {snapshot}. {deleted}".TrimEnd();
-        }
-    }
-
-    private static Raised? RaiseForRetention(int? keep) => keep > 0 ? new(Tier.Red, "it deletes old snapshots") : null;
-
-    private async Task<Plan> PlanCreateAsync(
-        GuestRef? guest,
-        GuestSelector? selector,
-        int? keep,
-        SnapshotName? name,
-        bool withMemory,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
     )
     {
         if (guest.HasValue == (selector is not null))
@@ -158,7 +88,7 @@ internal sealed class SnapshotRetentionTools(
         var retention = keep > 0 ? $" and keep the newest {keep}" : "";
         // Protection forbids a deletion, which must not cost the guest, or the others in the selection, their snapshots.
         var pruned = handles.FindAll(h => keep > 0 && !protections.IsProtected(h.Cluster, h.Guest));
-        return new()
+        var plan = new Plan
         {
             Summary = $"Create a snapshot of {subject}{retention}.",
             Touches =
@@ -182,6 +112,71 @@ internal sealed class SnapshotRetentionTools(
                 .. await MigrationRules.WarnOfSnapshotsAsync(handles, cancellationToken),
             ],
         };
+        var request = new SnapshotRequest(
+            name?.Value ?? "auto",
+            description,
+            withMemory,
+            keep,
+            [.. pruned.Select(handle => handle.Vmid)]
+        );
+        return new(plan, (run, cancellationToken) => CreateAllAsync(request, run, cancellationToken));
+    }
+
+    private static Raised? RaiseForRetention(int? keep) => keep > 0 ? new(Tier.Red, "it deletes old snapshots") : null;
+
+    private async Task CreateAllAsync(SnapshotRequest request, ToolRun run, CancellationToken cancellationToken)
+    {
+        if (run.Caller is not Caller.Schedule schedule)
+        {
+            throw new WrongStateException("This action runs only from a schedule. Use “Create snapshot” instead.");
+        }
+
+        await sequence.RunAsync(run, "Created snapshots of", CreateAndPruneAsync, cancellationToken);
+
+        async Task<string?> CreateAndPruneAsync(GuestHandle handle)
+        {
+            var view = handle.Guest;
+            var key = handle.Cluster.Key;
+            var timestamp = Timestamps.FormatForName(time.GetUtcNow());
+            var snapshot = $"{request.Prefix}-{timestamp}";
+            await RunTaskAsync(
+                handle,
+                $"Creating a snapshot of {handle.DisplayName}",
+                token =>
+                    handle.Client.CreateSnapshotAsync(
+                        view.Node,
+                        handle.Type,
+                        handle.Vmid,
+                        snapshot,
+                        request.Description ?? $"Created by Jarvis schedule {schedule.Id}",
+                        request.WithMemory && view.Type is GuestType.Vm,
+                        token
+                    ),
+                run,
+                cancellationToken
+            );
+            await run.RequireSnapshotAsync(handle, snapshot, exists: true);
+            try
+            {
+                await records.RecordAsync(handle.Client, key, view, snapshot, schedule.Id, cancellationToken);
+            }
+            catch (DbException)
+            {
+                throw new TaskFailedException(
+                    $"Created {snapshot}, but could not record it, so retention will not delete it. "
+                        + "Check the free space of Jarvis's data folder."
+                );
+            }
+
+            if (request.Keep is not { } count || !request.PrunedVmids.Contains(handle.Vmid))
+            {
+                return $"Created {snapshot}.";
+            }
+
+            var own = await FindExistingAsync(handle, schedule.Id, cancellationToken);
+            var deleted = await DeleteAsync(handle, [.. own.SkipLast(count)], run, cancellationToken);
+            return $"Created {snapshot}. {deleted}".TrimEnd();
+        }
     }
 
     private List<GuestHandle> SelectGuests(GuestSelector selector, ClusterKey? cluster)
@@ -289,4 +284,12 @@ internal sealed class SnapshotRetentionTools(
 
         return snapshots.Count == 0 ? null : $"Deleted {string.Join(", ", snapshots.Select(s => s.Name))}.";
     }
+
+    private sealed record SnapshotRequest(
+        string Prefix,
+        string? Description,
+        bool WithMemory,
+        int? Keep,
+        HashSet<int> PrunedVmids
+    );
 }
