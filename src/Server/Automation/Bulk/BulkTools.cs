@@ -58,7 +58,6 @@ internal sealed class BulkTools(
             Outside = true,
             Scope = ScopeAccess.AnyScope,
             TimeoutSeconds = SixHours,
-            Plan = nameof(PlanBulkGuestsAsync),
             Outline = nameof(OutlineBulkGuests)
         ),
         ClusterWide
@@ -90,80 +89,13 @@ internal sealed class BulkTools(
     )]
     [Traits(ToolTraits.PublicPlan)]
     [ReportsTargets]
-    public async Task BulkGuestsAsync(
+    public async Task<Planned> BulkGuestsAsync(
         BulkAction action,
         GuestSelector selector,
-        ToolRun run,
         BulkOrder order = BulkOrder.Number,
         [Description("skip the remaining guests after a failure")] bool stopAtFailure = true,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    )
-    {
-        // Acts only on the approved guests, not on any that have come to match the selector since.
-        var approvedIds = run.Targets.Select(t => t.State.Target.Id).ToHashSet(StringComparer.Ordinal);
-        var (liveCluster, selected) = SelectGuests(resolver, selector, order, cluster);
-        var guests = selected.Where(g => approvedIds.Contains(PlanText.FormatNumber(g.Vmid))).ToList();
-        var snapshotName = $"bulk-{Timestamps.FormatForName(time.GetUtcNow())}";
-        var startedCount = 0;
-        run.Expect(GetPastVerb(action), "guest", guests.Select(guest => guest.DisplayName));
-        run.RecordExclusions(selected);
-        foreach (var guest in selected.Except(guests).Where(guest => IsInRequestedState(action, guest)))
-        {
-            run.Record(TargetResult.NothingToDo(guest.DisplayName, $"already {GetResultingState(action)}"));
-        }
-
-        var queues = guests.GroupBy(guest => RunsOnAllNodes(action, stopAtFailure) ? guest.Node : "");
-        await Task.WhenAll(queues.Select(RunInSequenceAsync));
-
-        async Task RunInSequenceAsync(IEnumerable<GuestView> queue)
-        {
-            foreach (var guest in queue)
-            {
-                var result = await run.RunTargetAsync(guest.DisplayName, () => RunAsync(guest));
-                if (stopAtFailure && result.Outcome is not TargetOutcome.Done)
-                {
-                    return;
-                }
-            }
-        }
-
-        async Task<TargetResult> RunAsync(GuestView guest)
-        {
-            var number = Interlocked.Increment(ref startedCount);
-            run.BeginItem($"{GetActivity(action)} {guest.Name}", number - 1, guests.Count);
-            var handle = resolver.CreateHandle(liveCluster, guest);
-            await lockWaiter.RunAsync(
-                handle,
-                run,
-                () => ApplyAsync(action, handle, snapshotName, run, cancellationToken),
-                cancellationToken
-            );
-            return TargetResult.Done(guest.DisplayName, action is BulkAction.Snapshot ? snapshotName : null);
-        }
-    }
-
-    /// <summary>A node runs one backup at a time. Stopping at the first failure needs a single sequence.</summary>
-    private static bool RunsOnAllNodes(BulkAction action, bool stopAtFailure) =>
-        action is BulkAction.Backup && !stopAtFailure;
-
-    private static StepOutline OutlineBulkGuests(BulkAction action) =>
-        new()
-        {
-            Effect = GetEffect(action),
-            Warnings =
-                action is BulkAction.Stop
-                    ? [PlanWarning.DataLoss("The guests will be powered off immediately. Unsaved data will be lost.")]
-                    : [],
-        };
-
-    private async Task<Plan> PlanBulkGuestsAsync(
-        BulkAction action,
-        GuestSelector selector,
-        BulkOrder order,
-        bool stopAtFailure,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
     )
     {
         var (liveCluster, selected) = SelectGuests(resolver, selector, order, cluster);
@@ -226,7 +158,7 @@ internal sealed class BulkTools(
         };
         await privileges.RequireOnGuestsAsync(liveCluster, "bulk_guests", planned, privilege, cancellationToken);
         var suspended = checks.Where(c => c.IsSuspended).Select(c => c.Guest.Vmid).ToHashSet();
-        return new()
+        var plan = new Plan
         {
             Summary =
                 $"{GetVerb(action)} {Plural.Format(planned.Count, "guest")} in {liveCluster.Entry.Name}, "
@@ -282,10 +214,76 @@ internal sealed class BulkTools(
                 _ => null,
             },
         };
+        var selection = new BulkSelection(liveCluster, selected, planned);
+        return new(plan, (run, cancellationToken) =>
+            ApplyToAllAsync(action, selection, stopAtFailure, run, cancellationToken)
+        );
 
         string DescribeState(GuestView guest) =>
             paused.Contains(guest) ? "paused" : guest.Status.ToString().ToLowerInvariant();
     }
+
+    private async Task ApplyToAllAsync(
+        BulkAction action,
+        BulkSelection selection,
+        bool stopAtFailure,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var (liveCluster, selected, guests) = selection;
+        var snapshotName = $"bulk-{Timestamps.FormatForName(time.GetUtcNow())}";
+        var startedCount = 0;
+        run.Expect(GetPastVerb(action), "guest", guests.Select(guest => guest.DisplayName));
+        run.RecordExclusions(selected);
+        foreach (var guest in selected.Except(guests).Where(guest => IsInRequestedState(action, guest)))
+        {
+            run.Record(TargetResult.NothingToDo(guest.DisplayName, $"already {GetResultingState(action)}"));
+        }
+
+        var queues = guests.GroupBy(guest => RunsOnAllNodes(action, stopAtFailure) ? guest.Node : "");
+        await Task.WhenAll(queues.Select(RunInSequenceAsync));
+
+        async Task RunInSequenceAsync(IEnumerable<GuestView> queue)
+        {
+            foreach (var guest in queue)
+            {
+                var result = await run.RunTargetAsync(guest.DisplayName, () => RunAsync(guest));
+                if (stopAtFailure && result.Outcome is not TargetOutcome.Done)
+                {
+                    return;
+                }
+            }
+        }
+
+        async Task<TargetResult> RunAsync(GuestView guest)
+        {
+            var number = Interlocked.Increment(ref startedCount);
+            run.BeginItem($"{GetActivity(action)} {guest.Name}", number - 1, guests.Count);
+            var handle = resolver.CreateHandle(liveCluster, guest);
+            await lockWaiter.RunAsync(
+                handle,
+                run,
+                () => ApplyAsync(action, handle, snapshotName, run, cancellationToken),
+                cancellationToken
+            );
+            return TargetResult.Done(guest.DisplayName, action is BulkAction.Snapshot ? snapshotName : null);
+        }
+    }
+
+    /// <summary>A node runs one backup at a time. Stopping at the first failure needs a single sequence.</summary>
+    private static bool RunsOnAllNodes(BulkAction action, bool stopAtFailure) =>
+        action is BulkAction.Backup && !stopAtFailure;
+
+    private static StepOutline OutlineBulkGuests(BulkAction action) =>
+        new()
+        {
+            Effect = GetEffect(action),
+            Warnings =
+                action is BulkAction.Stop
+                    ? [PlanWarning.DataLoss("The guests will be powered off immediately. Unsaved data will be lost.")]
+                    : [],
+        };
 
     private static IEnumerable<PlanWarning> DescribeInterruption(BulkAction action, GuestView guest)
     {
@@ -515,4 +513,11 @@ internal sealed class BulkTools(
 
     private static string FormatGuestList(List<GuestView> guests, Func<GuestView, string> describe) =>
         NameList.Format(guests.ConvertAll(g => $"{g.Name} ({describe(g)})"), 20);
+
+    /// <summary>The guests that the selector matches, and those of them that the action applies to.</summary>
+    private sealed record BulkSelection(
+        LiveCluster Cluster,
+        IReadOnlyList<GuestView> Matching,
+        List<GuestView> Eligible
+    );
 }

@@ -29,14 +29,7 @@ internal sealed class GuestPurposeTools(
     private const int TwoHours = 7200;
 
     [
-        Tool(
-            Tier.Red,
-            Outside = true,
-            Scope = ScopeAccess.AnyScope,
-            TimeoutSeconds = TwoHours,
-            PlansManyGuests = true,
-            Plan = nameof(PlanSetPurposesAsync)
-        ),
+        Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = TwoHours, PlansManyGuests = true),
         ClusterWide,
         Description(
             "Fills in the notes of many guests on one approval: puts a one-line purpose at the top of each guest's "
@@ -55,50 +48,10 @@ internal sealed class GuestPurposeTools(
     [Phrase("set the purpose of {guests}", "set the purposes of guests")]
     [Traits(ToolTraits.PublicPlan | ToolTraits.NotSchedulable | ToolTraits.NotInRunbooks)]
     [ReportsTargets]
-    public Task SetGuestPurposesAsync(
+    public async Task<Planned> SetGuestPurposesAsync(
         [Length(1, BulkChangeRules.MaxGuests)] IReadOnlyList<PurposeEntry> purposes,
-        ToolRun run,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    )
-    {
-        var entries = Resolve(BulkTools.SelectCluster(resolver, cluster), purposes);
-        var byVmid = entries.ToDictionary(entry => entry.Guest.Vmid, entry => entry.Purpose);
-        run.RecordExclusions(entries.Select(entry => entry.Guest));
-        return sequence.RunAsync(
-            run,
-            "Set the purpose of",
-            handle => WriteAsync(handle, byVmid[handle.Vmid], run, cancellationToken),
-            cancellationToken
-        );
-    }
-
-    private static List<(GuestView Guest, string Purpose)> Resolve(
-        LiveCluster cluster,
-        IReadOnlyList<PurposeEntry> purposes
-    )
-    {
-        var all = cluster.Current.View.Guests.Where(guest => !guest.Missing).ToList();
-        List<(GuestView Guest, string Purpose)> entries = [];
-        foreach (var entry in purposes)
-        {
-            var guest = GuestLookup.Find(cluster, all, entry.Guest);
-            var purpose = entry.Purpose.ReplaceLineEndings(" ").Trim();
-            if (purpose.Length == 0 || entries.Exists(earlier => earlier.Guest.Vmid == guest.Vmid))
-            {
-                throw StateErrors.Permanent($"{guest.DisplayName} needs exactly one purpose.", "purposes");
-            }
-
-            entries.Add((guest, purpose));
-        }
-
-        return entries;
-    }
-
-    private async Task<Plan> PlanSetPurposesAsync(
-        IReadOnlyList<PurposeEntry> purposes,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
     )
     {
         var live = BulkTools.SelectCluster(resolver, cluster);
@@ -121,7 +74,7 @@ internal sealed class GuestPurposeTools(
             "VM.Config.Options",
             cancellationToken
         );
-        return new()
+        var plan = new Plan
         {
             Summary =
                 $"Write a purpose into the notes of {Plural.Format(planned.Count, "guest")} in {live.Entry.Name}.",
@@ -140,6 +93,39 @@ internal sealed class GuestPurposeTools(
             ],
             Undo = "edit the first line of each guest's notes",
         };
+        var byVmid = planned.ToDictionary(entry => entry.Guest.Vmid, entry => entry.Purpose);
+        return new(plan, (run, cancellationToken) =>
+        {
+            run.RecordExclusions(entries.Select(entry => entry.Guest));
+            return sequence.RunAsync(
+                run,
+                "Set the purpose of",
+                handle => WriteAsync(handle, byVmid[handle.Vmid], run, cancellationToken),
+                cancellationToken
+            );
+        });
+    }
+
+    private static List<(GuestView Guest, string Purpose)> Resolve(
+        LiveCluster cluster,
+        IReadOnlyList<PurposeEntry> purposes
+    )
+    {
+        var all = cluster.Current.View.Guests.Where(guest => !guest.Missing).ToList();
+        List<(GuestView Guest, string Purpose)> entries = [];
+        foreach (var entry in purposes)
+        {
+            var guest = GuestLookup.Find(cluster, all, entry.Guest);
+            var purpose = entry.Purpose.ReplaceLineEndings(" ").Trim();
+            if (purpose.Length == 0 || entries.Exists(earlier => earlier.Guest.Vmid == guest.Vmid))
+            {
+                throw StateErrors.Permanent($"{guest.DisplayName} needs exactly one purpose.", "purposes");
+            }
+
+            entries.Add((guest, purpose));
+        }
+
+        return entries;
     }
 
     private async Task<string?> WriteAsync(

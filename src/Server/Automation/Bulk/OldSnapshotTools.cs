@@ -35,7 +35,6 @@ internal sealed class OldSnapshotTools(
             Scope = ScopeAccess.AnyScope,
             TimeoutSeconds = TwelveHours,
             PlansManyGuests = true,
-            Plan = nameof(PlanDeleteOldAsync),
             Outline = nameof(OutlineDeleteOld)
         ),
         ClusterWide,
@@ -60,62 +59,12 @@ internal sealed class OldSnapshotTools(
     [Traits(ToolTraits.PublicPlan | ToolTraits.OnlySnapshots | ToolTraits.NotSchedulable | ToolTraits.NotInRunbooks)]
     [OfferedTo(Audiences.LargeChat)]
     [ReportsTargets]
-    public Task DeleteOldSnapshotsAsync(
+    public async Task<Planned> DeleteOldSnapshotsAsync(
         [Range(0, 3650), Description("0 deletes all snapshots")] int olderThanDays,
-        ToolRun run,
         [Description("default: all guests")] GuestSelector? selector = null,
         [Description("guests that keep their snapshots")] IReadOnlyList<GuestRef>? except = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    )
-    {
-        // Only the approved snapshots, not those that have become old enough since.
-        var approved = run.Plan!.Binds.ToHashSet(StringComparer.Ordinal);
-        run.RecordExclusions(BulkTools.SelectCluster(resolver, cluster).Current.View.Guests);
-        return sequence.RunAsync(run, "Deleted old snapshots of", DeleteAsync, cancellationToken);
-
-        async Task<string?> DeleteAsync(GuestHandle handle)
-        {
-            var existing = await handle.ReadSnapshotsAsync(cancellationToken);
-            var names = existing
-                .Where(snapshot => approved.Contains(GetBinding(handle.Guest, snapshot)))
-                .OrderBy(snapshot => snapshot.SnapTime)
-                .Select(snapshot => snapshot.Name)
-                .ToList();
-            foreach (var name in names)
-            {
-                await BulkChangeRules.RequireAllowedAsync(run, handle, cancellationToken);
-                await taskRunner.RunAsync(
-                    handle,
-                    $"Deleting snapshot {name} of {handle.DisplayName}",
-                    token =>
-                        handle.Client.DeleteSnapshotAsync(handle.Guest.Node, handle.Type, handle.Vmid, name, token),
-                    run,
-                    cancellationToken
-                );
-                await run.RequireSnapshotAsync(handle, name, exists: false);
-                await records.TryDeleteAsync(handle.Cluster.Key, handle.Vmid, name);
-            }
-
-            return names.Count == 0 ? null : $"Deleted {string.Join(", ", names)}.";
-        }
-    }
-
-    private static StepOutline OutlineDeleteOld() =>
-        new() { NeedsPlan = true, Warnings = [PlanWarning.DataLoss("A deleted snapshot cannot be recovered.")] };
-
-    private static string GetBinding(GuestView guest, Snapshot snapshot) =>
-        FormattableString.Invariant($"{guest.Vmid} {snapshot.Name} {snapshot.SnapTime}");
-
-    private static string Describe(Snapshot snapshot) =>
-        $"{snapshot.Name} ({Timestamps.FormatDate(DateTimeOffset.FromUnixTimeSeconds(snapshot.SnapTime!.Value))})";
-
-    private async Task<Plan> PlanDeleteOldAsync(
-        int olderThanDays,
-        GuestSelector? selector,
-        IReadOnlyList<GuestRef>? except,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
     )
     {
         var live = BulkTools.SelectCluster(resolver, cluster);
@@ -158,7 +107,7 @@ internal sealed class OldSnapshotTools(
             warnings.Add(PlanWarning.Omission($"The limit of one call leaves out {remaining}. Repeat it afterwards."));
         }
 
-        return new()
+        var plan = new Plan
         {
             Summary =
                 $"Delete {Plural.Format(snapshots.Count, "snapshot")}{age} of {Plural.Format(planned.Count, "guest")} "
@@ -175,6 +124,57 @@ internal sealed class OldSnapshotTools(
             Binds = [.. snapshots.Select(item => GetBinding(item.Guest, item.Snapshot))],
             WarningDetails = warnings,
         };
+        var byVmid = planned.ToDictionary(entry => entry.Guest.Vmid, entry => entry.Snapshots);
+        return new(plan, (run, cancellationToken) =>
+        {
+            run.RecordExclusions(found.Select(entry => entry.Guest));
+            return sequence.RunAsync(
+                run,
+                "Deleted old snapshots of",
+                handle => DeleteAsync(handle, byVmid[handle.Vmid], run, cancellationToken),
+                cancellationToken
+            );
+        });
+    }
+
+    private static StepOutline OutlineDeleteOld() =>
+        new() { NeedsPlan = true, Warnings = [PlanWarning.DataLoss("A deleted snapshot cannot be recovered.")] };
+
+    private static string GetBinding(GuestView guest, Snapshot snapshot) =>
+        FormattableString.Invariant($"{guest.Vmid} {snapshot.Name} {snapshot.SnapTime}");
+
+    private static string Describe(Snapshot snapshot) =>
+        $"{snapshot.Name} ({Timestamps.FormatDate(DateTimeOffset.FromUnixTimeSeconds(snapshot.SnapTime!.Value))})";
+
+    /// <summary>Deletes the planned snapshots that still exist when the guest's turn comes.</summary>
+    private async Task<string?> DeleteAsync(
+        GuestHandle handle,
+        List<Snapshot> planned,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var existing = await handle.ReadSnapshotsAsync(cancellationToken);
+        var names = existing
+            .Where(snapshot => planned.Exists(old => old.Name == snapshot.Name && old.SnapTime == snapshot.SnapTime))
+            .OrderBy(snapshot => snapshot.SnapTime)
+            .Select(snapshot => snapshot.Name)
+            .ToList();
+        foreach (var name in names)
+        {
+            await BulkChangeRules.RequireAllowedAsync(run, handle, cancellationToken);
+            await taskRunner.RunAsync(
+                handle,
+                $"Deleting snapshot {name} of {handle.DisplayName}",
+                token => handle.Client.DeleteSnapshotAsync(handle.Guest.Node, handle.Type, handle.Vmid, name, token),
+                run,
+                cancellationToken
+            );
+            await run.RequireSnapshotAsync(handle, name, exists: false);
+            await records.TryDeleteAsync(handle.Cluster.Key, handle.Vmid, name);
+        }
+
+        return names.Count == 0 ? null : $"Deleted {string.Join(", ", names)}.";
     }
 
     private List<GuestView> SelectGuests(

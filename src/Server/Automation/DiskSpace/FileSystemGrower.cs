@@ -10,6 +10,9 @@ using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Automation.DiskSpace;
 
+/// <summary>The planned growth of a VM's file system. The slot is null if no disk has to grow.</summary>
+internal sealed record FileSystemGrowth(Plan Plan, string MountPoint, GrowthSteps Steps, string? Slot);
+
 /// <summary>Grows a file system of a running Linux VM: its disk, its partition, LVM and the file system itself.</summary>
 internal sealed class FileSystemGrower(
     GuestSpaceReader reader,
@@ -30,7 +33,7 @@ internal sealed class FileSystemGrower(
     private static readonly string Script = EmbeddedText.Read(typeof(FileSystemGrower), "grow.sh");
 
     /// <exception cref="WrongStateException">Jarvis cannot grow this file system.</exception>
-    public async Task<Plan> PlanAsync(
+    public async Task<FileSystemGrowth> PlanAsync(
         GuestHandle handle,
         string mountPoint,
         int addGib,
@@ -68,7 +71,7 @@ internal sealed class FileSystemGrower(
                 $"about {Sizes.Format(before + steps.AddedBytes)}"
             )
         );
-        return new()
+        var plan = new Plan
         {
             Summary = $"Add {Sizes.Format(steps.AddedBytes)} to {path} of {handle.DisplayName}. The VM keeps running.",
             Changes = changes,
@@ -83,18 +86,18 @@ internal sealed class FileSystemGrower(
             Binds = [$"{slot} {steps.DiskGib}", .. steps.ToArguments()],
             BindsOnlyState = true,
         };
+        return new(plan, mountPoint, steps, slot);
     }
 
-    /// <summary>Returns the disk that has grown, if any, and the file system's new size.</summary>
-    public async Task<(string? Disk, long? Bytes)> GrowAsync(
+    /// <summary>Returns the file system's new size.</summary>
+    public async Task<long?> GrowAsync(
         GuestHandle handle,
-        string mountPoint,
-        int addGib,
+        FileSystemGrowth growth,
         ToolRun run,
         CancellationToken cancellationToken
     )
     {
-        var (steps, slot) = await PrepareAsync(handle, mountPoint, addGib, cancellationToken);
+        var (_, mountPoint, steps, slot) = growth;
         if (slot is not null)
         {
             await resizer.GrowAsync(handle, slot, steps.DiskGib, run, cancellationToken);
@@ -102,7 +105,7 @@ internal sealed class FileSystemGrower(
 
         try
         {
-            return (slot, await GrowInGuestAsync(handle, mountPoint, steps, slot, run, cancellationToken));
+            return await GrowInGuestAsync(handle, mountPoint, steps, slot, run, cancellationToken);
         }
         catch (Exception) when (slot is not null)
         {

@@ -70,13 +70,7 @@ internal sealed class FileSystemTools(
         return new(folders, isComplete ? null : "The measurement ran out of time, so larger folders may be missing.");
     }
 
-    [Tool(
-        Tier.Red,
-        Outside = true,
-        Scope = ScopeAccess.AnyScope,
-        TimeoutSeconds = 1800,
-        Plan = nameof(PlanAddSpaceAsync)
-    )]
+    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = 1800)]
     [Description(
         "Gives a guest's file system more space. "
             + "In a running Linux VM, grows the disk, the partition, LVM and the file system, "
@@ -95,9 +89,8 @@ internal sealed class FileSystemTools(
     [Traits(ToolTraits.ChangesVolumes)]
     [NeedsPrivileges(AclPaths.Guest, "VM.Config.Disk")]
     [NeedsPrivileges(AclPaths.AnyStorage, "Datastore.AllocateSpace")]
-    public async Task<AddedSpaceReport> AddSpaceAsync(
+    public Task<Planned<AddedSpaceReport>> AddSpaceAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
-        ToolRun run,
         [Length(1, MountUsage.MaxPathLength), Format(ValueFormat.Path)] string mountPoint = "/",
         [Description("0 takes only a VM disk's unused space"), Range(0, 16_384)] int addGib = DefaultGib,
         ClusterKey? cluster = null,
@@ -105,16 +98,67 @@ internal sealed class FileSystemTools(
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
+        return handle.Type is GuestType.Qemu
+            ? PlanForVmAsync(handle, mountPoint, addGib, cancellationToken)
+            : PlanForContainerAsync(handle, mountPoint, addGib, cancellationToken);
+    }
+
+    private async Task<Planned<AddedSpaceReport>> PlanForVmAsync(
+        GuestHandle handle,
+        string mountPoint,
+        int addGib,
+        CancellationToken cancellationToken
+    )
+    {
         var config = await handle.ReadConfigAsync(cancellationToken);
-        var path = Normalize(mountPoint);
-        if (handle.Type is GuestType.Qemu)
+        // A Windows VM gets its own refusal, whatever its drive letter.
+        var path = config.OsType is ['w', ..] ? mountPoint : Normalize(mountPoint);
+        var growth = await grower.PlanAsync(handle, path, addGib, cancellationToken);
+        return new(growth.Plan, async (run, cancellationToken) =>
         {
-            var (disk, bytes) = await grower.GrowAsync(handle, path, addGib, run, cancellationToken);
+            var bytes = await grower.GrowAsync(handle, growth, run, cancellationToken);
             await monitored.RefreshAsync(handle.Cluster, handle.Guest, config, cancellationToken);
-            return new(mountPoint, disk, bytes);
+            return new(mountPoint, growth.Slot, bytes);
+        });
+    }
+
+    private async Task<Planned<AddedSpaceReport>> PlanForContainerAsync(
+        GuestHandle handle,
+        string mountPoint,
+        int addGib,
+        CancellationToken cancellationToken
+    )
+    {
+        if (addGib == 0)
+        {
+            throw StateErrors.Permanent(
+                "A container's file system always fills its disk. Add at least 1 GiB.",
+                "add_gib"
+            );
         }
 
-        var slot = FindContainerSlot(handle, config, mountPoint);
+        var config = await handle.ReadConfigAsync(cancellationToken);
+        var path = Normalize(mountPoint);
+        var slot = FindContainerSlot(handle, config, path);
+        var diskPlan = await DiskResizer.PlanAsync(handle, slot, addGib, cancellationToken);
+        var plan = diskPlan with { Summary = $"Add {addGib} GiB to {MountUsage.Show(path)} of {handle.DisplayName}." };
+        return new(plan, async (run, cancellationToken) =>
+        {
+            var bytes = await GrowContainerAsync(handle, path, slot, addGib, run, cancellationToken);
+            return new(mountPoint, slot, bytes);
+        });
+    }
+
+    /// <summary>Returns the new size, if it can be measured.</summary>
+    private async Task<long?> GrowContainerAsync(
+        GuestHandle handle,
+        string path,
+        string slot,
+        int addGib,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
         var before = await MeasureAsync(handle, path, cancellationToken);
         await resizer.GrowAsync(handle, slot, addGib, run, cancellationToken);
         var after = await MeasureAsync(handle, path, cancellationToken);
@@ -132,7 +176,7 @@ internal sealed class FileSystemTools(
             );
         }
 
-        return new(mountPoint, slot, after);
+        return after;
     }
 
     /// <summary>Returns the size of a container's mount point. Null for its root disk, or if it cannot be measured.</summary>
@@ -171,51 +215,14 @@ internal sealed class FileSystemTools(
                 "mount_point"
             );
 
-    private static string FindContainerSlot(GuestHandle handle, GuestConfig config, string mountPoint)
+    private static string FindContainerSlot(GuestHandle handle, GuestConfig config, string path)
     {
         var volumes = GuestVolume.From(config).Where(volume => volume.MountPath is not null).ToList();
-        var path = Normalize(mountPoint);
         return volumes.Find(volume => volume.MountPath == path)?.Slot
             ?? throw new WrongStateException(
                 $"{handle.Guest.DisplayName} has no mount point {MountUsage.Show(path)}. Available: "
                     + $"{PlanText.FormatList(volumes.Select(volume => MountUsage.Show(volume.MountPath!)))}.",
                 "mount_point"
             );
-    }
-
-    private async Task<Plan> PlanAddSpaceAsync(
-        GuestRef guest,
-        string mountPoint,
-        int addGib,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var handle = resolver.GetGuest(guest, cluster);
-        if (handle.Type is GuestType.Qemu)
-        {
-            // A Windows VM gets its own refusal, whatever its drive letter.
-            var isWindows = (await handle.ReadConfigAsync(cancellationToken)).OsType is ['w', ..];
-            return await grower.PlanAsync(
-                handle,
-                isWindows ? mountPoint : Normalize(mountPoint),
-                addGib,
-                cancellationToken
-            );
-        }
-
-        if (addGib == 0)
-        {
-            throw StateErrors.Permanent(
-                "A container's file system always fills its disk. Add at least 1 GiB.",
-                "add_gib"
-            );
-        }
-
-        var slot = FindContainerSlot(handle, await handle.ReadConfigAsync(cancellationToken), mountPoint);
-        return await DiskResizer.PlanAsync(handle, slot, addGib, cancellationToken) with
-        {
-            Summary = $"Add {addGib} GiB to {MountUsage.Show(Normalize(mountPoint))} of {handle.DisplayName}.",
-        };
     }
 }

@@ -28,13 +28,7 @@ internal sealed class ReclaimTools(
     /// <summary>ZFS frees space with its next transaction group.</summary>
     private static readonly TimeSpan SettleInterval = TimeSpan.FromSeconds(6);
 
-    [Tool(
-        Tier.Red,
-        Outside = true,
-        Scope = ScopeAccess.WholeClusters,
-        TimeoutSeconds = SixHours,
-        Plan = nameof(PlanReclaimSpaceAsync)
-    )]
+    [Tool(Tier.Red, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = SixHours)]
     [Description(
         "Returns the space of deleted files to an LVM-thin, ZFS or Ceph storage, by running fstrim for its guests one at a time. Reports the space freed."
     )]
@@ -49,39 +43,76 @@ internal sealed class ReclaimTools(
     [Phrase("reclaim space on {storage}")]
     [Traits(ToolTraits.PublicPlan | ToolTraits.Slow)]
     [ReportsTargets]
-    public async Task<ReclaimReport> ReclaimSpaceAsync(
+    public async Task<Planned<ReclaimReport>> ReclaimSpaceAsync(
         [Target(Kind.Storage, Effect = Effect.Changes)] StorageId storage,
-        ToolRun run,
         [Description("needed if each node has a storage of that name")] NodeName? node = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
         var (live, view) = FindThinStorage(storage, node, cluster);
+        var candidates = await trimmer.FindAsync(live, view, cancellationToken);
+        var skipped = candidates.FindAll(candidate => candidate.Obstacle is not null);
+        var guests = candidates.Except(skipped).Select(candidate => candidate.Guest).ToList();
+        if (guests.Count == 0)
+        {
+            var reasons = skipped
+                .Take(MaxReasons)
+                .Select(candidate => $" {candidate.Guest.DisplayName}: {candidate.Obstacle}");
+            throw new WrongStateException($"No guest on {view.Id} can be trimmed.{string.Concat(reasons)}")
+            {
+                Cause = skipped.Select(candidate => candidate.Cause).SelectCause(),
+            };
+        }
+
+        var plan = new Plan
+        {
+            Summary =
+                $"Trim {Plural.Format(guests.Count, "guest")} on {view.Id}, one at a time. Running guests keep running.",
+            Changes = [.. guests.Select(guest => new Change(guest.DisplayName, null, "trimmed"))],
+            // A trim changes no file, so a schedule stays valid when guests come and go.
+            Touches =
+            [
+                .. guests.Select(guest => new PlannedTarget(
+                    new(Kind.Guest, PlanText.FormatNumber(guest.Vmid), live.Key),
+                    Effect.Reads
+                )),
+            ],
+            WarningDetails =
+            [
+                .. skipped.Select(c => PlanWarning.Skip(c.Guest.Vmid, c.Guest.DisplayName, c.Obstacle!, c.Cause)),
+                PlanWarning.Note(
+                    "Deleted files can no longer be recovered, also on these guests' other disks. Snapshots keep their space."
+                ),
+            ],
+        };
+        return new(plan, (run, cancellationToken) => TrimAllAsync(live, view, candidates, run, cancellationToken));
+    }
+
+    private async Task<ReclaimReport> TrimAllAsync(
+        LiveCluster live,
+        StorageView view,
+        List<TrimCandidate> candidates,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
         var client = resolver.GetClient(live);
         var before = await ReadUsedAsync(client, view, cancellationToken);
-        var planned = run
-            .Targets.Where(target => target.State.Target.Kind is Kind.Guest)
-            .ToDictionary(target => target.State.Target.Id, target => target.State.Target);
-        var candidates = await trimmer.FindAsync(live, view, cancellationToken);
         run.Expect("Trimmed", "guest", candidates.Select(candidate => candidate.Guest.DisplayName));
         foreach (var (index, (guest, obstacle, _)) in candidates.Index())
         {
             cancellationToken.ThrowIfCancellationRequested();
             var label = guest.DisplayName;
-            if (!planned.TryGetValue(PlanText.FormatNumber(guest.Vmid), out var target))
+            if (obstacle is not null)
             {
-                run.Record(TargetResult.Excluded(label, obstacle ?? "It was not in the plan."));
-            }
-            else if (obstacle is not null)
-            {
-                run.Record(TargetResult.Skipped(label, obstacle));
+                run.Record(TargetResult.Excluded(label, obstacle));
             }
             else
             {
                 run.Progress($"Trimming {label}.", index / (double)candidates.Count);
                 await run.RunTargetAsync(label, () =>
-                    TrimAsync(resolver.CreateHandle(live, guest), target, run, cancellationToken)
+                    TrimAsync(resolver.CreateHandle(live, guest), run, cancellationToken)
                 );
             }
         }
@@ -140,14 +171,10 @@ internal sealed class ReclaimTools(
         return used;
     }
 
-    private async Task<TargetResult> TrimAsync(
-        GuestHandle handle,
-        Target target,
-        ToolRun run,
-        CancellationToken cancellationToken
-    )
+    private async Task<TargetResult> TrimAsync(GuestHandle handle, ToolRun run, CancellationToken cancellationToken)
     {
         var label = handle.Guest.DisplayName;
+        var target = new Target(handle.Cluster.Key, Kind.Guest, PlanText.FormatNumber(handle.Vmid));
         try
         {
             await run.RequireAllowedAsync([target], cancellationToken);
@@ -181,50 +208,5 @@ internal sealed class ReclaimTools(
         {
             throw new WrongStateException(e.Message, "storage");
         }
-    }
-
-    private async Task<Plan> PlanReclaimSpaceAsync(
-        StorageId storage,
-        NodeName? node,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
-        var (live, view) = FindThinStorage(storage, node, cluster);
-        var candidates = await trimmer.FindAsync(live, view, cancellationToken);
-        var skipped = candidates.FindAll(candidate => candidate.Obstacle is not null);
-        var guests = candidates.Except(skipped).Select(candidate => candidate.Guest).ToList();
-        if (guests.Count == 0)
-        {
-            var reasons = skipped
-                .Take(MaxReasons)
-                .Select(candidate => $" {candidate.Guest.DisplayName}: {candidate.Obstacle}");
-            throw new WrongStateException($"No guest on {view.Id} can be trimmed.{string.Concat(reasons)}")
-            {
-                Cause = skipped.Select(candidate => candidate.Cause).SelectCause(),
-            };
-        }
-
-        return new()
-        {
-            Summary =
-                $"Trim {Plural.Format(guests.Count, "guest")} on {view.Id}, one at a time. Running guests keep running.",
-            Changes = [.. guests.Select(guest => new Change(guest.DisplayName, null, "trimmed"))],
-            // A trim changes no file, so a schedule stays valid when guests come and go.
-            Touches =
-            [
-                .. guests.Select(guest => new PlannedTarget(
-                    new(Kind.Guest, PlanText.FormatNumber(guest.Vmid), live.Key),
-                    Effect.Reads
-                )),
-            ],
-            WarningDetails =
-            [
-                .. skipped.Select(c => PlanWarning.Skip(c.Guest.Vmid, c.Guest.DisplayName, c.Obstacle!, c.Cause)),
-                PlanWarning.Note(
-                    "Deleted files can no longer be recovered, also on these guests' other disks. Snapshots keep their space."
-                ),
-            ],
-        };
     }
 }
