@@ -19,7 +19,7 @@ internal static class WriteRuleProbe
 
     public static Task CallToolDirectlyAsync(ProbeTools tools, ProxmoxClient client) => tools.StartAsync(client);
 
-    public static Task CallAcrossProjectsAsync(RollingUpdateTools tools, ToolRun run) => tools.RollingUpdateAsync(run);
+    public static Task CallAcrossProjectsAsync(RollingUpdateTools tools) => tools.RollingUpdateAsync(CallOrigin.Caller);
 
     public static async Task StartWithRetryAsync(ProxmoxClient client)
     {

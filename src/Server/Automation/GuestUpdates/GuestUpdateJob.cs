@@ -19,8 +19,8 @@ internal sealed class GuestUpdateJob
 
     public required bool MayRunScript { get; init; }
 
-    /// <summary>The plan's bindings if someone saw it. Empty on a schedule.</summary>
-    public required IReadOnlyList<string> SeenBindings { get; init; }
+    /// <summary>The containers whose new configuration a user has seen in the plan. Empty on a schedule.</summary>
+    public required IReadOnlyList<string> ReconfigurableContainers { get; init; }
 
     /// <summary>A clause from <see cref="RestorePoints.RollbackRisks"/>, as found just before the update.</summary>
     public string? RollbackRisk { get; set; }

@@ -36,7 +36,6 @@ internal sealed class GuestUpdateTools(
             Outside = true,
             Scope = ScopeAccess.AnyScope,
             TimeoutSeconds = Day,
-            Plan = nameof(PlanSafeUpdateGuestAsync),
             Outline = nameof(OutlineUpdate)
         ),
         ClusterWide
@@ -72,8 +71,7 @@ internal sealed class GuestUpdateTools(
     )]
     [OfferedTo(Audiences.SmallChat)]
     [ReportsTargets]
-    public async Task<GuestUpdateList> SafeUpdateGuestAsync(
-        ToolRun run,
+    public async Task<Planned<GuestUpdateList>> SafeUpdateGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef? guest = null,
         GuestSelector? selector = null,
         [Description("update only this Compose container, Compose project or community script"), Length(1, 200)]
@@ -94,49 +92,114 @@ internal sealed class GuestUpdateTools(
         CancellationToken cancellationToken = default
     )
     {
-        // Acts only on the approved guests, not on any that have come to match the selector since.
-        var targets = run.Targets.Select(t => t.State).DistinctBy(s => s.Target).OrderBy(GetVmid).ToList();
-        var liveCluster = resolver.GetClusters(cluster).Single(c => c.Key == targets[0].Target.Cluster);
-        var startedAt = time.GetUtcNow();
+        if ((guest is null) == (selector is null))
+        {
+            throw new WrongStateException("Specify either guest or selector.", "guest");
+        }
+
+        if (app is not null && !AppText.IsSafeName(app))
+        {
+            throw new WrongStateException(
+                "Specify the name of a container, Compose project or community script.",
+                "app"
+            );
+        }
+
+        if (!backupFallback && backupStorage is not null)
+        {
+            throw new WrongStateException("A backup storage needs the backup fallback to be on.", "backup_storage");
+        }
+
         var request = new GuestUpdateRequest(new(securityOnly, skipFailedRepositories), app, compose, communityScript)
         {
             Packages = packages,
             Reboot = reboot,
             Rollback = rollback,
             CheckTimeout = TimeSpan.FromSeconds(checkTimeoutS),
-            IsScheduled = run.Caller is Caller.Schedule,
+            IsOpenEnded = selector is { Names: null or [] },
         };
-        var updates = targets.ToDictionary(GetVmid, target => CreateUpdate(GetVmid(target), target.Name));
+        if (!request.Packages && !request.IncludesApps)
+        {
+            throw new WrongStateException("Select packages, Compose services or the community script.", "packages");
+        }
+
+        var (liveCluster, selected) = BulkTools.SelectGuests(
+            resolver,
+            selector ?? new(Names: [guest!.Value]),
+            BulkOrder.Number,
+            cluster
+        );
+        if (selected.Count > MaxGuests)
+        {
+            throw new WrongStateException(
+                $"{selected.Count} guests match, but the limit is {MaxGuests} per call. Select fewer guests."
+            );
+        }
+
+        var handles = selected.Select(g => resolver.CreateHandle(liveCluster, g)).ToList();
+        var prepared = await planner.CreateAsync(
+            handles,
+            request,
+            new(backupFallback, backupStorage),
+            cancellationToken
+        );
+        return new(prepared.Plan, (run, cancellationToken) =>
+            UpdateAsync(
+                liveCluster,
+                prepared,
+                request with
+                {
+                    IsScheduled = run.Caller is Caller.Schedule,
+                },
+                stopAtFailure,
+                run,
+                cancellationToken
+            )
+        );
+    }
+
+    private async Task<GuestUpdateList> UpdateAsync(
+        LiveCluster liveCluster,
+        PreparedGuestUpdates prepared,
+        GuestUpdateRequest request,
+        bool stopAtFailure,
+        ToolRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var startedAt = time.GetUtcNow();
+        var updates = prepared.Guests.ToDictionary(
+            guest => guest.Vmid,
+            guest => CreateUpdate(guest.Vmid, GetTarget(run, guest).Name)
+        );
         using var longRun = runs.Begin(
             GuestUpdate.RunKind,
             liveCluster.Key,
             run,
             [.. updates.Values.Select(u => u.Id)]
         );
-        var jobs = targets.ConvertAll(target => new GuestUpdateJob
-        {
-            Run = run,
-            LongRun = longRun,
-            Cluster = liveCluster,
-            Request = request,
-            NoRollbackReason = FindNoRollbackReason(run, target, request),
-            // Nobody sees the plan of a scheduled run.
-            MayRunScript =
-                communityScript
-                || (
-                    !request.IsScheduled
-                    && run.Plan!.Binds.Contains(GuestUpdatePlanner.GetScriptBinding(GetVmid(target)))
-                ),
-            SeenBindings = request.IsScheduled ? [] : run.Plan!.Binds,
-            BackupStorage = FindBackupStorage(run, target),
-            Update = updates[GetVmid(target)],
-        });
+        var jobs = prepared
+            .Guests.Select(guest => new GuestUpdateJob
+            {
+                Run = run,
+                LongRun = longRun,
+                Cluster = liveCluster,
+                Request = request,
+                NoRollbackReason = FindNoRollbackReason(run, guest, request),
+                // Nobody sees the plan of a scheduled run.
+                MayRunScript = request.CommunityScript || (!request.IsScheduled && guest.HasScriptAsApp),
+                ReconfigurableContainers = request.IsScheduled ? [] : guest.ReconfiguredContainers,
+                BackupStorage = guest.BackupStorage,
+                Update = updates[guest.Vmid],
+            })
+            .ToList();
         run.Expect("Updated", "guest", jobs.Select(job => job.Update.GetDisplayName()));
         List<GuestUpdate> results;
         try
         {
             results = await RunJobsAsync(jobs, stopAtFailure, cancellationToken);
-            foreach (var (skipped, reason) in GetSkipped(run, liveCluster))
+            // The plan of a scheduled run is not shown to anyone, so the report repeats what it skipped.
+            foreach (var (skipped, reason) in prepared.Omitted)
             {
                 var update = CreateUpdate(skipped.Vmid, skipped.Name);
                 results.Add(await ReportAsync(run, update.Finish(GuestUpdateState.Skipped, $"Skipped. {reason}")));
@@ -214,87 +277,14 @@ internal sealed class GuestUpdateTools(
     /// <summary>A job needs the exact plan, so only a schedule shows these warnings.</summary>
     private static StepOutline OutlineUpdate() => new() { NeedsPlan = true, Warnings = [RollbackPlanText.Outline] };
 
-    private Task<Plan> PlanSafeUpdateGuestAsync(
-        GuestRef? guest,
-        GuestSelector? selector,
-        string? app,
-        bool packages,
-        bool compose,
-        bool communityScript,
-        bool backupFallback,
-        StorageId? backupStorage,
-        bool reboot,
-        bool securityOnly,
-        bool skipFailedRepositories,
-        bool rollback,
-        int checkTimeoutS,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
+    private static string? FindNoRollbackReason(ToolRun run, PlannedGuest guest, GuestUpdateRequest request)
     {
-        if ((guest is null) == (selector is null))
-        {
-            throw new WrongStateException("Specify either guest or selector.", "guest");
-        }
-
-        if (app is not null && !AppText.IsSafeName(app))
-        {
-            throw new WrongStateException(
-                "Specify the name of a container, Compose project or community script.",
-                "app"
-            );
-        }
-
-        if (!backupFallback && backupStorage is not null)
-        {
-            throw new WrongStateException("A backup storage needs the backup fallback to be on.", "backup_storage");
-        }
-
-        var request = new GuestUpdateRequest(new(securityOnly, skipFailedRepositories), app, compose, communityScript)
-        {
-            Packages = packages,
-            Reboot = reboot,
-            Rollback = rollback,
-            CheckTimeout = TimeSpan.FromSeconds(checkTimeoutS),
-            IsOpenEnded = selector is { Names: null or [] },
-        };
-        if (!request.Packages && !request.IncludesApps)
-        {
-            throw new WrongStateException("Select packages, Compose services or the community script.", "packages");
-        }
-
-        var (liveCluster, selected) = BulkTools.SelectGuests(
-            resolver,
-            selector ?? new(Names: [guest!.Value]),
-            BulkOrder.Number,
-            cluster
-        );
-        if (selected.Count > MaxGuests)
-        {
-            throw new WrongStateException(
-                $"{selected.Count} guests match, but the limit is {MaxGuests} per call. Select fewer guests."
-            );
-        }
-
-        var handles = selected.Select(g => resolver.CreateHandle(liveCluster, g)).ToList();
-        return planner.CreateAsync(handles, request, new(backupFallback, backupStorage), cancellationToken);
-    }
-
-    private static string? FindBackupStorage(ToolRun run, TargetState target)
-    {
-        var prefix = GuestUpdatePlanner.GetBackupBindingPrefix(GetVmid(target));
-        return run.Plan!.Binds.FirstOrDefault(b => b.StartsWith(prefix, StringComparison.Ordinal))?[prefix.Length..];
-    }
-
-    private static string? FindNoRollbackReason(ToolRun run, TargetState target, GuestUpdateRequest request)
-    {
-        var vmid = GetVmid(target);
         if (!request.Rollback)
         {
             return "Automatic rollback is off.";
         }
 
-        if (run.Plan?.Binds.Contains(GuestUpdatePlanner.GetRollbackBinding(vmid)) is not true)
+        if (!guest.MayRollBack)
         {
             return "The approved plan had no automatic rollback for this guest.";
         }
@@ -306,17 +296,14 @@ internal sealed class GuestUpdateTools(
 
         // The consent is for the guest that the approver saw, not for whichever guest has that VMID later.
         var approval = schedule.Approval;
+        var target = GetTarget(run, guest);
         var isSameGuest = approval.Guests.Any(g => g.Target == target.Target && g.Identity == target.Identity);
-        var wasAnnounced = approval.Binds?.Contains(GuestUpdatePlanner.GetRollbackBinding(vmid)) is true;
+        var wasAnnounced = approval.Binds?.Contains(GuestUpdatePlanner.GetRollbackBinding(guest.Vmid)) is true;
         return isSameGuest && wasAnnounced ? null : "The schedule's plan had no automatic rollback for this guest.";
     }
 
-    /// <summary>The plan of a scheduled run is not shown to anyone, so the report repeats what it skipped.</summary>
-    private static IEnumerable<(GuestView Guest, string Reason)> GetSkipped(ToolRun run, LiveCluster cluster) =>
-        from guest in cluster.Current.View.Guests
-        from warning in run.Plan!.WarningDetails
-        where warning.Skipped?.Vmid == guest.Vmid
-        select (guest, warning.Skipped!.Reason);
-
-    private static int GetVmid(TargetState state) => int.Parse(state.Target.Id, CultureInfo.InvariantCulture);
+    private static TargetState GetTarget(ToolRun run, PlannedGuest guest) =>
+        run
+            .Targets.First(touched => touched.State.Target.Id == guest.Vmid.ToString(CultureInfo.InvariantCulture))
+            .State;
 }

@@ -33,8 +33,7 @@ internal sealed class UpdateCheckTools(
             Outside = true,
             Scope = ScopeAccess.WholeClusters,
             MinRole = Role.Admin,
-            TimeoutSeconds = SixHours,
-            Plan = nameof(PlanCheck)
+            TimeoutSeconds = SixHours
         ),
         ClusterWide
     ]
@@ -52,13 +51,25 @@ internal sealed class UpdateCheckTools(
     [Phrase("check all guests for updates")]
     [Traits(ToolTraits.PublicPlan | ToolTraits.Slow)]
     [ReportsTargets]
-    public async Task CheckAllGuestsAsync(
-        ToolRun run,
-        ClusterKey? cluster = null,
-        CancellationToken cancellationToken = default
-    )
+    public Planned CheckAllGuests(ClusterKey? cluster = null)
     {
         var live = resolver.GetCluster(cluster).Cluster;
+        // The guests are no targets of the plan, so that a schedule also covers those that are created later.
+        var plan = new Plan
+        {
+            Summary = $"Refresh the package lists of all running guests in {live.Entry.Name}, and count their updates.",
+            WarningDetails =
+            [
+                PlanWarning.Note(
+                    "Runs the package manager as root in each Linux guest that is not protected. Installs nothing."
+                ),
+            ],
+        };
+        return new(plan, (run, cancellationToken) => CheckRunningGuestsAsync(live, run, cancellationToken));
+    }
+
+    private async Task CheckRunningGuestsAsync(LiveCluster live, ToolRun run, CancellationToken cancellationToken)
+    {
         var guests = GetRunningGuests(live);
         run.Expect("Checked", "guest", guests.Select(guest => guest.DisplayName));
         var hasChecked = false;
@@ -147,18 +158,4 @@ internal sealed class UpdateCheckTools(
             );
         }
     }
-
-    /// <summary>The guests are no targets of the plan, so that a schedule also covers those that are created later.</summary>
-    private Plan PlanCheck(ClusterKey? cluster) =>
-        new()
-        {
-            Summary =
-                $"Refresh the package lists of all running guests in {resolver.GetCluster(cluster).Cluster.Entry.Name}, and count their updates.",
-            WarningDetails =
-            [
-                PlanWarning.Note(
-                    "Runs the package manager as root in each Linux guest that is not protected. Installs nothing."
-                ),
-            ],
-        };
 }

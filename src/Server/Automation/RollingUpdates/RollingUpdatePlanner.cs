@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Jarvis.Safety;
 using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Clusters.State;
@@ -9,6 +8,9 @@ using Jarvis.Server.Operations.Packages;
 using Jarvis.Server.Operations.Snapshots;
 
 namespace Jarvis.Server.Automation.RollingUpdates;
+
+/// <summary>The plan of a rolling update, and the update with the decisions behind that plan.</summary>
+internal sealed record PreparedRollingUpdate(Plan Plan, RollingUpdate Update);
 
 /// <summary>Decides which nodes a rolling update works on or skips, and where their guests go.</summary>
 internal sealed class RollingUpdatePlanner(
@@ -26,17 +28,9 @@ internal sealed class RollingUpdatePlanner(
 {
     private const int MaxParallelNodes = 5;
 
-    /// <summary>The gate passes the authorized plan to the run, which must act on exactly the decisions behind it.</summary>
-    private readonly ConditionalWeakTable<Plan, RollingUpdate> _planned = [];
-
-    public RollingUpdate GetApproved(ToolRun run) =>
-        run.Plan is { } plan && _planned.TryGetValue(plan, out var update)
-            ? update
-            : throw new InvalidOperationException("The rolling update has no approved plan.");
-
     /// <summary>Plans the nodes of a new or unfinished update that are not done yet.</summary>
     /// <exception cref="WrongStateException">The update is not safe, or there is nothing to do.</exception>
-    public async Task<Plan> PlanAsync(
+    public async Task<PreparedRollingUpdate> PlanAsync(
         LiveCluster cluster,
         RollingUpdate update,
         IReadOnlyList<string> included,
@@ -103,8 +97,7 @@ internal sealed class RollingUpdatePlanner(
             cluster,
             cancellationToken
         );
-        _planned.Add(plan, update with { Nodes = [.. nodes.Select(n => n.Node)] });
-        return plan;
+        return new(plan, update with { Nodes = [.. nodes.Select(n => n.Node)] });
     }
 
     /// <summary>

@@ -35,7 +35,6 @@ internal sealed class RollingUpdateTools(
             Scope = ScopeAccess.WholeClusters,
             CanIncludeProtected = true,
             TimeoutSeconds = Day,
-            Plan = nameof(PlanRollingUpdateAsync),
             PlansManyGuests = true
         ),
         ClusterWide
@@ -64,8 +63,8 @@ internal sealed class RollingUpdateTools(
             | ToolTraits.OneTargetAtATime
             | ToolTraits.StaysInSimulator
     )]
-    public Task<RollingUpdate> RollingUpdateAsync(
-        ToolRun run,
+    public async Task<Planned<RollingUpdate>> RollingUpdateAsync(
+        CallOrigin origin,
         [Description("in this order; default: all"), Length(1, 50)] IReadOnlyList<NodeName>? nodes = null,
         [Description("if off, only reboot each node")] bool upgrade = true,
         [Description("if off, only upgrade: no guest is migrated")] bool reboot = true,
@@ -78,115 +77,13 @@ internal sealed class RollingUpdateTools(
             IReadOnlyList<string>? includeProtected = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) => RunAsync(run, cancellationToken);
-
-    [
-        Tool(
-            Tier.Orange,
-            Outside = true,
-            Scope = ScopeAccess.WholeClusters,
-            CanIncludeProtected = true,
-            TimeoutSeconds = Day,
-            Plan = nameof(PlanResumeAsync)
-        ),
-        ClusterWide
-    ]
-    [Description("Continues the cluster's paused, stopped, failed or interrupted rolling update.")]
-    [Examples(
-        "resume the rolling update",
-        "continue the cluster upgrade",
-        "carry on with the paused update",
-        "retry the failed rolling update"
-    )]
-    [ReadBack("each guest's node, and each node's remaining updates and boot time", MayChangeNothing = true)]
-    [ReportsTargets]
-    [Phrase("resume the rolling update")]
-    [Traits(
-        ToolTraits.PublicPlan
-            | ToolTraits.AffectsAllGuests
-            | ToolTraits.RestartsNodes
-            | ToolTraits.OneTargetAtATime
-            | ToolTraits.StaysInSimulator
-    )]
-    public Task<RollingUpdate> ResumeRollingUpdateAsync(
-        ToolRun run,
-        [Description(OwnNodeRules.IncludeDescription), Format(ValueFormat.Resource)]
-            IReadOnlyList<string>? includeProtected = null,
-        ClusterKey? cluster = null,
-        CancellationToken cancellationToken = default
-    ) => RunAsync(run, cancellationToken);
-
-    [Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.WholeClusters, Plan = nameof(PlanPause)), ClusterWide]
-    [Description("Pauses the cluster's rolling update after its current step.")]
-    [Examples(
-        "pause the rolling update",
-        "hold the cluster upgrade after this node",
-        "halt the rolling upgrade for now",
-        "don't update the next node yet"
-    )]
-    [ReadBack("the state of the rolling update")]
-    [Phrase("pause the rolling update")]
-    [Traits(ToolTraits.PublicPlan)]
-    public async Task<string> PauseRollingUpdateAsync(ToolRun run, ClusterKey? cluster = null)
-    {
-        var liveCluster = GetCluster(cluster);
-        var update = runs.Find(RollingUpdate.RunKind, liveCluster.Key)
-            ?? throw new WrongStateException($"No rolling update is running in {liveCluster.Key}.");
-        update.RequestPause("a user paused it");
-        await run.VerifyAsync(async token =>
-            (await store.ListProgressAsync([liveCluster], token)).Items switch
-            {
-                [{ State: RollingUpdateState.Pausing }, ..] => Verification.Verified("the rolling update is pausing"),
-                [{ State: RollingUpdateState.Paused }, ..] => Verification.Verified("the rolling update is paused"),
-                _ => Verification.NotConfirmed("the rolling update is neither pausing nor paused"),
-            }
-        );
-        return "The rolling update will pause after its current step.";
-    }
-
-    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.WholeClusters)]
-    [Description("Lists the latest rolling updates with the progress of each node.")]
-    [Examples(
-        "how far is the rolling update",
-        "status of the cluster upgrade",
-        "which node is being updated now",
-        "did the last rolling update finish",
-        "rolling update progress"
-    )]
-    [Headline("{items#rolling update}: {items.state:tally}.", "No rolling updates.")]
-    [ShowTable(
-        "items",
-        "startedAt | state | Nodes: nodes.state:tally | In progress: nodes(state=inProgress).name:node",
-        "Notes: message"
-    )]
-    [ShowList("items.nodes.manualSteps", Title = "Manual steps")]
-    public async Task<RollingUpdateList> GetRollingUpdatesAsync(
-        ClusterKey? cluster = null,
-        CancellationToken cancellationToken = default
     )
     {
-        var updates = await store.ListProgressAsync(resolver.GetClusters(cluster), cancellationToken);
-        return new([.. updates.Items.Take(MaxListedUpdates)]);
-    }
+        if (origin is CallOrigin.Restart)
+        {
+            return ContinueAfterRestart();
+        }
 
-    private Task<RollingUpdate> RunAsync(ToolRun run, CancellationToken cancellationToken) =>
-        PendingReboot.Find(run) is { } pending
-            ? runner.ContinueAsync(pending, run, cancellationToken)
-            : runner.RunAsync(planner.GetApproved(run), run, cancellationToken);
-
-    private async Task<Plan> PlanRollingUpdateAsync(
-        IReadOnlyList<NodeName>? nodes,
-        bool upgrade,
-        bool reboot,
-        bool securityOnly,
-        bool skipFailedRepositories,
-        bool onlyIfNeeded,
-        bool allowShutdown,
-        IReadOnlyList<string>? includeProtected,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    )
-    {
         if (onlyIfNeeded && !upgrade)
         {
             throw new WrongStateException("only_if_needed requires upgrade.", "only_if_needed");
@@ -224,30 +121,128 @@ internal sealed class RollingUpdateTools(
             );
         }
 
-        return await planner.PlanAsync(liveCluster, update, includeProtected ?? [], warnings, cancellationToken);
+        var prepared = await planner.PlanAsync(
+            liveCluster,
+            update,
+            includeProtected ?? [],
+            warnings,
+            cancellationToken
+        );
+        return new(prepared.Plan, (run, cancellationToken) => runner.RunAsync(prepared.Update, run, cancellationToken));
     }
 
-    private async Task<Plan> PlanResumeAsync(
-        IReadOnlyList<string>? includeProtected,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
+    [
+        Tool(
+            Tier.Orange,
+            Outside = true,
+            Scope = ScopeAccess.WholeClusters,
+            CanIncludeProtected = true,
+            TimeoutSeconds = Day
+        ),
+        ClusterWide
+    ]
+    [Description("Continues the cluster's paused, stopped, failed or interrupted rolling update.")]
+    [Examples(
+        "resume the rolling update",
+        "continue the cluster upgrade",
+        "carry on with the paused update",
+        "retry the failed rolling update"
+    )]
+    [ReadBack("each guest's node, and each node's remaining updates and boot time", MayChangeNothing = true)]
+    [ReportsTargets]
+    [Phrase("resume the rolling update")]
+    [Traits(
+        ToolTraits.PublicPlan
+            | ToolTraits.AffectsAllGuests
+            | ToolTraits.RestartsNodes
+            | ToolTraits.OneTargetAtATime
+            | ToolTraits.StaysInSimulator
+    )]
+    public async Task<Planned<RollingUpdate>> ResumeRollingUpdateAsync(
+        CallOrigin origin,
+        [Description(OwnNodeRules.IncludeDescription), Format(ValueFormat.Resource)]
+            IReadOnlyList<string>? includeProtected = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
     )
     {
+        if (origin is CallOrigin.Restart)
+        {
+            return ContinueAfterRestart();
+        }
+
         var liveCluster = GetIdleCluster(cluster);
         if (await store.FindLatestAsync(liveCluster.Key, cancellationToken) is not { } update || !IsUnfinished(update))
         {
             throw new WrongStateException($"{liveCluster.Key} has no unfinished rolling update.");
         }
 
-        return await planner.PlanAsync(liveCluster, update, includeProtected ?? [], [], cancellationToken);
+        var prepared = await planner.PlanAsync(liveCluster, update, includeProtected ?? [], [], cancellationToken);
+        return new(prepared.Plan, (run, cancellationToken) => runner.RunAsync(prepared.Update, run, cancellationToken));
     }
 
-    private Plan PlanPause(ClusterKey? cluster)
+    [Tool(Tier.Yellow, Outside = false, Scope = ScopeAccess.WholeClusters), ClusterWide]
+    [Description("Pauses the cluster's rolling update after its current step.")]
+    [Examples(
+        "pause the rolling update",
+        "hold the cluster upgrade after this node",
+        "halt the rolling upgrade for now",
+        "don't update the next node yet"
+    )]
+    [ReadBack("the state of the rolling update")]
+    [Phrase("pause the rolling update")]
+    [Traits(ToolTraits.PublicPlan)]
+    public Planned<string> PauseRollingUpdate(ClusterKey? cluster = null)
     {
-        var key = GetCluster(cluster).Key;
-        return runs.IsRunning(RollingUpdate.RunKind, key)
-            ? new() { Summary = $"Pause the rolling update of {key} after its current step." }
-            : throw new WrongStateException($"No rolling update is running in {key}.");
+        var liveCluster = GetCluster(cluster);
+        var update = runs.Find(RollingUpdate.RunKind, liveCluster.Key)
+            ?? throw new WrongStateException($"No rolling update is running in {liveCluster.Key}.");
+        var plan = new Plan { Summary = $"Pause the rolling update of {liveCluster.Key} after its current step." };
+        return new(plan, (run, _) => PauseAsync(liveCluster, update, run));
+    }
+
+    [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.WholeClusters)]
+    [Description("Lists the latest rolling updates with the progress of each node.")]
+    [Examples(
+        "how far is the rolling update",
+        "status of the cluster upgrade",
+        "which node is being updated now",
+        "did the last rolling update finish",
+        "rolling update progress"
+    )]
+    [Headline("{items#rolling update}: {items.state:tally}.", "No rolling updates.")]
+    [ShowTable(
+        "items",
+        "startedAt | state | Nodes: nodes.state:tally | In progress: nodes(state=inProgress).name:node",
+        "Notes: message"
+    )]
+    [ShowList("items.nodes.manualSteps", Title = "Manual steps")]
+    public async Task<RollingUpdateList> GetRollingUpdatesAsync(
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var updates = await store.ListProgressAsync(resolver.GetClusters(cluster), cancellationToken);
+        return new([.. updates.Items.Take(MaxListedUpdates)]);
+    }
+
+    private Planned<RollingUpdate> ContinueAfterRestart() =>
+        new(new Plan { Summary = "Continue the rolling update after the restart." }, (run, cancellationToken) =>
+            runner.ContinueAsync(PendingReboot.Find(run)!, run, cancellationToken)
+        );
+
+    private async Task<string> PauseAsync(LiveCluster liveCluster, LongRun update, ToolRun run)
+    {
+        update.RequestPause("a user paused it");
+        await run.VerifyAsync(async token =>
+            (await store.ListProgressAsync([liveCluster], token)).Items switch
+            {
+                [{ State: RollingUpdateState.Pausing }, ..] => Verification.Verified("the rolling update is pausing"),
+                [{ State: RollingUpdateState.Paused }, ..] => Verification.Verified("the rolling update is paused"),
+                _ => Verification.NotConfirmed("the rolling update is neither pausing nor paused"),
+            }
+        );
+        return "The rolling update will pause after its current step.";
     }
 
     private static bool IsUnfinished(RollingUpdate update) => update.State is not RollingUpdateState.Completed;

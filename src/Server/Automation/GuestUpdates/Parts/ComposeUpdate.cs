@@ -1,7 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Apps.Discovery;
 using Jarvis.Server.Apps.Images;
-using Jarvis.Server.Automation.GuestUpdates.Planning;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Hosts.Tools;
 
@@ -167,9 +166,7 @@ internal sealed class ComposeUpdate(
     private async Task RequireApprovedConfigAsync(CancellationToken cancellationToken)
     {
         var changed = await configs.FindChangedAsync(handle, project, Recreated, cancellationToken);
-        changed.RemoveAll(container =>
-            job.SeenBindings.Contains(GuestUpdatePlanner.GetReconfigureBinding(handle.Vmid, container))
-        );
+        changed.RemoveAll(container => job.ReconfigurableContainers.Contains(container.Name));
         if (changed.Count > 0)
         {
             throw new WrongStateException(

@@ -41,20 +41,8 @@ internal sealed class GuestUpdatePlanner(
     /// <summary>Binds the approval to the guests for which the plan announced a rollback.</summary>
     public static string GetRollbackBinding(int vmid) => $"may roll back {PlanText.FormatNumber(vmid)}";
 
-    private static string GetSkipBinding(int vmid) => $"skip {PlanText.FormatNumber(vmid)}";
-
-    /// <summary>Binds the approval to the guests whose app turned out to be a community script.</summary>
-    public static string GetScriptBinding(int vmid) => $"may run the script in {PlanText.FormatNumber(vmid)}";
-
-    /// <summary>Binds the approval to a container that will be created with another configuration than it has.</summary>
-    public static string GetReconfigureBinding(int vmid, GuestContainer container) =>
-        $"may reconfigure {container.Name} in {PlanText.FormatNumber(vmid)}";
-
-    /// <summary>The storage follows it.</summary>
-    public static string GetBackupBindingPrefix(int vmid) => $"back up {PlanText.FormatNumber(vmid)} to ";
-
     /// <exception cref="WrongStateException">None of the guests can be updated.</exception>
-    public async Task<Plan> CreateAsync(
+    public async Task<PreparedGuestUpdates> CreateAsync(
         IReadOnlyList<GuestHandle> guests,
         GuestUpdateRequest request,
         BackupFallback fallback,
@@ -115,10 +103,17 @@ internal sealed class GuestUpdatePlanner(
         var rollbacks = planned
             .Where(c => RollbackPlanText.CanRollBack(scheduled, c))
             .Select(c => GetRollbackBinding(c.Handle.Vmid));
-        return CreatePlan(request, planned, skipped) with
+        var updated = planned.ConvertAll(candidate => ToPlannedGuest(candidate, request));
+        var plan = CreatePlan(request, planned, skipped) with
         {
+            Binds =
+            [
+                .. updated.SelectMany(GetBindings).OfType<string>(),
+                .. skipped.Select(c => $"skip {PlanText.FormatNumber(c.Handle.Vmid)}"),
+            ],
             OnSchedule = CreatePlan(scheduled, planned, skipped) with { Binds = [.. rollbacks] },
         };
+        return new(plan, updated, skipped.ConvertAll(c => new OmittedGuest(c.Handle.Guest, c.SkipReason!)));
     }
 
     private static Plan CreatePlan(
@@ -160,11 +155,6 @@ internal sealed class GuestUpdatePlanner(
             ],
             Duration = "a few minutes per guest",
             Undo = undo,
-            Binds =
-            [
-                .. planned.SelectMany(c => GetBindings(c, request)).OfType<string>(),
-                .. skipped.Select(c => GetSkipBinding(c.Handle.Vmid)),
-            ],
         };
     }
 
@@ -199,16 +189,27 @@ internal sealed class GuestUpdatePlanner(
     private static string DescribeLock(GuestUpdateCandidate candidate) =>
         $"{candidate.Handle.DisplayName} is locked ({candidate.Lock}) by another operation.";
 
-    private static string?[] GetBindings(GuestUpdateCandidate candidate, GuestUpdateRequest request)
+    private static PlannedGuest ToPlannedGuest(GuestUpdateCandidate candidate, GuestUpdateRequest request) =>
+        new()
+        {
+            Vmid = candidate.Handle.Vmid,
+            ReleaseWarning = candidate.ReleaseWarning,
+            MayRollBack = request.Rollback && candidate.RollbackObstacle is null,
+            BackupStorage = candidate.BackupStorage,
+            HasScriptAsApp = candidate.Selection?.Script is not null && !request.CommunityScript,
+            ReconfiguredContainers = [.. candidate.Reconfigured.Select(container => container.Name)],
+        };
+
+    private static string?[] GetBindings(PlannedGuest guest)
     {
-        var vmid = candidate.Handle.Vmid;
+        var vmid = PlanText.FormatNumber(guest.Vmid);
         return
         [
-            candidate.ReleaseWarning,
-            request.Rollback && candidate.RollbackObstacle is null ? GetRollbackBinding(vmid) : null,
-            candidate.BackupStorage is { } storage ? GetBackupBindingPrefix(vmid) + storage : null,
-            candidate.Selection?.Script is not null && !request.CommunityScript ? GetScriptBinding(vmid) : null,
-            .. candidate.Reconfigured.Select(container => GetReconfigureBinding(vmid, container)),
+            guest.ReleaseWarning,
+            guest.MayRollBack ? GetRollbackBinding(guest.Vmid) : null,
+            guest.BackupStorage is { } storage ? $"back up {vmid} to {storage}" : null,
+            guest.HasScriptAsApp ? $"may run the script in {vmid}" : null,
+            .. guest.ReconfiguredContainers.Select(name => $"may reconfigure {name} in {vmid}"),
         ];
     }
 
