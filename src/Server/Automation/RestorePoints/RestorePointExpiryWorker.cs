@@ -60,10 +60,7 @@ internal sealed class RestorePointExpiryWorker(
 
         try
         {
-            var expired = await restorePoints.ListExpiredAsync(
-                resolver.CreateHandle(cluster, guest),
-                cancellationToken
-            );
+            var expired = await restorePoints.ReconcileAsync(resolver.CreateHandle(cluster, guest), cancellationToken);
             return expired.Count > 0
                 && !kernel.KillSwitch.State.Active
                 && !protections.IsProtected(cluster, guest)

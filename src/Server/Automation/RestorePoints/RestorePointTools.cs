@@ -47,7 +47,7 @@ internal sealed class RestorePointTools(
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
-        var expired = await restorePoints.ListExpiredAsync(handle, cancellationToken);
+        var (expired, _) = await restorePoints.ReviewAsync(handle, cancellationToken);
         var plan = new Plan
         {
             Summary = $"Delete {Plural.Format(expired.Count, "expired restore point")} of {handle.DisplayName}.",

@@ -6,6 +6,9 @@ using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Operations.Snapshots;
 
+/// <summary>The restore points of a guest that are due for deletion, and those of which only the record is left.</summary>
+internal sealed record RestorePointReview(List<ManagedSnapshotEntity> Expired, List<ManagedSnapshotEntity> Gone);
+
 /// <summary>Applies <see cref="RestorePointRule"/> to the restore points that Jarvis has recorded, and deletes them.</summary>
 internal sealed class ManagedSnapshotService(
     ManagedSnapshotStore records,
@@ -115,19 +118,13 @@ internal sealed class ManagedSnapshotService(
             ];
     }
 
-    /// <summary>
-    /// Returns the guest's restore points that are due for deletion, and deletes the records of those that are gone. A
-    /// guest's last backup is never due.
-    /// </summary>
-    public async Task<List<ManagedSnapshotEntity>> ListExpiredAsync(
-        GuestHandle handle,
-        CancellationToken cancellationToken
-    )
+    /// <summary>Finds the guest's restore points that are due for deletion or gone. A guest's last backup is never due.</summary>
+    public async Task<RestorePointReview> ReviewAsync(GuestHandle handle, CancellationToken cancellationToken)
     {
         if (handle.Cluster.Ledger.IsChangingHands(handle.Vmid))
         {
             // It is not known yet which guest the records are of.
-            return [];
+            return new([], []);
         }
 
         var points = await records.ListRestorePointsAsync(handle.Cluster.Key, handle.Vmid, cancellationToken);
@@ -135,6 +132,7 @@ internal sealed class ManagedSnapshotService(
             ? await handle.Client.GetSnapshotsAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken)
             : [];
         List<ManagedSnapshotEntity> expired = [];
+        List<ManagedSnapshotEntity> gone = [];
         foreach (var point in points)
         {
             var exists = point.IsBackup
@@ -142,7 +140,7 @@ internal sealed class ManagedSnapshotService(
                 : snapshots.Any(s => s.Name == point.Name && s.SnapTime == point.SnapTime);
             if (exists is false)
             {
-                await records.DeleteAsync(point.Id, cancellationToken);
+                gone.Add(point);
             }
             else if (
                 exists is true
@@ -154,7 +152,22 @@ internal sealed class ManagedSnapshotService(
             }
         }
 
-        return expired;
+        return new(expired, gone);
+    }
+
+    /// <summary>Deletes the records of the restore points that are gone, and returns those that are due for deletion.</summary>
+    public async Task<List<ManagedSnapshotEntity>> ReconcileAsync(
+        GuestHandle handle,
+        CancellationToken cancellationToken
+    )
+    {
+        var review = await ReviewAsync(handle, cancellationToken);
+        foreach (var point in review.Gone)
+        {
+            await records.DeleteAsync(point.Id, cancellationToken);
+        }
+
+        return review.Expired;
     }
 
     /// <summary>Returns the restore points that it has deleted.</summary>
@@ -165,7 +178,7 @@ internal sealed class ManagedSnapshotService(
     )
     {
         List<ManagedSnapshotEntity> deleted = [];
-        foreach (var point in await ListExpiredAsync(handle, cancellationToken))
+        foreach (var point in await ReconcileAsync(handle, cancellationToken))
         {
             if (!point.IsBackup)
             {
