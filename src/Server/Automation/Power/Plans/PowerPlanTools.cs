@@ -26,17 +26,7 @@ internal sealed class PowerPlanTools(
     private const string IncludeDescription =
         "protected guests among early_guests, as guest/VMID; the shutdown itself includes all protected targets";
 
-    [
-        Tool(
-            Tier.Orange,
-            Outside = false,
-            MinRole = Role.Admin,
-            UserOnly = true,
-            CanIncludeProtected = true,
-            Plan = nameof(PlanSetAsync)
-        ),
-        ClusterWide
-    ]
+    [Tool(Tier.Orange, Outside = false, MinRole = Role.Admin, UserOnly = true, CanIncludeProtected = true), ClusterWide]
     [Description(
         "Sets up a cluster's power plan: in a power cut it stops unimportant guests, shuts down the cluster, and starts "
             + "it again afterwards, under this one approval. A new plan only reports what it would do until it is armed."
@@ -50,102 +40,11 @@ internal sealed class PowerPlanTools(
     [ReadBack("the stored power plan")]
     [Title("Set up power plan")]
     [Phrase("set up the power plan")]
-    public async Task<string> SetPowerPlanAsync(
+    public async Task<Planned<string>> SetPowerPlanAsync(
         PowerPlanSettings settings,
-        ToolRun run,
-        [Description(IncludeDescription), Format(ValueFormat.Resource)] IReadOnlyList<string>? includeProtected = null,
-        ClusterKey? cluster = null
-    )
-    {
-        var liveCluster = planner.GetCluster(cluster);
-        var approval = run.ScheduleApproval ?? throw new InvalidOperationException("The power plan is not approved.");
-        var saved = await store.UpdateAsync(liveCluster.Key, current =>
-            current with
-            {
-                Plan = new(
-                    approval,
-                    run.Caller.Person!,
-                    run.Caller.AccountId,
-                    time.GetUtcNow(),
-                    current.Plan?.Mode ?? PowerPlanMode.ReportOnly
-                ),
-                // After a restart, a shutdown can be due before Jarvis has found its own guest again.
-                Shutdown = current.Shutdown with
-                {
-                    JarvisGuest = surveyor.FindJarvis(liveCluster, current.Shutdown).Guest,
-                },
-            }
-        );
-        var summary = $"Set up the power plan of {liveCluster.Entry.Name}.";
-        reporter.PublishChange(liveCluster.Key, run.Caller.Person, summary);
-        await run.VerifyAsync(async token =>
-            (await store.GetAsync(liveCluster.Key, token)).Plan?.Approval.Arguments == approval.Arguments
-                ? Verification.Verified("the power plan is stored")
-                : Verification.Contradicted("the power plan is not stored")
-        );
-        return saved.Plan!.Mode is PowerPlanMode.Armed
-            ? "Saved the power plan. It is armed."
-            : "Saved the power plan. It only reports what it would do until you arm it on the Power page.";
-    }
-
-    [
-        Tool(
-            Tier.Orange,
-            Outside = true,
-            MinRole = Role.Admin,
-            CanIncludeProtected = true,
-            TimeoutSeconds = ClusterPowerTools.TimeoutSeconds,
-            Plan = nameof(PlanRunAsync)
-        ),
-        ClusterWide
-    ]
-    [Description("Runs one step of a power plan. Only the approved power plan itself can call it.")]
-    [Examples(
-        "a step of the power plan",
-        "the power plan's automatic shutdown",
-        "the power plan's automatic start",
-        "early stop on battery"
-    )]
-    [ReadBack("the status of the nodes and guests")]
-    [Phrase(
-        "{step=stop_early}stop guests to save the battery",
-        "{step=shut_down}shut down the cluster",
-        "{step=start}start the cluster",
-        "run the power plan"
-    )]
-    [Traits(
-        ToolTraits.RestartsNodes | ToolTraits.StopsCluster | ToolTraits.NotSchedulable | ToolTraits.StaysInSimulator
-    )]
-    [ReportsTargets]
-    public async Task<PowerSequenceReport> RunPowerPlanAsync(
-        PowerPlanStep step,
-        PowerPlanSettings settings,
-        ToolRun run,
         [Description(IncludeDescription), Format(ValueFormat.Resource)] IReadOnlyList<string>? includeProtected = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    )
-    {
-        var liveCluster = planner.GetCluster(cluster);
-        var outage = (await store.GetAsync(liveCluster.Key, cancellationToken)).Outage;
-        return step switch
-        {
-            PowerPlanStep.StopEarly => await runner.StopEarlyAsync(liveCluster, outage, run, cancellationToken),
-            PowerPlanStep.ShutDown => await runner.ShutDownAsync(liveCluster, null, [], outage, run, cancellationToken),
-            _ => await runner.StartAsync(
-                liveCluster,
-                await GetOwnSequenceAsync(liveCluster, cancellationToken),
-                run,
-                cancellationToken
-            ),
-        };
-    }
-
-    private async Task<Plan> PlanSetAsync(
-        PowerPlanSettings settings,
-        IReadOnlyList<string>? includeProtected,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
     )
     {
         var liveCluster = planner.GetCluster(cluster);
@@ -178,7 +77,7 @@ internal sealed class PowerPlanTools(
         );
         var isArmed = (await store.GetAsync(liveCluster.Key, cancellationToken)).Plan?.Mode is PowerPlanMode.Armed;
         var connected = upses.All.Where(ups => ups.Cluster == liveCluster.Key);
-        return new()
+        var plan = new Plan
         {
             Summary = $"In every power cut at {supply.FormatNames()}:",
             Changes =
@@ -203,47 +102,139 @@ internal sealed class PowerPlanTools(
                 Title = "“Run power plan”",
             },
         };
+        return new(plan, (run, _) => SaveAsync(liveCluster, run));
     }
 
-    /// <summary>Makes no call to Proxmox, whose slowness must not refuse a shutdown on battery.</summary>
-    private async Task<Plan> PlanRunAsync(
+    [
+        Tool(
+            Tier.Orange,
+            Outside = true,
+            MinRole = Role.Admin,
+            CanIncludeProtected = true,
+            TimeoutSeconds = ClusterPowerTools.TimeoutSeconds
+        ),
+        ClusterWide
+    ]
+    [Description("Runs one step of a power plan. Only the approved power plan itself can call it.")]
+    [Examples(
+        "a step of the power plan",
+        "the power plan's automatic shutdown",
+        "the power plan's automatic start",
+        "early stop on battery"
+    )]
+    [ReadBack("the status of the nodes and guests")]
+    [Phrase(
+        "{step=stop_early}stop guests to save the battery",
+        "{step=shut_down}shut down the cluster",
+        "{step=start}start the cluster",
+        "run the power plan"
+    )]
+    [Traits(
+        ToolTraits.RestartsNodes | ToolTraits.StopsCluster | ToolTraits.NotSchedulable | ToolTraits.StaysInSimulator
+    )]
+    [ReportsTargets]
+    public async Task<Planned<PowerSequenceReport>> RunPowerPlanAsync(
         PowerPlanStep step,
         PowerPlanSettings settings,
-        IReadOnlyList<string>? includeProtected,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
+        [Description(IncludeDescription), Format(ValueFormat.Resource)] IReadOnlyList<string>? includeProtected = null,
+        ClusterKey? cluster = null,
+        CancellationToken cancellationToken = default
     )
     {
+        // No step calls Proxmox for its plan, because a slow response must not refuse a shutdown on battery.
         var liveCluster = planner.GetCluster(cluster);
-        if (step is PowerPlanStep.Start)
+        return step switch
         {
-            var sequence = await GetOwnSequenceAsync(liveCluster, cancellationToken);
-            var nodesToWake = PowerSequenceRunner.GetNodesToWake(sequence);
-            return ShutdownPlanText.CreateStartPlan(liveCluster, sequence, nodesToWake);
-        }
+            PowerPlanStep.StopEarly => PlanEarlyStop(liveCluster, settings, includeProtected),
+            PowerPlanStep.ShutDown => PlanShutdown(liveCluster),
+            _ => await PlanStartAsync(liveCluster, cancellationToken),
+        };
+    }
 
-        var nodes = ShutdownPlanner.GetRunningNodes(liveCluster);
-        if (step is PowerPlanStep.ShutDown)
-        {
-            return new()
+    private async Task<string> SaveAsync(LiveCluster liveCluster, ToolRun run)
+    {
+        var approval = run.ScheduleApproval ?? throw new InvalidOperationException("The power plan is not approved.");
+        var saved = await store.UpdateAsync(liveCluster.Key, current =>
+            current with
             {
-                Summary = $"Shut down {liveCluster.Entry.Name}, and start it again when the power is back.",
-                Touches = ShutdownPlanner.GetTargets(liveCluster, nodes),
-            };
-        }
+                Plan = new(
+                    approval,
+                    run.Caller.Person!,
+                    run.Caller.AccountId,
+                    time.GetUtcNow(),
+                    current.Plan?.Mode ?? PowerPlanMode.ReportOnly
+                ),
+                // After a restart, a shutdown can be due before Jarvis has found its own guest again.
+                Shutdown = current.Shutdown with
+                {
+                    JarvisGuest = surveyor.FindJarvis(liveCluster, current.Shutdown).Guest,
+                },
+            }
+        );
+        var summary = $"Set up the power plan of {liveCluster.Entry.Name}.";
+        reporter.PublishChange(liveCluster.Key, run.Caller.Person, summary);
+        await run.VerifyAsync(async token =>
+            (await store.GetAsync(liveCluster.Key, token)).Plan?.Approval.Arguments == approval.Arguments
+                ? Verification.Verified("the power plan is stored")
+                : Verification.Contradicted("the power plan is not stored")
+        );
+        return saved.Plan!.Mode is PowerPlanMode.Armed
+            ? "Saved the power plan. It is armed."
+            : "Saved the power plan. It only reports what it would do until you arm it on the Power page.";
+    }
 
+    private Planned<PowerSequenceReport> PlanEarlyStop(
+        LiveCluster cluster,
+        PowerPlanSettings settings,
+        IReadOnlyList<string>? included
+    )
+    {
+        ShutdownPlanner.RequireReachable(cluster);
         // A guest that has become protected waits for the shutdown.
         var guests = PowerFactsReader
-            .FindRunningEarlyGuests(liveCluster, settings)
-            .FindAll(guest => MayStopEarly(liveCluster, guest, includeProtected));
-        return new()
+            .FindRunningEarlyGuests(cluster, settings)
+            .FindAll(guest => MayStopEarly(cluster, guest, included));
+        var plan = new Plan
         {
             Summary = $"Shut down {Plural.Format(guests.Count, "guest")} to save the battery.",
             Touches = guests.ConvertAll(guest => new PlannedTarget(
-                new(Kind.Guest, PlanText.FormatNumber(guest.Vmid), liveCluster.Key),
+                new(Kind.Guest, PlanText.FormatNumber(guest.Vmid), cluster.Key),
                 Effect.Interrupts
             )),
         };
+        return new(plan, async (run, cancellationToken) =>
+        {
+            var stored = await store.GetAsync(cluster.Key, cancellationToken);
+            return await runner.StopEarlyAsync(cluster, stored.Outage, run, cancellationToken);
+        });
+    }
+
+    private Planned<PowerSequenceReport> PlanShutdown(LiveCluster cluster)
+    {
+        var plan = new Plan
+        {
+            Summary = $"Shut down {cluster.Entry.Name}, and start it again when the power is back.",
+            Touches = ShutdownPlanner.GetTargets(cluster, ShutdownPlanner.GetRunningNodes(cluster)),
+        };
+        return new(plan, async (run, cancellationToken) =>
+        {
+            var stored = await store.GetAsync(cluster.Key, cancellationToken);
+            return await runner.ShutDownAsync(cluster, null, [], stored.Outage, run, cancellationToken);
+        });
+    }
+
+    private async Task<Planned<PowerSequenceReport>> PlanStartAsync(
+        LiveCluster cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        if (await sequences.FindOpenAsync(cluster.Key, null, cancellationToken) is not { IsAutomatic: true } sequence)
+        {
+            throw new WrongStateException($"The power plan has not shut down {cluster.Entry.Name}.");
+        }
+
+        var plan = ShutdownPlanText.CreateStartPlan(cluster, sequence, PowerSequenceRunner.GetNodesToWake(sequence));
+        return new(plan, (run, cancellationToken) => runner.StartAsync(cluster, sequence, run, cancellationToken));
     }
 
     private PowerSupply GetSupply(LiveCluster cluster, PowerPlanSettings settings)
@@ -269,11 +260,6 @@ internal sealed class PowerPlanTools(
             )
             : supply;
     }
-
-    private async Task<PowerSequence> GetOwnSequenceAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
-        await sequences.FindOpenAsync(cluster.Key, null, cancellationToken) is { IsAutomatic: true } sequence
-            ? sequence
-            : throw new WrongStateException($"The power plan has not shut down {cluster.Entry.Name}.");
 
     private bool MayStopEarly(LiveCluster cluster, GuestView guest, IReadOnlyList<string>? included) =>
         !protection.IsProtected(cluster, guest) || included?.Contains(guest.Ref) is true;

@@ -21,8 +21,7 @@ internal sealed class ClusterPowerTools(
         Outside = true,
         Scope = ScopeAccess.WholeClusters,
         CanIncludeProtected = true,
-        TimeoutSeconds = TimeoutSeconds,
-        Plan = nameof(PlanShutdownNodeAsync)
+        TimeoutSeconds = TimeoutSeconds
     )]
     [Description(
         "Shuts down a node's guests in order and powers it off. HA does not move them. Undo with start_cluster."
@@ -45,22 +44,13 @@ internal sealed class ClusterPowerTools(
     )]
     [NeedsPrivileges(AclPaths.Node, "Sys.PowerMgmt")]
     [ReportsTargets]
-    public Task<PowerSequenceReport> ShutdownNodeAsync(
+    public Task<Planned<PowerSequenceReport>> ShutdownNodeAsync(
         [Target(Kind.Node, Effect = Effect.Interrupts)] NodeName node,
-        ToolRun run,
         [Description(ShutdownPlanner.IncludeDescription), Format(ValueFormat.Resource)]
             IReadOnlyList<string>? includeProtected = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) =>
-        runner.ShutDownAsync(
-            planner.GetCluster(cluster),
-            node.Value,
-            includeProtected ?? [],
-            null,
-            run,
-            cancellationToken
-        );
+    ) => PlanShutdownAsync(planner.GetCluster(cluster), node.Value, includeProtected ?? [], cancellationToken);
 
     [
         Tool(
@@ -68,8 +58,7 @@ internal sealed class ClusterPowerTools(
             Outside = true,
             Scope = ScopeAccess.WholeClusters,
             CanIncludeProtected = true,
-            TimeoutSeconds = TimeoutSeconds,
-            Plan = nameof(PlanShutdownClusterAsync)
+            TimeoutSeconds = TimeoutSeconds
         ),
         ClusterWide
     ]
@@ -95,24 +84,14 @@ internal sealed class ClusterPowerTools(
             | ToolTraits.StaysInSimulator
     )]
     [ReportsTargets]
-    public Task<PowerSequenceReport> ShutdownClusterAsync(
-        ToolRun run,
+    public Task<Planned<PowerSequenceReport>> ShutdownClusterAsync(
         [Description(ShutdownPlanner.IncludeDescription), Format(ValueFormat.Resource)]
             IReadOnlyList<string>? includeProtected = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) => runner.ShutDownAsync(planner.GetCluster(cluster), null, includeProtected ?? [], null, run, cancellationToken);
+    ) => PlanShutdownAsync(planner.GetCluster(cluster), null, includeProtected ?? [], cancellationToken);
 
-    [
-        Tool(
-            Tier.Orange,
-            Outside = true,
-            Scope = ScopeAccess.WholeClusters,
-            TimeoutSeconds = TimeoutSeconds,
-            Plan = nameof(PlanStartAsync)
-        ),
-        ClusterWide
-    ]
+    [Tool(Tier.Orange, Outside = true, Scope = ScopeAccess.WholeClusters, TimeoutSeconds = TimeoutSeconds), ClusterWide]
     [Description("Undoes a shutdown: wakes the nodes, starts the guests that were running, and restores HA and Ceph.")]
     [Examples(
         "start the whole cluster again",
@@ -132,37 +111,34 @@ internal sealed class ClusterPowerTools(
             | ToolTraits.StaysInSimulator
     )]
     [ReportsTargets]
-    public async Task<PowerSequenceReport> StartClusterAsync(
-        ToolRun run,
+    public async Task<Planned<PowerSequenceReport>> StartClusterAsync(
         [Description("undo the shutdown of only this node")] NodeName? node = null,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
         var liveCluster = planner.GetCluster(cluster);
-        return await runner.StartAsync(
-            liveCluster,
-            await FindSequenceAsync(liveCluster, node, cancellationToken),
-            run,
-            cancellationToken
-        );
-    }
-
-    private async Task<Plan> PlanShutdownNodeAsync(
-        NodeName node,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    ) => (await planner.PlanAsync(planner.GetCluster(cluster), node.Value, isOnBattery: false, cancellationToken)).Plan;
-
-    private async Task<Plan> PlanShutdownClusterAsync(ClusterKey? cluster, CancellationToken cancellationToken) =>
-        (await planner.PlanAsync(planner.GetCluster(cluster), null, isOnBattery: false, cancellationToken)).Plan;
-
-    private async Task<Plan> PlanStartAsync(NodeName? node, ClusterKey? cluster, CancellationToken cancellationToken)
-    {
-        var liveCluster = planner.GetCluster(cluster);
         planner.RequireIdle(liveCluster);
         var sequence = await FindSequenceAsync(liveCluster, node, cancellationToken);
-        return ShutdownPlanText.CreateStartPlan(liveCluster, sequence, PowerSequenceRunner.GetNodesToWake(sequence));
+        var plan = ShutdownPlanText.CreateStartPlan(
+            liveCluster,
+            sequence,
+            PowerSequenceRunner.GetNodesToWake(sequence)
+        );
+        return new(plan, (run, cancellationToken) => runner.StartAsync(liveCluster, sequence, run, cancellationToken));
+    }
+
+    private async Task<Planned<PowerSequenceReport>> PlanShutdownAsync(
+        LiveCluster cluster,
+        string? node,
+        IReadOnlyList<string> included,
+        CancellationToken cancellationToken
+    )
+    {
+        var (plan, _) = await planner.PlanAsync(cluster, node, isOnBattery: false, cancellationToken);
+        return new(plan, (run, cancellationToken) =>
+            runner.ShutDownAsync(cluster, node, included, outage: null, run, cancellationToken)
+        );
     }
 
     private async Task<PowerSequence> FindSequenceAsync(

@@ -37,17 +37,27 @@ internal sealed class ShutdownPlanner(
         }
     }
 
+    /// <exception cref="WrongStateException">The cluster is unreachable.</exception>
+    public static void RequireReachable(LiveCluster cluster)
+    {
+        if (TargetResolver.GetReadProblem(cluster) is not null)
+        {
+            throw new WrongStateException($"Cannot shut down {cluster.Entry.Name}: the cluster is unreachable.");
+        }
+    }
+
     /// <summary>Returns the nodes that run. One whose statistics are stale still does.</summary>
     /// <exception cref="WrongStateException">The cluster is unreachable.</exception>
-    public static List<string> GetRunningNodes(LiveCluster cluster) =>
-        TargetResolver.GetReadProblem(cluster) is null
-            ?
-            [
-                .. cluster
-                    .Current.View.Nodes.Where(n => !n.Missing && n.Status is not NodeStatus.Offline)
-                    .Select(n => n.Name),
-            ]
-            : throw new WrongStateException($"Cannot shut down {cluster.Entry.Name}: the cluster is unreachable.");
+    public static List<string> GetRunningNodes(LiveCluster cluster)
+    {
+        RequireReachable(cluster);
+        return
+        [
+            .. cluster
+                .Current.View.Nodes.Where(n => !n.Missing && n.Status is not NodeStatus.Offline)
+                .Select(n => n.Name),
+        ];
+    }
 
     public static List<PlannedTarget> GetTargets(LiveCluster cluster, IEnumerable<string> nodes) =>
         [.. nodes.Select(node => new PlannedTarget(new(Kind.Node, node, cluster.Key), Effect.Interrupts))];
