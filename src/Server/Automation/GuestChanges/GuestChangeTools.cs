@@ -55,7 +55,6 @@ internal sealed class GuestChangeTools(
         SnapshotFirst = true,
         TimeoutSeconds = Day,
         PlansManyGuests = true,
-        Plan = nameof(PlanChangeAsync),
         Raise = nameof(RaiseChange),
         Outline = nameof(OutlineChange)
     )]
@@ -83,8 +82,7 @@ internal sealed class GuestChangeTools(
     [OfferedTo(Audiences.LargeChat)]
     [ReportsTargets]
     [ReturnsFileContent]
-    public async Task<GuestChangeResult> ChangeGuestAsync(
-        ToolRun run,
+    public async Task<Planned<GuestChangeResult>> ChangeGuestAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Description("for the guest's history"), Length(1, 80)] string title,
         [MaxLength(GuestChangeRequest.MaxFiles)] IReadOnlyList<FileChange>? files = null,
@@ -113,27 +111,11 @@ internal sealed class GuestChangeTools(
         {
             CheckTimeout = TimeSpan.FromSeconds(checkTimeoutS),
         };
-        var change = await retention.RunAsync(
-            handle,
-            run,
-            () => runner.ChangeAsync(handle, title, request, run, cancellationToken),
-            cancellationToken
-        );
-        var isVerified = change.State is GuestChangeState.Verified;
-        return CreateResult(handle, change) with
-        {
-            Url = isVerified ? await checker.FindUrlAsync(handle, request, cancellationToken) : null,
-        };
+        var plan = await planner.PlanAsync(handle, title, request, snapshot, cancellationToken);
+        return new(plan, (run, cancellationToken) => ApplyAsync(handle, title, request, run, cancellationToken));
     }
 
-    [Tool(
-        Tier.Orange,
-        Outside = true,
-        Scope = ScopeAccess.AnyScope,
-        TimeoutSeconds = Day,
-        PlansManyGuests = true,
-        Plan = nameof(PlanUndoAsync)
-    )]
+    [Tool(Tier.Orange, Outside = true, Scope = ScopeAccess.AnyScope, TimeoutSeconds = Day, PlansManyGuests = true)]
     [Description(
         "Restores the files that a change_guest call wrote, byte for byte, and repeats its reload command. A script's other effects remain."
     )]
@@ -149,8 +131,7 @@ internal sealed class GuestChangeTools(
     [Traits(ToolTraits.NotSchedulable | ToolTraits.NotInRunbooks | ToolTraits.StaysInSimulator)]
     [ReportsTargets]
     [ReturnsFileContent]
-    public async Task<GuestChangeResult> UndoGuestChangeAsync(
-        ToolRun run,
+    public async Task<Planned<GuestChangeResult>> UndoGuestChangeAsync(
         [Target(Kind.Guest, Effect = Effect.Changes)] GuestRef guest,
         [Description("the ID from list_guest_changes; default: the newest that can be undone"), Length(32, 36)]
             string? change = null,
@@ -159,8 +140,10 @@ internal sealed class GuestChangeTools(
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
-        var id = change ?? run.Plan!.Binds.Single();
-        return CreateResult(handle, await runner.UndoAsync(handle, id, run, cancellationToken));
+        var undo = await planner.PlanUndoAsync(handle, change, cancellationToken);
+        return new(undo.Plan, async (run, cancellationToken) =>
+            CreateResult(handle, await runner.UndoAsync(handle, undo.ChangeId, run, cancellationToken))
+        );
     }
 
     [Tool(Tier.Green, Outside = true, Scope = ScopeAccess.AnyScope, MinRole = Role.Operator)]
@@ -235,34 +218,26 @@ internal sealed class GuestChangeTools(
             snapshot
         );
 
-    private Task<Plan> PlanChangeAsync(
-        GuestRef guest,
+    private async Task<GuestChangeResult> ApplyAsync(
+        GuestHandle handle,
         string title,
-        IReadOnlyList<FileChange>? files,
-        string? script,
-        string? reload,
-        IReadOnlyList<GuestCheck>? checks,
-        bool compare,
-        bool restoreOnFailure,
-        bool snapshot,
-        int timeoutS,
-        ClusterKey? cluster,
+        GuestChangeRequest request,
+        ToolRun run,
         CancellationToken cancellationToken
-    ) =>
-        planner.PlanAsync(
-            resolver.GetGuest(guest, cluster),
-            title,
-            CreateRequest(files, script, reload, checks, compare, restoreOnFailure, timeoutS),
-            snapshot,
+    )
+    {
+        var change = await retention.RunAsync(
+            handle,
+            run,
+            () => runner.ChangeAsync(handle, title, request, run, cancellationToken),
             cancellationToken
         );
-
-    private Task<Plan> PlanUndoAsync(
-        GuestRef guest,
-        string? change,
-        ClusterKey? cluster,
-        CancellationToken cancellationToken
-    ) => planner.PlanUndoAsync(resolver.GetGuest(guest, cluster), change, cancellationToken);
+        var isVerified = change.State is GuestChangeState.Verified;
+        return CreateResult(handle, change) with
+        {
+            Url = isVerified ? await checker.FindUrlAsync(handle, request, cancellationToken) : null,
+        };
+    }
 
     private static GuestChangeResult CreateResult(GuestHandle handle, GuestChange change) =>
         new(

@@ -12,6 +12,9 @@ using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Automation.GuestChanges.Planning;
 
+/// <summary>The plan of an undo, and the change that it reverts.</summary>
+internal sealed record PreparedUndo(Plan Plan, Guid ChangeId);
+
 /// <summary>Builds the plans of a change and of its undo. It only reads the guest.</summary>
 internal sealed class GuestChangePlanner(
     FileWritePlanner files,
@@ -116,7 +119,7 @@ internal sealed class GuestChangePlanner(
     /// Without an ID, it selects and binds the newest change. It binds no file, because the record decides which contents
     /// the files may have and get.
     /// </summary>
-    public async Task<Plan> PlanUndoAsync(GuestHandle handle, string? id, CancellationToken cancellationToken)
+    public async Task<PreparedUndo> PlanUndoAsync(GuestHandle handle, string? id, CancellationToken cancellationToken)
     {
         var (change, undo) = await store.GetUndoAsync(handle, id, cancellationToken);
         var writes = await files.PlanRestoreAsync(handle, undo.Files, cancellationToken);
@@ -133,7 +136,7 @@ internal sealed class GuestChangePlanner(
         var snapshot = change.Snapshot is null
             ? ""
             : $" Rolling back to snapshot {change.Snapshot} of {Timestamps.Format(change.StartedAt)} reverses them, but discards all data written since.";
-        return new()
+        var plan = new Plan
         {
             Summary =
                 $"Undo “{change.Title}” inside {handle.DisplayName}: revert {Plural.Format(writes.Count, "file")}.",
@@ -149,6 +152,7 @@ internal sealed class GuestChangePlanner(
                 ),
             ],
         };
+        return new(plan, change.Id);
     }
 
     /// <summary>A script can rewrite a file so much that its diff does not fit, which must not prevent the undo.</summary>

@@ -82,13 +82,13 @@ internal sealed class GuestChangeRunner(
 
     public async Task<GuestChange> UndoAsync(
         GuestHandle handle,
-        string id,
+        Guid id,
         ToolRun run,
         CancellationToken cancellationToken
     )
     {
         using var hold = await guestLock.AcquireAsync(handle.Cluster.Key, handle.Vmid, cancellationToken);
-        var (original, undo) = await store.GetUndoAsync(handle, id, cancellationToken);
+        var (original, undo) = await store.GetUndoAsync(handle, id.ToString(), cancellationToken);
         var writes = await files.PlanRestoreAsync(handle, undo.Files, cancellationToken);
         var change = CreateRecord(handle, $"Undo: {original.Title}", writes, run) with { Undoes = original.Id };
         var processId = change.GetProcessId(GuestChangeStage.Apply);
