@@ -1,4 +1,5 @@
 using Mono.Cecil;
+using Mono.Cecil.Cil;
 
 namespace Jarvis.Architecture;
 
@@ -53,6 +54,39 @@ internal sealed class CallGraph
         }
 
         return type.FullName;
+    }
+
+    /// <summary>Returns the methods that are used for nothing but to create a delegate of a matching type.</summary>
+    public HashSet<MethodDefinition> FindDelegateTargets(Func<TypeReference, bool> isDelegateType)
+    {
+        var uses = (
+            from method in Methods
+            where method.HasBody
+            from instruction in method.Body.Instructions
+            let target = instruction.Operand is MethodReference reference ? Resolve(reference) : null
+            where target is not null
+            select (Target: target, IsDelegate: CreatesDelegate(instruction))
+        ).ToLookup(use => use.IsDelegate, use => use.Target);
+        return [.. uses[true].Except(uses[false])];
+
+        bool CreatesDelegate(Instruction instruction) =>
+            instruction.OpCode.Code is Code.Ldftn or Code.Ldvirtftn
+            && instruction.Next.Operand is MethodReference constructor
+            && isDelegateType(constructor.DeclaringType);
+    }
+
+    /// <summary>Returns a method with its state machine, its lambdas and its local functions.</summary>
+    public IEnumerable<MethodDefinition> GetParts(MethodDefinition method)
+    {
+        List<MethodDefinition> parts = [method];
+        for (var index = 0; index < parts.Count; index++)
+        {
+            parts.AddRange([
+                .. GetCallees(parts[index]).Where(callee => callee.Name is "MoveNext" or ['<', ..]).Except(parts),
+            ]);
+        }
+
+        return parts;
     }
 
     /// <summary>

@@ -47,6 +47,7 @@ public sealed class CompilerTests
         """object Run(SafetyKernel kernel) => kernel.Invoker.Catalogue.Find("x")!.InvokeAsync(new object[0], null, default);""",
         "CS1061"
     )]
+    [InlineData("""object Run(Planned planned) => planned.ApplyAsync(null, default);""", "CS1061")]
     [InlineData("""object Run(SafetyKernel kernel) => kernel.Works;""", "CS1061")]
     [InlineData("""ToolMethod? method;""", "CS0122")]
     [InlineData("""ToolExecutor? executor;""", "CS0122")]

@@ -34,6 +34,13 @@ public sealed class ToolInvocationTests
         );
 
     [Fact]
+    public void B10_only_the_tool_executor_applies_a_plan() =>
+        Assert.Equal(
+            [Tool, "Jarvis.Safety.ToolExecutor"],
+            FindCallers(method => method is { DeclaringType.Name: "Planned", Name: "ApplyAsync" })
+        );
+
+    [Fact]
     public void Only_the_classes_that_authorize_a_run_call_the_tool_executor() =>
         Assert.Equal(
             [

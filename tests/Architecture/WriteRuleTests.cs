@@ -1,8 +1,13 @@
 using Jarvis.Proxmox;
 using Jarvis.Safety;
+using Jarvis.Server.Automation.GuestUpdates.Parts;
 using Jarvis.Server.Home;
 using Jarvis.Server.Hosts.Commands;
 using Jarvis.Server.Hosts.Files;
+using Jarvis.Server.Operations.ContainerAccess;
+using Jarvis.Server.Operations.NodeNetworks;
+using Jarvis.Server.Operations.Nodes;
+using Jarvis.Server.Operations.Packages;
 using Jarvis.Server.Platform.Hosting;
 using Mono.Cecil;
 
@@ -10,7 +15,7 @@ namespace Jarvis.Architecture;
 
 /// <summary>
 /// Checks that every change to a cluster passes the safety gate, in whichever folder its code is: each chain of calls that
-/// ends in a write must start at a tool above GREEN, which only the gate can invoke.
+/// ends in a write must pass through an apply function, and start at a tool above GREEN. Only the gate can invoke either.
 /// </summary>
 public sealed class WriteRuleTests
 {
@@ -24,10 +29,30 @@ public sealed class WriteRuleTests
     ]);
     private static readonly List<MethodDefinition> Writes = [.. Graph.Methods.Where(IsWrite)];
     private static readonly List<MethodDefinition> Commands = [.. Graph.Methods.Where(IsCommand)];
+    private static readonly HashSet<MethodDefinition> ApplyFunctions = Graph.FindDelegateTargets(IsApplyDelegate);
     private static readonly string[] Exemptions = [.. DependencyRules.WritesOutsideTools.Keys];
 
     [Fact]
-    public void Only_tools_reach_a_write() => Expect.None(FindViolations(Exemptions, Root));
+    public void Only_the_apply_functions_of_tools_reach_a_write() => Expect.None(FindViolations(Exemptions, Root));
+
+    [Fact]
+    public void Only_the_gate_calls_an_apply_function() =>
+        Expect.None(
+            from method in Graph.Methods
+            where
+                CallGraph
+                    .GetReferences(method)
+                    .Any(called => IsApplyDelegate(called.DeclaringType) && called.Name != ".ctor")
+            select GetName(method)
+        );
+
+    // That token has expired when the function runs, so a timeout or a cancellation would not end the run.
+    [Fact]
+    public void No_apply_function_uses_the_cancellation_token_of_its_plan() =>
+        Assert.Equal(
+            [$"<{nameof(WriteRuleProbe.ProbeTools.StartWithPlanToken)}>"],
+            ApplyFunctions.Where(UsesCapturedToken).Select(function => function.Name.Split("b__")[0])
+        );
 
     [Fact]
     public void Every_exemption_is_needed() =>
@@ -36,11 +61,14 @@ public sealed class WriteRuleTests
     [Theory]
     [InlineData(nameof(WriteRuleProbe.StartInLambdaAsync))]
     [InlineData(nameof(WriteRuleProbe.StartThroughInterfaceAsync))]
-    [InlineData(nameof(WriteRuleProbe.CallToolDirectlyAsync))]
+    [InlineData(nameof(WriteRuleProbe.CallToolDirectly))]
+    [InlineData(nameof(WriteRuleProbe.StartWhilePlanningAsync))]
+    [InlineData(nameof(WriteRuleProbe.StartWithoutPlanAsync))]
+    [InlineData(nameof(WriteRuleProbe.CallOwnFunctionAsync))]
     [InlineData(nameof(WriteRuleProbe.StartWithRetryAsync))]
-    [InlineData(nameof(WriteRuleProbe.StartInReadOnlyToolAsync))]
+    [InlineData(nameof(WriteRuleProbe.StartInReadOnlyTool))]
     [InlineData(nameof(WriteRuleProbe.CallAcrossProjectsAsync))]
-    public void The_rule_finds_a_write_outside_a_tool(string method) =>
+    public void The_rule_finds_a_write_outside_the_apply_function_of_a_tool(string method) =>
         Assert.Contains(FindViolations(Exemptions, typeof(WriteRuleProbe).FullName!), chain =>
             chain.StartsWith($"WriteRuleProbe.{method} ->", StringComparison.Ordinal)
         );
@@ -68,14 +96,32 @@ public sealed class WriteRuleTests
         type.FullName == typeof(ToolAttribute).FullName
         || (type as TypeDefinition)?.BaseType.FullName == typeof(ToolAttribute).FullName;
 
-    /// <summary>A plan is also invoked only by the gate, but before the approval.</summary>
-    private static bool IsPlan(MethodDefinition method) =>
-        method
-            .DeclaringType.Methods.SelectMany(m => m.CustomAttributes)
-            .SelectMany(a => a.Properties)
-            .Any(p => p.Name == nameof(ToolAttribute.Plan) && method.Name.Equals(p.Argument.Value));
+    private static bool IsApplyDelegate(TypeReference type) =>
+        type.Name is nameof(ApplyPlan) or $"{nameof(ApplyPlan)}`1";
 
-    /// <summary>A request other than GET to Proxmox VE or a backup server, or a change of a file or a smart home device.</summary>
+    /// <summary>Returns the lambda's own closure and those around it.</summary>
+    private static IEnumerable<TypeDefinition> GetClosures(TypeDefinition type) =>
+        type.Name.StartsWith('<')
+            ? type
+                .Fields.Select(field => field.FieldType)
+                .OfType<TypeDefinition>()
+                .SelectMany(GetClosures)
+                .Prepend(type)
+            : [];
+
+    private static bool UsesCapturedToken(MethodDefinition function) =>
+        Graph
+            .GetParts(function)
+            .SelectMany(part => part.Body?.Instructions ?? [])
+            .Select(instruction => instruction.Operand)
+            .OfType<FieldReference>()
+            .Where(field => field.FieldType.Name == nameof(CancellationToken))
+            .Any(field => GetClosures(function.DeclaringType).Contains(field.DeclaringType.Resolve()));
+
+    /// <summary>
+    /// A request other than GET to Proxmox VE or a backup server, a change of a file or a smart home device, or a command
+    /// that changes a machine.
+    /// </summary>
     private static bool IsWrite(MethodDefinition method)
     {
         var type = CallGraph.GetTypeName(method);
@@ -107,6 +153,17 @@ public sealed class WriteRuleTests
                     or nameof(FileTransferService.CopyAsync)
                     or nameof(FileTransferService.DeleteAsync),
             nameof(HomeDeviceController) => method.Name is nameof(HomeDeviceController.CallServiceAsync),
+            nameof(DetachedCommandRunner) => method.Name is nameof(DetachedCommandRunner.RunAsync),
+            nameof(DetachedGuestRunner) => method.Name is nameof(DetachedGuestRunner.StartAsync),
+            nameof(AptRunner) => method.Name
+                is nameof(AptRunner.RefreshAsync)
+                    or nameof(AptRunner.InstallAsync)
+                    or nameof(AptRunner.ClearCacheAsync)
+                    or nameof(AptRunner.PurgeWithDpkgAsync),
+            nameof(ContainerAccessProgram) => method.Name is nameof(ContainerAccessProgram.ApplyAsync),
+            nameof(NetworkProgram) => method.Name is nameof(NetworkProgram.SendAsync),
+            nameof(HaManagerCommand) => method.Name is nameof(HaManagerCommand.SetMaintenanceAsync),
+            nameof(MagicPacket) => method.Name is nameof(MagicPacket.SendAsync),
             _ => false,
         };
     }
@@ -123,12 +180,11 @@ public sealed class WriteRuleTests
     {
         var exemptPrefixes = exemptions.Select(name => $"{Root}{name}.").ToList();
         var writes = Graph.FindEntryPoints(Writes, IsExempt).Where(chain => GetTier(chain[0]) is null or Tier.Green);
-        var commands = Graph
-            .FindEntryPoints(Commands, IsExempt)
-            .Where(chain => GetTier(chain[0]) is null && !IsPlan(chain[0]));
+        var unplanned = Graph.FindEntryPoints(Writes, method => IsExempt(method) || ApplyFunctions.Contains(method));
+        var commands = Graph.FindEntryPoints(Commands, IsExempt).Where(chain => GetTier(chain[0]) is null);
         return
         [
-            .. from chain in writes.Concat(commands)
+            .. from chain in writes.Concat(unplanned).Concat(commands)
             where GetName(chain[0]).StartsWith(entryPrefix, StringComparison.Ordinal)
             select string.Join(
                 " -> ",
