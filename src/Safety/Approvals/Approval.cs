@@ -93,4 +93,8 @@ public sealed record Approval
     internal string Basis { get; init; } = "";
     internal string Caller { get; init; } = "";
     internal string Targets { get; init; } = "";
+
+    /// <summary>Returns <see cref="Plan"/> with what depends on files that the requester may not read. Only for users.</summary>
+    public ShownPlan GetApproverPlan() =>
+        Plan.AsksForFileConsent is null ? Plan : ApprovalBasis.Read(Basis)?.ApproverPlan ?? Plan;
 }

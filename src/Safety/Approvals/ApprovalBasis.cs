@@ -5,7 +5,7 @@ namespace Jarvis.Safety;
 
 /// <summary>
 /// The facts that an approval or a dry run rests on. <see cref="BasisComparer"/> decides which changes of them matter.
-/// Texts of the plan are stored as hashes, because they are not redacted.
+/// Texts that are not redacted are stored as hashes.
 /// </summary>
 internal sealed partial record ApprovalBasis
 {
@@ -22,6 +22,9 @@ internal sealed partial record ApprovalBasis
 
     /// <summary>The result of <see cref="ListLines"/>.</summary>
     public required IReadOnlyList<string> Lines { get; init; }
+
+    /// <summary>The rendered plan of <see cref="PreparedToolCall.ForApprover"/>, or null.</summary>
+    public ShownPlan? ApproverPlan { get; init; }
 
     public static ApprovalBasis Create(PreparedToolCall call)
     {

@@ -361,9 +361,23 @@ internal sealed class CallAuthorizer(KernelContext context)
                 : context.Rules.Output.RedactArguments(call.CanonicalArguments),
             Digest = call.Digest,
             Policy = context.Rules.Version,
-            Basis = verdict.Waits ? ApprovalBasis.Create(call).Serialize() : "",
+            Basis = verdict.Waits ? CreateBasis(call, caller, turn, verdict).Serialize() : "",
             Caller = JsonSerializer.Serialize(caller, SafetyJson.Default.Caller),
             Targets = SerializeTargets(call),
+        };
+    }
+
+    private ApprovalBasis CreateBasis(PreparedToolCall call, Caller caller, Turn turn, Verdict verdict)
+    {
+        if (call.ForApprover is not { } complete)
+        {
+            return ApprovalBasis.Create(call);
+        }
+
+        var plan = context.Rules.PlanRenderer.Render(complete, caller, turn);
+        return ApprovalBasis.Create(complete) with
+        {
+            ApproverPlan = FileConsentRules.AddRequest(plan, call, verdict, context.Rules.Output),
         };
     }
 

@@ -57,6 +57,12 @@ internal sealed record PreparedToolCall
     /// <summary>The hosted model or API key that the call would return file content to without consent, or null.</summary>
     public FileRecipient? WithoutFileConsent { get; init; }
 
+    /// <summary>Whether the plan has not read its files, for lack of consent. See <see cref="PlanFileAccess"/>.</summary>
+    public bool LeavesFilesUnread { get; init; }
+
+    /// <summary>The same call with its files read, which only the approver sees. Null for other calls.</summary>
+    public PreparedToolCall? ForApprover { get; init; }
+
     /// <summary>The guests of a read that has a selector, or null.</summary>
     public GuestSelection? Selection { get; init; }
 

@@ -45,6 +45,7 @@ public sealed class ToolInvoker
         }
 
         turn.ResolveExactCall(definition.Name, argumentsJson.Span, call.Targets);
+        call = await _context.FileConsents.PlanForApproverAsync(call, cancellationToken);
         var activeRun = _context.Executor.Register(id, caller, writes: call.Tier > Tier.Green);
         var started = false;
         try
@@ -331,13 +332,12 @@ public sealed class ToolInvoker
                 return deleted;
             }
 
-            var call = await _context.Preparer.PrepareAsync(tool, json, cancellationToken);
+            var call = await _context.FileConsents.PrepareAsync(tool, json, caller, turn, cancellationToken);
             if (UserOnlyRules.CheckSteps(call, caller, turn.Channel, _context.Clock.Now) is { } stepRefusal)
             {
                 return stepRefusal;
             }
 
-            call = _context.FileConsents.Check(call, caller, turn);
             var scheduled = PowerPlanRules.AsSchedule(caller, call);
             return await ScheduleRules.VerifyAsync(call, scheduled, _context.Host, cancellationToken);
         }

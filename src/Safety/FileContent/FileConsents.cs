@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 
@@ -10,6 +11,8 @@ namespace Jarvis.Safety;
 /// <remarks><see cref="FileConsentRules"/> has the gate's decisions.</remarks>
 public sealed class FileConsents
 {
+    private const int MaxErrorLength = 1000;
+
     [Limit("Time for which an API key may read file content after one approval")]
     private static readonly TimeSpan KeyLifetime = TimeSpan.FromHours(1);
 
@@ -103,9 +106,66 @@ public sealed class FileConsents
             .OfType<FileRecipient>()
             .FirstOrDefault(recipient => !Allows(recipient, turn.Conversation));
 
-    /// <summary>Returns the call with the recipient whose consent it lacks.</summary>
-    internal PreparedToolCall Check(PreparedToolCall call, Caller caller, Turn turn) =>
-        FileConsentRules.NeedsConsent(call) ? call with { WithoutFileConsent = FindMissing(caller, turn) } : call;
+    /// <summary>Prepares a call with the recipient whose consent it lacks. The plan reads no file for such a recipient.</summary>
+    internal async Task<PreparedToolCall> PrepareAsync(
+        Tool tool,
+        ReadOnlyMemory<byte> json,
+        Caller caller,
+        Turn turn,
+        CancellationToken cancellationToken
+    )
+    {
+        using var access = new PlanFileAccess(() => FindMissing(caller, turn));
+        var call = await _context.Preparer.PrepareAsync(tool, json, cancellationToken);
+        if (access.WithheldFrom is { } recipient)
+        {
+            return call with { WithoutFileConsent = recipient, LeavesFilesUnread = true };
+        }
+
+        return FileConsentRules.NeedsConsent(call)
+            ? call with
+            {
+                WithoutFileConsent = FindMissing(caller, turn),
+            }
+            : call;
+    }
+
+    /// <summary>
+    /// Adds the complete plan to a call that has left its files unread. A failure becomes a warning for the approver,
+    /// because the requester must get the same answer for a right and a wrong guess of a file's text.
+    /// </summary>
+    internal async Task<PreparedToolCall> PlanForApproverAsync(
+        PreparedToolCall call,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!call.LeavesFilesUnread || call.StateError is not null)
+        {
+            return call;
+        }
+
+        string error;
+        try
+        {
+            var arguments = Encoding.UTF8.GetBytes(call.CanonicalArguments);
+            var complete = await _context.Preparer.PrepareAsync(call.Tool, arguments, cancellationToken);
+            if (complete.StateError is null)
+            {
+                return call with { ForApprover = complete };
+            }
+
+            error = complete.StateError;
+        }
+        catch (Exception e) when (!cancellationToken.IsCancellationRequested)
+        {
+            error = e.Message;
+        }
+
+        var reason = PlainText.Joined(_context.Rules.Output.Clean(error), MaxErrorLength);
+        var warning = $"This change cannot run, so the requester will get only this error: {reason}";
+        var plan = call.Plan! with { WarningDetails = [warning, .. call.Plan.WarningDetails] };
+        return call with { ForApprover = call with { Plan = plan } };
+    }
 
     /// <summary>Stores the consent that an approved request has asked for, if any.</summary>
     internal void Record(SafetyTransaction transaction, Approval approval, Decision.Approve decision, Caller by)

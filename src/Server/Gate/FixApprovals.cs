@@ -79,7 +79,7 @@ internal sealed class FixApprovals(
         };
 
     public ApprovalView CreateView(Approval approval) =>
-        ApprovalView.From(approval) with
+        ApprovalView.From(approval with { Plan = approval.GetApproverPlan() }) with
         {
             BareReason = AddCaution(approval.BareReason, FindCaution(approval)),
         };

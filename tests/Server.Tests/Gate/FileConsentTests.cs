@@ -1,5 +1,7 @@
 using System.Net;
+using System.Text;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Tests.Assistant.Support;
@@ -18,6 +20,14 @@ public sealed class FileConsentTests
     private const string Question = "is the upload limit of the shop big enough for our photos";
 
     private static object File => new { guest = 100, path = Site };
+
+    private static object RaiseLimit =>
+        new
+        {
+            guest = 100,
+            title = "Raise the limit",
+            files = new[] { GuestChangeSupport.Edit(Site, "1m", "9m") },
+        };
 
     [Fact]
     public async Task A_hosted_model_waits_for_one_click_and_then_continues()
@@ -138,12 +148,6 @@ public sealed class FileConsentTests
         await using var rig = await ToolRig.StartAsync();
         await rig.SetKeywordAsync();
         var key = await AddKeyAsync(rig);
-        var change = new
-        {
-            guest = 100,
-            title = "Raise the limit",
-            files = new[] { GuestChangeSupport.Edit(Site, "1m", "9m") },
-        };
         (string Tool, object Arguments, bool IsDryRun)[] calls =
         [
             ("read_file", File, false),
@@ -158,8 +162,8 @@ public sealed class FileConsentTests
                 },
                 false
             ),
-            ("change_guest", change, true),
-            ("change_guest", change, false),
+            ("change_guest", RaiseLimit, true),
+            ("change_guest", RaiseLimit, false),
         ];
         var setting = $"/api/keys/{(await rig.Cluster.RequestAsync("/api/keys"))[0].GetProperty("id")}/file-consent";
 
@@ -186,6 +190,68 @@ public sealed class FileConsentTests
                 Assert.True($"{answer}".Contains(Content, StringComparison.Ordinal) == expected, $"{tool}: {answer}");
             }
         }
+    }
+
+    [Theory]
+    [InlineData(true, false)]
+    [InlineData(false, false)]
+    [InlineData(true, true)]
+    [InlineData(false, true)]
+    public async Task A_key_gets_the_same_answer_for_a_right_and_a_wrong_guess_of_a_file(bool isDryRun, bool isJob)
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.SetKeywordAsync();
+        var key = await AddKeyAsync(rig);
+        var job = new
+        {
+            title = "Tune the shop",
+            steps = new[] { new { tool = GuestChangeSupport.ChangeTool, args = RaiseLimit } },
+        };
+
+        var right = await GuessAsync();
+        rig.WriteFile(100, Site, "listen 80;\n");
+        var wrong = await GuessAsync();
+
+        Assert.Equal(right, wrong);
+
+        async Task<string> GuessAsync()
+        {
+            var (tool, arguments) = isJob ? ("run_job", job) : (GuestChangeSupport.ChangeTool, RaiseLimit);
+            var (status, answer) = await rig.CallAsync(tool, arguments, bearer: key, dryRun: isDryRun);
+            Assert.True(status == (isDryRun ? HttpStatusCode.OK : HttpStatusCode.Accepted), $"{answer}");
+            return Regex.Replace($"{answer}", "\"(id|auditId|requestedAt|expiresAt)\":\"[^\"]*\"", "");
+        }
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task The_approver_sees_the_diff_or_the_error_of_a_change_without_consent_and_approves_once(bool isRight)
+    {
+        await using var rig = await ToolRig.StartAsync();
+        await rig.SetKeywordAsync();
+        var text = isRight ? $"{Content} 1m;\n" : $"{Content} 2m;\n";
+        rig.WriteFile(100, Site, text);
+        await rig.CallAsync(GuestChangeSupport.ChangeTool, RaiseLimit, bearer: await AddKeyAsync(rig));
+
+        var request = Assert.Single((await rig.Cluster.RequestAsync("/api/approvals")).EnumerateArray());
+        var plan = $"{request.GetProperty("plan")}";
+        Assert.Equal(isRight, plan.Contains($"{Content} 9m;", StringComparison.Ordinal));
+        Assert.Equal(!isRight, plan.Contains("This change cannot run", StringComparison.Ordinal));
+        var seen = request.GetProperty("seen").GetString();
+        var (status, answer) = await rig.DecideAsync(
+            request,
+            new { decision = "approve", keyword = ActionTestSupport.Keyword, seen }
+        );
+
+        Assert.True(status == (isRight ? HttpStatusCode.OK : HttpStatusCode.Conflict), $"{answer}");
+        if (isRight)
+        {
+            await rig.WaitForSuccessAsync(answer);
+        }
+
+        var expected = isRight ? $"{Content} 9m;\n" : text;
+        Assert.Equal(expected, Encoding.UTF8.GetString(rig.FindFile(100, Site)!.Bytes));
     }
 
     [Fact]

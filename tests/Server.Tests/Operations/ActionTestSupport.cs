@@ -11,7 +11,7 @@ namespace Jarvis.Server.Tests.Operations;
 /// <summary>Shortcuts for tests of plans and approved actions.</summary>
 internal static class ActionTestSupport
 {
-    private const string Keyword = "correct horse";
+    public const string Keyword = "correct horse";
 
     public const string NewKernel = "6.17.9-1";
 

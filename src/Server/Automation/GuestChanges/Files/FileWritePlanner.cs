@@ -76,6 +76,16 @@ internal sealed class FileWritePlanner(
     /// <summary>stat names no account for the ID of a user inside a Docker container.</summary>
     private const string Unnamed = "UNKNOWN";
 
+    /// <summary>Checks the paths as they are written, without reading the guest.</summary>
+    /// <exception cref="PathRefusedException">A path must not be written.</exception>
+    public void RequireWritablePaths(IReadOnlyList<FileChange> changes)
+    {
+        foreach (var change in changes)
+        {
+            policy.ToWriteInGuest(change.Path);
+        }
+    }
+
     /// <summary>Leaves out the files that already have their new content.</summary>
     /// <exception cref="WrongStateException">A file cannot be changed in this way.</exception>
     public async Task<List<PlannedWrite>> PlanAsync(

@@ -59,14 +59,19 @@ internal sealed class GuestChangePlanner(
             };
         }
 
-        if (request.Files.Count == 0)
+        var readsFiles = request.Files.Count > 0 && PlanFileAccess.Request();
+        if (!readsFiles)
         {
+            files.RequireWritablePaths(request.Files);
             // Nothing else would show before the approval that the guest cannot be reached.
             await scripts.QueryAsync(handle, GuestChangeShell.Ping, cancellationToken);
         }
 
-        var writes = await files.PlanAsync(handle, request.Files, new(), cancellationToken);
-        if (writes.Count == 0 && request.Script is null)
+        var writes = readsFiles ? await files.PlanAsync(handle, request.Files, new(), cancellationToken) : [];
+        var diffs = readsFiles
+            ? writes.ConvertAll(write => write.Diff)
+            : [.. request.Files.Select(PlanBlocks.ForArguments)];
+        if (diffs.Count == 0 && request.Script is null)
         {
             throw new WrongStateException($"The files in {handle.Guest.DisplayName} already have this content.")
             {
@@ -100,18 +105,18 @@ internal sealed class GuestChangePlanner(
             warnings.Add($"No snapshot is taken{cause}. {NoSnapshotRisk}");
         }
 
-        PlanBlock[] blocks = [.. writes.Select(write => write.Diff), .. PlanBlocks.ForCommands(request)];
+        PlanBlock[] blocks = [.. diffs, .. PlanBlocks.ForCommands(request)];
         return new()
         {
             Summary = $"Apply “{title}” inside {handle.DisplayName}, as root.",
             Blocks = blocks,
-            Changes = [.. ListRows(request, blocks, writes.Count > 0)],
+            Changes = [.. ListRows(request, blocks, diffs.Count > 0)],
             WarningDetails = warnings,
             Binds = [.. writes.Select(write => write.Binding)],
             BindsOnlyState = true,
             WithoutSnapshot = !hasSnapshot,
             SnapshotTitle = title,
-            Undo = DescribeUndo(request, writes.Count > 0, hasSnapshot),
+            Undo = DescribeUndo(request, diffs.Count > 0, hasSnapshot),
         };
     }
 
@@ -122,6 +127,12 @@ internal sealed class GuestChangePlanner(
     public async Task<PreparedUndo> PlanUndoAsync(GuestHandle handle, string? id, CancellationToken cancellationToken)
     {
         var (change, undo) = await store.GetUndoAsync(handle, id, cancellationToken);
+        var summary = $"Undo “{change.Title}” inside {handle.DisplayName}";
+        if (!PlanFileAccess.Request())
+        {
+            return new(new() { Summary = $"{summary}." }, change.Id);
+        }
+
         var writes = await files.PlanRestoreAsync(handle, undo.Files, cancellationToken);
         if (writes.Count == 0)
         {
@@ -139,7 +150,7 @@ internal sealed class GuestChangePlanner(
         var plan = new Plan
         {
             Summary =
-                $"Undo “{change.Title}” inside {handle.DisplayName}: revert {Plural.Format(writes.Count, "file")}.",
+                $"{summary}: revert {Plural.Format(writes.Count, "file")}.",
             Blocks = CreateUndoBlocks(writes, undo.Reload),
             Binds = id is null ? [change.Id.ToString()] : [],
             WarningDetails =
