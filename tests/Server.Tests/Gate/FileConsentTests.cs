@@ -226,7 +226,9 @@ public sealed class FileConsentTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task The_approver_sees_the_diff_or_the_error_of_a_change_without_consent_and_approves_once(bool isRight)
+    public async Task The_approver_sees_the_diff_or_the_error_of_a_change_without_consent_and_approves_once(
+        bool isRight
+    )
     {
         await using var rig = await ToolRig.StartAsync();
         await rig.SetKeywordAsync();
@@ -241,7 +243,12 @@ public sealed class FileConsentTests
         var seen = request.GetProperty("seen").GetString();
         var (status, answer) = await rig.DecideAsync(
             request,
-            new { decision = "approve", keyword = ActionTestSupport.Keyword, seen }
+            new
+            {
+                decision = "approve",
+                keyword = ActionTestSupport.Keyword,
+                seen,
+            }
         );
 
         Assert.True(status == (isRight ? HttpStatusCode.OK : HttpStatusCode.Conflict), $"{answer}");

@@ -321,7 +321,10 @@ internal sealed class FileTools(
                 fraction => run.Progress($"Copying {path} to {to.Node}.", fraction),
                 cancellationToken
             );
-            return await FinishWriteAsync(run, to, written);
+            var result = await FinishWriteAsync(run, to, written);
+            // The hash confirms a guess of the content. An approved run does not know which model gets its result.
+            var withholdsHash = run.Caller is Caller.Model || run.WithholdsFilesFrom is not null;
+            return withholdsHash ? result with { Sha256 = null } : result;
         });
     }
 
@@ -352,13 +355,13 @@ internal sealed class FileTools(
     private static string FormatSize(long bytes) => string.Create(CultureInfo.InvariantCulture, $"{bytes:N0} bytes");
 }
 
-/// <summary>A file that was written. The hash is computed from the file on the node.</summary>
+/// <summary>A file that was written. The hash is computed on the node, and is null if the caller may not read a copied file.</summary>
 public sealed record FileWritten(
     string Cluster,
     string Node,
     string Path,
     [Unit(UnitKind.Bytes)] long Size,
-    string Sha256
+    string? Sha256
 );
 
 /// <summary>A file that was sent to a browser.</summary>

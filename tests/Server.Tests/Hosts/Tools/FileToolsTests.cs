@@ -1,6 +1,7 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Text.Json;
+using Jarvis.Server.Tests.Mcp;
 using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Hosts.Tools;
@@ -203,6 +204,28 @@ public sealed class FileToolsTests
             await GetErrorAsync(rig, "read_file", new { path = $"{folder}/file" }),
             StringComparison.Ordinal
         );
+    }
+
+    [Fact]
+    public async Task A_key_without_consent_to_read_files_gets_no_hash_of_a_copy()
+    {
+        await using var rig = await HostRig.StartAsync();
+        var folder = CreateFolder(rig, "hashes");
+        await File.WriteAllTextAsync($"{folder}/pin", "1234", ToolRig.Cancellation);
+        var client = await McpTestClient.CreateAsync(rig.Tools);
+        var args = new
+        {
+            node = "pve1",
+            path = $"{folder}/pin",
+            target_path = $"{folder}/copy",
+        };
+
+        var result = await client.WaitForEndAsync(await client.CallAsync("copy_file", args), McpTestClient.AllTools);
+
+        Assert.Equal("1234", await File.ReadAllTextAsync($"{folder}/copy", ToolRig.Cancellation));
+        Assert.Contains($"{folder}/copy", $"{result}", StringComparison.Ordinal);
+        var hash = Convert.ToHexStringLower(SHA256.HashData("1234"u8));
+        Assert.DoesNotContain(hash, $"{result}", StringComparison.Ordinal);
     }
 
     [Fact]

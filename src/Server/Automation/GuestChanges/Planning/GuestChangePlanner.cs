@@ -149,8 +149,7 @@ internal sealed class GuestChangePlanner(
             : $" Rolling back to snapshot {change.Snapshot} of {Timestamps.Format(change.StartedAt)} reverses them, but discards all data written since.";
         var plan = new Plan
         {
-            Summary =
-                $"{summary}: revert {Plural.Format(writes.Count, "file")}.",
+            Summary = $"{summary}: revert {Plural.Format(writes.Count, "file")}.",
             Blocks = CreateUndoBlocks(writes, undo.Reload),
             Binds = id is null ? [change.Id.ToString()] : [],
             WarningDetails =
