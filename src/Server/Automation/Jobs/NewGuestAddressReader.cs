@@ -27,7 +27,7 @@ internal sealed class NewGuestAddressReader(
                 !cancellationToken.IsCancellationRequested
                 && time.GetElapsedTime(startedAt) < MaxWait
                 && clients.Find(cluster) is { } connection
-                && await system.ReadAddressesAsync(cluster, connection.Client, guest) is ([], null)
+                && await system.ReadAddressesAsync(cluster, connection.Client, guest) is { Value: [] }
             )
             {
                 await Task.Delay(RetryInterval, time, cancellationToken)

@@ -84,7 +84,7 @@ internal sealed class GuestAgentTracker(
             .ToList();
         foreach (var guest in due)
         {
-            if ((await lookupService.GetOptionsAsync(cluster, guest, cancellationToken)).Options is { HasAgent: false })
+            if ((await lookupService.GetOptionsAsync(cluster, guest, cancellationToken)).Value is { HasAgent: false })
             {
                 _lastPings[(cluster.Key, guest.Vmid)] = new(Answered: false, IsDenied: false, now);
                 continue;

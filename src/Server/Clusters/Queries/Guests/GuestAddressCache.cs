@@ -168,10 +168,11 @@ internal sealed class GuestAddressCache(GuestSystemReader reader, ClusterClients
 
     private async Task<Entry> FetchAsync(ClusterConnection connection, ClusterCache cache, GuestView guest)
     {
-        var (addresses, reason) = await reader.ReadAddressesAsync(cache.Cluster, connection.Client, guest);
+        var result = await reader.ReadAddressesAsync(cache.Cluster, connection.Client, guest);
+        var addresses = result.Value ?? [];
         var isBooting = addresses.Count == 0 && clock.GetUtcNow() - guest.StartedAt < BootTime;
         return cache.Entries[guest.Vmid] = new(
-            new(guest.Vmid, [.. addresses.Take(MaxAddresses).Select(a => a.Address)], reason),
+            new(guest.Vmid, [.. addresses.Take(MaxAddresses).Select(a => a.Address)], result.Error),
             guest.StartedAt,
             Freshness.FromNow(clock),
             isBooting ? RetryWhileBooting : CacheDuration

@@ -36,7 +36,7 @@ internal static class GuestConfigLookup
         );
     }
 
-    public static async Task<(GuestOptions? Options, ApiError? Error)> GetOptionsAsync(
+    public static async Task<Result<GuestOptions, ApiError>> GetOptionsAsync(
         this LookupService lookups,
         LiveCluster cluster,
         GuestView guest,
@@ -45,16 +45,16 @@ internal static class GuestConfigLookup
     {
         if (cluster.Configs.FindOptions(guest.Vmid) is { } known)
         {
-            return (known, null);
+            return known;
         }
 
         var result = await lookups.GetConfigInBackgroundAsync(cluster, guest, GuestOptions.MaxAge, cancellationToken);
         if (result.Value is not { } config)
         {
-            return (null, result.Error);
+            return result.Error!;
         }
 
         cluster.Ledger.Recognize(guest.Vmid, config.Settings);
-        return (GuestOptions.From(config), null);
+        return GuestOptions.From(config);
     }
 }

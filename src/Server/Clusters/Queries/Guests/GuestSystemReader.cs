@@ -31,7 +31,7 @@ internal sealed class GuestSystemReader(GuestFileSystems monitored, TimeProvider
                 m.UsedBytes,
                 m.TotalBytes
             ));
-            return new(addresses, addressesReason, [new("/", null, guest.Disk, rootBytes), .. mountPoints], null);
+            return new(addresses ?? [], addressesReason, [new("/", null, guest.Disk, rootBytes), .. mountPoints], null);
         }
 
         var (fileSystems, fileSystemsReason) = await QueryAsync(cluster, guest, async token =>
@@ -39,10 +39,10 @@ internal sealed class GuestSystemReader(GuestFileSystems monitored, TimeProvider
                 .Where(GuestFileSystems.CanFillUp)
                 .Select(f => new GuestFileSystemUsage(f.MountPoint, f.Type, f.UsedBytes, f.TotalBytes))
         );
-        return new(addresses, addressesReason, fileSystems, fileSystemsReason);
+        return new(addresses ?? [], addressesReason, fileSystems ?? [], fileSystemsReason);
     }
 
-    public Task<(IReadOnlyList<GuestInterfaceAddress> Items, string? Reason)> ReadAddressesAsync(
+    public Task<Result<IReadOnlyList<GuestInterfaceAddress>, string>> ReadAddressesAsync(
         LiveCluster cluster,
         ProxmoxClient client,
         GuestView guest
@@ -59,7 +59,7 @@ internal sealed class GuestSystemReader(GuestFileSystems monitored, TimeProvider
     public async Task<string> RequireAddressAsync(GuestHandle handle)
     {
         var (addresses, reason) = await ReadAddressesAsync(handle.Cluster, handle.Client, handle.Guest);
-        return addresses.FirstOrDefault(item => !GuestAddressParser.IsInternal(item.Interface))?.Address
+        return addresses?.FirstOrDefault(item => !GuestAddressParser.IsInternal(item.Interface))?.Address
             ?? throw new WrongStateException($"{handle.Guest.DisplayName} reports no IP address. {reason}".TrimEnd());
     }
 
@@ -75,7 +75,7 @@ internal sealed class GuestSystemReader(GuestFileSystems monitored, TimeProvider
             _ => failure.Message,
         };
 
-    private async Task<(IReadOnlyList<T> Items, string? Reason)> QueryAsync<T>(
+    private async Task<Result<IReadOnlyList<T>, string>> QueryAsync<T>(
         LiveCluster cluster,
         GuestView guest,
         Func<CancellationToken, Task<IEnumerable<T>>> query
@@ -84,26 +84,26 @@ internal sealed class GuestSystemReader(GuestFileSystems monitored, TimeProvider
         if (guest.Status is not GuestStatus.Running)
         {
             var isUnknown = guest.Status is GuestStatus.Unknown;
-            return ([], isUnknown ? "The guest's state is unknown." : "The guest is not running.");
+            return isUnknown ? "The guest's state is unknown." : "The guest is not running.";
         }
 
         if (guest.Type is GuestType.Vm && cluster.Configs.FindOptions(guest.Vmid) is { HasAgent: false })
         {
-            return ([], NoAgent);
+            return NoAgent;
         }
 
         using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(TimeoutSeconds), clock);
         try
         {
-            return ([.. (await query(timeout.Token)).Take(MaxItems)], null);
+            return new(value: [.. (await query(timeout.Token)).Take(MaxItems)]);
         }
         catch (ProxmoxException failure)
         {
-            return ([], Describe(failure, guest));
+            return Describe(failure, guest);
         }
         catch (OperationCanceledException) when (timeout.IsCancellationRequested)
         {
-            return ([], $"The guest did not respond within {TimeoutSeconds} s.");
+            return $"The guest did not respond within {TimeoutSeconds} s.";
         }
     }
 }

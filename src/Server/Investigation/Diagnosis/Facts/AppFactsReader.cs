@@ -1,4 +1,5 @@
 using System.Data.Common;
+using Jarvis.Safety;
 using Jarvis.Server.Apps;
 using Jarvis.Server.Apps.Alerts;
 using Jarvis.Server.Apps.Commands;
@@ -120,7 +121,7 @@ internal sealed class AppFactsReader(
         };
     }
 
-    private async Task<(string[]? Lines, string Error)> ReadLogAsync(
+    private async Task<Result<string[], string>> ReadLogAsync(
         CurrentApp app,
         CancellationToken cancellationToken
     )
@@ -128,12 +129,12 @@ internal sealed class AppFactsReader(
         var handle = resolver.CreateHandle(app.Cluster, app.Guest);
         try
         {
-            return (await logs.ReadAsync(handle, app.App, LogLines, cancellationToken), "");
+            return await logs.ReadAsync(handle, app.App, LogLines, cancellationToken);
         }
         catch (Exception e)
             when (!cancellationToken.IsCancellationRequested && inspector.DescribeError(handle, e) is not null)
         {
-            return (null, "The command that reads the log failed.");
+            return "The command that reads the log failed.";
         }
     }
 }

@@ -63,28 +63,26 @@ internal sealed class FactReader(LiveCluster cluster, LookupService lookups, Tim
         CancellationToken cancellationToken
     )
         where T : class =>
-        TryReadAsync(
+        TryReadAsync<T>(
             async token =>
             {
                 var key = $"fault facts: {cacheKey}";
                 var result = await lookups.QueryAsync(cluster, key, CacheDuration, 1, query, token);
-                return (result.Value, result.Error?.Detail ?? "Proxmox returned no data.");
+                return result.Value is { } value ? value : result.Error?.Detail ?? "Proxmox returned no data.";
             },
             cancellationToken
         );
 
     public async Task<Result<T, string>> TryReadAsync<T>(
-        Func<CancellationToken, Task<(T? Value, string ErrorIfNull)>> read,
+        Func<CancellationToken, Task<Result<T, string>>> read,
         CancellationToken cancellationToken
     )
-        where T : class
     {
         using var timeout = new CancellationTokenSource(SourceTimeout, time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
         try
         {
-            var (value, error) = await read(linked.Token);
-            return value is null ? error : value;
+            return await read(linked.Token);
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {

@@ -110,7 +110,11 @@ internal sealed class FaultFactsQuery(
     )
     {
         var servers = await reader.TryReadAsync<ILookup<string, int>>(
-            async token => ((await dependencies.FindStorageServersAsync(reader.Cluster, token)).Value, "unknown"),
+            async token =>
+            {
+                var result = await dependencies.FindStorageServersAsync(reader.Cluster, token);
+                return result.Failed ? new(error: "The servers of the storages are unknown.") : new(value: result.Value);
+            },
             cancellationToken
         );
         return storages.ConvertAll(storage =>

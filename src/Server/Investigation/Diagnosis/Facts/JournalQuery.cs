@@ -137,18 +137,13 @@ internal sealed class JournalQuery(FactReader reader, JournalReader journals)
         CancellationToken cancellationToken
     )
     {
-        var (latest, error) = await reader.TryReadAsync(
+        var (latest, error) = await reader.TryReadAsync<IReadOnlyList<JournalEntry>>(
             async token =>
-                (
-                    await journals.ReadLatestAsync(
-                        reader.Cluster,
-                        node,
-                        JournalReader.DefaultLineCount,
-                        reference,
-                        token
-                    ),
-                    "Neither the API nor SSH returned them."
-                ),
+            {
+                var lineCount = JournalReader.DefaultLineCount;
+                var read = await journals.ReadLatestAsync(reader.Cluster, node, lineCount, reference, token);
+                return read is null ? new(error: "Neither the API nor SSH returned them.") : new(value: read);
+            },
             cancellationToken
         );
         List<JournalEntry> entries = [.. latest ?? []];
