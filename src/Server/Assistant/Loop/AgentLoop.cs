@@ -368,6 +368,7 @@ internal sealed class AgentLoop(
         };
         if (validationError is not null || RawArguments.GetBytes(request.Call) is not { } bytes)
         {
+            var isUndeclared = validationError is null && RawArguments.IsUndeclared(request.Call);
             validationError ??= RawArguments.GetError(request.Call) ?? "The arguments are not complete JSON.";
             return ToolAnswer.FromOutcome(
                 kernel.Invoker.Malformed(
@@ -375,7 +376,7 @@ internal sealed class AgentLoop(
                     validationError,
                     turn.Caller,
                     turn.Turn,
-                    validationError is RawArguments.UndeclaredToolError ? VerdictCode.DenyBlack : VerdictCode.DenyArgs
+                    isUndeclared ? VerdictCode.DenyBlack : VerdictCode.DenyArgs
                 ),
                 name,
                 tier

@@ -176,7 +176,7 @@ internal sealed class InvestigationToolbox(SafetyKernel kernel, IChatToolDirecto
     {
         var viewer = CreateCaller(run.Id) with { Role = Role.Viewer };
         var error = RawArguments.GetError(call);
-        if (error is not (null or RawArguments.UndeclaredToolError))
+        if (error is not null && !RawArguments.IsUndeclared(call))
         {
             return (kernel.Invoker.Malformed(call.Name, error, run.Caller, run.Turn), viewer);
         }

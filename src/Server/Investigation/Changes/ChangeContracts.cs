@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 
@@ -66,4 +67,13 @@ internal sealed record ChangeTimelineResponse(
     IReadOnlyList<ChangeEntry> Entries,
     bool Truncated,
     IReadOnlyList<string> Warnings
-);
+)
+{
+    /// <summary>The warnings that only say that the history is shorter than the period.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<string> HistoryStartNotes { get; init; } = [];
+
+    /// <summary>The warnings about sources that could not be read.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<string> ReadErrors => [.. Warnings.Where(warning => !HistoryStartNotes.Contains(warning))];
+}

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using Jarvis.Safety;
 using Jarvis.Server.Automation.GuestChanges.History;
 using Jarvis.Server.Clusters.Activities;
 using Jarvis.Server.Clusters.History;
@@ -21,8 +22,6 @@ internal sealed class ChangeTimeline(
     GuestChangeStore guestChanges
 )
 {
-    private const string HistoryStartPrefix = "The history of the ";
-
     [Limit("Period of the change timeline")]
     public const int MaxHours = 90 * 24;
 
@@ -66,7 +65,10 @@ internal sealed class ChangeTimeline(
             query.Vmid is null ? await NameGuestsAsync(cluster, shown, cancellationToken) : shown,
             entries.Count > limit || parts.Any(part => part.Truncated),
             [.. parts.SelectMany(part => part.Warnings)]
-        );
+        )
+        {
+            HistoryStartNotes = [.. parts.SelectMany(part => part.HistoryStartNotes)],
+        };
     }
 
     /// <summary>The version shows what an edit's task changed, so the task would be a second entry for it.</summary>
@@ -148,7 +150,7 @@ internal sealed class ChangeTimeline(
         try
         {
             await recorder.RecordBootsAsync(cluster, cancellationToken);
-            var warnings = await Task.WhenAll(
+            var refreshed = await Task.WhenAll(
                 GetSubjects(cluster, query).Select(subject => RefreshAsync(cluster, subject, query, cancellationToken))
             );
             var versions = await store.ListAsync(query, node, cancellationToken);
@@ -168,17 +170,17 @@ internal sealed class ChangeTimeline(
                     .Create(await guestChanges.ListAsync(cluster, query.Vmid, cancellationToken), cluster.Current)
                     .Where(entry => node is null || entry.Node == node)
             );
-            return new(entries, versions.Count >= ConfigVersionStore.MaxRowsPerQuery, [.. warnings.OfType<string>()]);
+            var warnings = refreshed.Select(result => result.Error ?? result.Value).OfType<string>();
+            return new(entries, versions.Count >= ConfigVersionStore.MaxRowsPerQuery, [.. warnings])
+            {
+                HistoryStartNotes = [.. refreshed.Select(result => result.Value).OfType<string>()],
+            };
         }
         catch (DbException exception)
         {
             return new([], Truncated: false, [$"Cannot read the configuration history: {exception.Message}"]);
         }
     }
-
-    /// <summary>Whether a warning only says that the history is shorter than the period, and not that a read has failed.</summary>
-    public static bool IsAboutHistoryStart(string warning) =>
-        warning.StartsWith(HistoryStartPrefix, StringComparison.Ordinal);
 
     /// <summary>Returns the configurations to read again for a query.</summary>
     private static List<ConfigSubject> GetSubjects(LiveCluster cluster, ChangeQuery query) =>
@@ -195,8 +197,8 @@ internal sealed class ChangeTimeline(
             _ => [ConfigSubject.Storage],
         };
 
-    /// <summary>Records the current version. Returns a warning if the history does not cover the whole period.</summary>
-    private async Task<string?> RefreshAsync(
+    /// <summary>Records the current version. The value is a note if the history does not cover the whole period.</summary>
+    private async Task<Result<string?, string>> RefreshAsync(
         LiveCluster cluster,
         ConfigSubject subject,
         ChangeQuery query,
@@ -205,13 +207,12 @@ internal sealed class ChangeTimeline(
     {
         if (await recorder.RecordAsync(cluster, subject, cancellationToken) is { } error)
         {
-            return $"Cannot read the {subject.Describe(cluster.Current)}: {error}";
+            return new(error: $"Cannot read the {subject.Describe(cluster.Current)}: {error}");
         }
 
         var start = await store.GetHistoryStartAsync(cluster.Key, subject, cancellationToken);
-        return start > query.Since
-            ? $"{HistoryStartPrefix}{subject.Describe(cluster.Current)} starts at {Timestamps.Format(start.Value)}."
-            : null;
+        var note = start > query.Since ? $"The history of the {subject.Describe(cluster.Current)} starts at {Timestamps.Format(start.Value)}." : null;
+        return new(value: note);
     }
 
     private async Task<ChangeTimelineResponse> GetActivityAsync(

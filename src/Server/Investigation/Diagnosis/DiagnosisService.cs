@@ -272,9 +272,9 @@ internal sealed class DiagnosisService(
         try
         {
             var response = await timeline.GetAsync(query, linked.Token);
-            var texts = response.Warnings.ToLookup(ChangeTimeline.IsAboutHistoryStart);
-            var error = texts.Contains(false) ? string.Join(' ', texts[false]) : null;
-            return (response.Entries, new(TimelineSource, error, Note: texts[true].FirstOrDefault()));
+            var error = response.ReadErrors.Count > 0 ? string.Join(' ', response.ReadErrors) : null;
+            var note = response.HistoryStartNotes is [var first, ..] ? first : null;
+            return (response.Entries, new(TimelineSource, error, Note: note));
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {

@@ -162,7 +162,7 @@ internal static class LabTables
         var changes = timeline
             .Entries.Where(entry => entry.Kind is not ChangeEntryKind.Task || AddsOrRemovesGuest(entry))
             .ToList();
-        var gaps = timeline.Warnings.Where(warning => !ChangeTimeline.IsAboutHistoryStart(warning)).ToList();
+        var gaps = timeline.ReadErrors.ToList();
         if (timeline.Truncated || changes.Count > MaxChanges)
         {
             gaps.Add("Only the newest changes are listed.");

@@ -12,9 +12,7 @@ internal static class RawArguments
 {
     private const string RawJsonKey = "raw_arguments";
     private const string ErrorKey = "flaw";
-
-    /// <summary>The error for a call to a tool that was not declared to the model.</summary>
-    public const string UndeclaredToolError = "There is no tool of that name.";
+    private const string UndeclaredKey = "undeclared";
 
     /// <summary>
     /// Returns the bytes to pass to the safety gate. Null if the call is invalid or was not created by a provider or
@@ -29,6 +27,17 @@ internal static class RawArguments
     /// Returns why a call is invalid, worded for the model, or null if it may be passed to the safety gate.
     /// </summary>
     public static string? GetError(FunctionCallContent call) => GetProperty(call, ErrorKey);
+
+    /// <summary>Whether a call from the current response is invalid because its tool was not declared to the model.</summary>
+    public static bool IsUndeclared(FunctionCallContent call) =>
+        call.AdditionalProperties?.GetValueOrDefault(UndeclaredKey) is true;
+
+    public static FunctionCallContent CreateUndeclaredCall(string id, string name, string json)
+    {
+        var call = CreateCall(id, name, json, "There is no tool of that name.");
+        call.AdditionalProperties![UndeclaredKey] = true;
+        return call;
+    }
 
     /// <summary>
     /// Creates a call from JSON text. An invalid call gets no parsed arguments, so that the history stays valid for

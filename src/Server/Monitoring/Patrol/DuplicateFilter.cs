@@ -54,7 +54,13 @@ internal sealed class DuplicateFilter(AlertStore alerts)
                 || alert.GetFacts<ComponentFacts>()?.IsAbout(error.Line) is true,
             { Kind: AlertKinds.Disk } => ResourceRef.Parse(alert.Target).Kind is ResourceKind.Node,
             { Kind: AlertKinds.ServiceFailed } when error.CauseKey.Split('/') is [_, var service] =>
-                alert.Summary.Contains(service, StringComparison.Ordinal),
+                ListsService(alert, service),
             _ => true,
         };
+
+    private static bool ListsService(Alert alert, string service)
+    {
+        var failed = alert.GetFacts<ItemFacts>()?.Items ?? [];
+        return failed.Any(item => item.Name.Contains(service, StringComparison.Ordinal));
+    }
 }

@@ -112,10 +112,12 @@ internal sealed partial class ChatChunkAccumulator
                 {
                     >= MaxCalls => $"The response contains more than {MaxCalls} tool calls.",
                     _ when duplicateIds.Contains(call.Id) => "Two calls have the same id.",
-                    _ when !DispatchDeclaration.IsCallable(declared, call.Name) => RawArguments.UndeclaredToolError,
                     _ => null,
                 };
-            var content = RawArguments.CreateCall(id, name, call.Json.Length == 0 ? "{}" : call.Json.ToString(), error);
+            var json = call.Json.Length == 0 ? "{}" : call.Json.ToString();
+            var content = error is null && !DispatchDeclaration.IsCallable(declared, call.Name)
+                ? RawArguments.CreateUndeclaredCall(id, name, json)
+                : RawArguments.CreateCall(id, name, json, error);
             if (call.Extra is { } extra)
             {
                 (content.AdditionalProperties ??= [])[extra.Key] = extra.Value;
