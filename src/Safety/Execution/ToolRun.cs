@@ -251,7 +251,7 @@ public sealed class ToolRun
 public sealed class WrongStateException(string message) : Exception(message), IHasCause
 {
     /// <summary>Creates a refusal that one argument caused, so that a form can show it at that field.</summary>
-    public WrongStateException(string message, string argument)
+    public WrongStateException(string message, string? argument)
         : this(message) => Argument = argument;
 
     /// <summary>The name of the argument in snake_case, or null.</summary>
@@ -262,6 +262,9 @@ public sealed class WrongStateException(string message) : Exception(message), IH
 
     /// <summary>The part of the message that another message can quote, such as the cause without the advice.</summary>
     public string? Obstacle { get; init; }
+
+    /// <summary>The message for several guests that are refused for this reason, if it is worded differently.</summary>
+    public string? Plural { get; init; }
 
     /// <summary>Tells a job whether to refuse, postpone or skip a step.</summary>
     public StateErrorKind Kind { get; init; }

@@ -211,7 +211,10 @@ internal sealed class ChangeTimeline(
         }
 
         var start = await store.GetHistoryStartAsync(cluster.Key, subject, cancellationToken);
-        var note = start > query.Since ? $"The history of the {subject.Describe(cluster.Current)} starts at {Timestamps.Format(start.Value)}." : null;
+        var note =
+            start > query.Since
+                ? $"The history of the {subject.Describe(cluster.Current)} starts at {Timestamps.Format(start.Value)}."
+                : null;
         return new(value: note);
     }
 

@@ -53,8 +53,10 @@ internal sealed class DuplicateFilter(AlertStore alerts)
             { Kind: AlertKinds.PoolHealth or AlertKinds.DiskHealth } => !ComponentFacts.NamesComponent(error.Line)
                 || alert.GetFacts<ComponentFacts>()?.IsAbout(error.Line) is true,
             { Kind: AlertKinds.Disk } => ResourceRef.Parse(alert.Target).Kind is ResourceKind.Node,
-            { Kind: AlertKinds.ServiceFailed } when error.CauseKey.Split('/') is [_, var service] =>
-                ListsService(alert, service),
+            { Kind: AlertKinds.ServiceFailed } when error.CauseKey.Split('/') is [_, var service] => ListsService(
+                alert,
+                service
+            ),
             _ => true,
         };
 

@@ -64,9 +64,10 @@ internal sealed class GuestMigrator(
         var status = await TargetResolver.RequireUnlockedAsync(handle, cancellationToken);
         if (handle.Guest.HaState is "error")
         {
-            throw new WrongStateException(
-                $"Cannot migrate {handle.DisplayName}: its HA state is error. Clear the error first."
-            );
+            throw new MigrationRefusal(
+                handle.DisplayName,
+                "its HA state is error. Clear the error first."
+            ).ToException();
         }
 
         var isRunning = status.Status == "running";
@@ -104,11 +105,14 @@ internal sealed class GuestMigrator(
             var usage = MemoryHeadroom.GetUsage(handle.Guest);
             if (usage > headroom.Bytes)
             {
-                throw new WrongStateException(
-                    $"Cannot migrate {handle.DisplayName}: it uses {Sizes.FormatGib(usage)} of memory, and {target} "
-                        + $"has {Sizes.FormatGib(headroom.Bytes)} available.",
-                    "target_node"
-                );
+                throw new MigrationRefusal(
+                    handle.DisplayName,
+                    $"it uses {Sizes.FormatGib(usage)} of memory, and {target} "
+                        + $"has {Sizes.FormatGib(headroom.Bytes)} available."
+                )
+                {
+                    Argument = "target_node",
+                }.ToException();
             }
         }
 
@@ -163,12 +167,13 @@ internal sealed class GuestMigrator(
         }
         catch (WrongStateException e)
         {
-            throw new WrongStateException(
-                $"Cannot migrate {handle.DisplayName}: an HA affinity rule keeps it with {dependent.Label}. {e.Message}"
+            throw new MigrationRefusal(
+                handle.DisplayName,
+                $"an HA affinity rule keeps it with {dependent.Label}. {e.Message}"
             )
             {
                 Cause = e.Cause,
-            };
+            }.ToException();
         }
     }
 

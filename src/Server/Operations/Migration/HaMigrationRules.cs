@@ -33,9 +33,11 @@ internal static class HaMigrationRules
             var status = await handle.Client.GetHaStatusAsync(cancellationToken);
             if (HaManagerState.IsInMaintenance(status, target))
             {
-                throw new WrongStateException(
-                    $"Cannot migrate {handle.Guest.DisplayName} to {target}: that node is in HA maintenance mode."
-                );
+                throw new MigrationRefusal(
+                    handle.Guest.DisplayName,
+                    $"to {target}",
+                    "that node is in HA maintenance mode."
+                ).ToException();
             }
 
             var placement = await ReadPlacementAsync(handle.Client, resource, resources, cancellationToken);
@@ -47,10 +49,12 @@ internal static class HaMigrationRules
             // HA places a resource only while it is started.
             return resource.State is "stopped" or "disabled"
                 ? $"HA will move {handle.Guest.DisplayName} off {target} when it is started: {conflict}."
-                : throw new WrongStateException(
-                    $"Cannot migrate {handle.Guest.DisplayName} to {target}: {conflict}, so HA would move it off that node "
-                        + $"again. Choose another node, or change the HA configuration in Proxmox."
-                );
+                : throw new MigrationRefusal(
+                    handle.Guest.DisplayName,
+                    $"to {target}",
+                    $"{conflict}, so HA would move it off that node "
+                        + "again. Choose another node, or change the HA configuration in Proxmox."
+                ).ToException();
         }
         catch (ProxmoxException e)
         {

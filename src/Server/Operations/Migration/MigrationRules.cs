@@ -64,10 +64,10 @@ internal static class MigrationRules
             : [.. handle.Cluster.Current.View.Storages.Where(s => !s.Shared).Select(s => s.Name)];
         if (check is not null && DescribeObstacles(check, target, snapshots?.BoundVolumes, replaced) is { } obstacles)
         {
-            throw new WrongStateException($"Cannot migrate {handle.Guest.DisplayName} to {target}: {obstacles}.")
+            throw new MigrationRefusal(handle.Guest.DisplayName, $"to {target}", $"{obstacles}.")
             {
                 Cause = LacksStorage(check, target) ? CauseCode.StorageUnavailable : null,
-            };
+            }.ToException();
         }
 
         var rules = new TargetNodeRules(handle, target, nodes);
@@ -262,17 +262,19 @@ internal static class MigrationRules
         {
             if (volume is { IsBoundToNode: true, IsHostPath: true })
             {
-                throw new WrongStateException(
-                    $"Cannot migrate {handle.DisplayName}: {volume.Slot} is the host path {volume.Source}. "
-                        + $"Remove it, or set shared=1 if the path has the same content on every node."
-                );
+                throw new MigrationRefusal(
+                    handle.DisplayName,
+                    $"{volume.Slot} is the host path {volume.Source}. "
+                        + "Remove it, or set shared=1 if the path has the same content on every node."
+                ).ToException();
             }
 
             if (volume.IsBoundToNode)
             {
-                throw new WrongStateException(
-                    $"Cannot migrate {handle.DisplayName}: {volume.Slot} is the node's physical CD drive. Eject it first."
-                );
+                throw new MigrationRefusal(
+                    handle.DisplayName,
+                    $"{volume.Slot} is the node's physical CD drive. Eject it first."
+                ).ToException();
             }
 
             if (
@@ -286,10 +288,10 @@ internal static class MigrationRules
             // Proxmox generates the cloud-init drive and migrates it like a disk.
             if (volume is { IsCdrom: true, IsCloudInit: false })
             {
-                throw new WrongStateException(
-                    $"Cannot migrate {handle.DisplayName}: the CD drive {volume.Slot} uses an image on the local storage "
-                        + $"{name}. Eject it first."
-                );
+                throw new MigrationRefusal(
+                    handle.DisplayName,
+                    $"the CD drive {volume.Slot} uses an image on the local storage " + $"{name}. Eject it first."
+                ).ToException();
             }
 
             if (
@@ -300,21 +302,24 @@ internal static class MigrationRules
                 var advice = TargetStorageRules.CanChoose(handle)
                     ? "Migrate it with a target storage, or move the disk first."
                     : "Move the disk to a shared storage first.";
-                throw new WrongStateException(
-                    $"Cannot migrate {handle.Guest.DisplayName} to {target}: {volume.Slot} needs storage {name}, which is not available there. {advice}",
-                    TargetStorageRules.CanChoose(handle) ? TargetStorageRules.Argument : "target_node"
+                throw new MigrationRefusal(
+                    handle.Guest.DisplayName,
+                    $"to {target}",
+                    $"{volume.Slot} needs storage {name}, which is not available there. {advice}"
                 )
                 {
+                    Argument = TargetStorageRules.CanChoose(handle) ? TargetStorageRules.Argument : "target_node",
                     Cause = CauseCode.StorageUnavailable,
-                };
+                }.ToException();
             }
 
             if (volume.IsLinkedClone)
             {
-                throw new WrongStateException(
-                    $"Cannot migrate {handle.DisplayName}: {volume.Slot} is a linked clone on the local storage {name}. "
-                        + $"Move the disk to another storage first."
-                );
+                throw new MigrationRefusal(
+                    handle.DisplayName,
+                    $"{volume.Slot} is a linked clone on the local storage {name}. "
+                        + "Move the disk to another storage first."
+                ).ToException();
             }
 
             local.Add(new(volume, storage));
@@ -421,24 +426,24 @@ internal static class MigrationRules
         var names = SnapshotObstacle.FormatNames(snapshots);
         var (subject, pronoun) =
             snapshots.Count == 1 ? ($"a snapshot ({names})", "the snapshot") : ($"snapshots ({names})", "them");
-        var prefix = $"Cannot migrate {handle.DisplayName}";
+        var guest = handle.DisplayName;
         var advice = $"Delete {pronoun} first.";
         if (disks.Find(l => !CanCopySnapshots(handle, l) || !isLive) is { Storage: var storage })
         {
-            var cause =
-                $"{prefix}: it has {subject} on {storage.Name} ({storage.Type}), which Proxmox cannot copy to another node.";
-            return new(snapshots, cause, advice) { BoundVolumes = bound };
+            var reason =
+                $"it has {subject} on {storage.Name} ({storage.Type}), which Proxmox cannot copy to another node.";
+            return new(snapshots, new(guest, reason), advice) { BoundVolumes = bound };
         }
 
         if (bound.Count > 0)
         {
-            var cause = $"{prefix}: it has {subject} with {string.Join(", ", bound)}, which only its node can access.";
-            return new(snapshots, cause, advice) { BoundVolumes = bound };
+            var reason = $"it has {subject} with {string.Join(", ", bound)}, which only its node can access.";
+            return new(snapshots, new(guest, reason), advice) { BoundVolumes = bound };
         }
 
         return new(
             snapshots,
-            $"{prefix} while it runs: it has {subject} on the local storage {disks[0].Storage.Name}.",
+            new(guest, "while it runs", $"it has {subject} on the local storage {disks[0].Storage.Name}."),
             $"Delete {pronoun}, or shut the guest down first.{replicaNote}"
         );
     }
@@ -456,12 +461,15 @@ internal static class MigrationRules
         // A job that targets the VM's own node predates its last migration, so the list is outdated.
         if (replicas.Count > 0 && !replicas.Contains(target) && !replicas.Contains(handle.Guest.Node))
         {
-            throw new WrongStateException(
-                $"Cannot migrate {handle.Guest.DisplayName} to {target} while it runs: "
-                    + $"it is replicated only to {string.Join(", ", replicas)}. "
-                    + $"Choose a replication target, or shut it down first.",
-                "target_node"
-            );
+            throw new MigrationRefusal(
+                handle.Guest.DisplayName,
+                $"to {target} while it runs",
+                $"it is replicated only to {string.Join(", ", replicas)}. "
+                    + "Choose a replication target, or shut it down first."
+            )
+            {
+                Argument = "target_node",
+            }.ToException();
         }
     }
 

@@ -102,8 +102,15 @@ internal sealed class SnapshotDeletionPolicy
         }
     }
 
-    private static WrongStateException Refuse(SnapshotObstacle obstacle, string advice) =>
-        new($"{obstacle.Cause} {advice}") { Cause = CauseCode.SnapshotsBlock };
+    private static WrongStateException Refuse(SnapshotObstacle obstacle, string advice)
+    {
+        var refusal = obstacle.Refusal with
+        {
+            Reason = $"{obstacle.Refusal.Reason} {advice}",
+            Cause = CauseCode.SnapshotsBlock,
+        };
+        return refusal.ToException();
+    }
 
     private static Change ToChange(SnapshotDeletion deletion) =>
         new(deletion.DisplayName, $"restore point from {Timestamps.Format(deletion.Snapshot.CreatedAt)}", "deleted");
@@ -117,9 +124,9 @@ internal sealed class SnapshotDeletionPolicy
 
 /// <summary>The snapshots that block a migration.</summary>
 /// <param name="Snapshots">Every snapshot that has to be deleted.</param>
-/// <param name="Cause">A sentence that names the guest and the snapshots.</param>
+/// <param name="Refusal">Names the guest and the snapshots.</param>
 /// <param name="Advice">What a user can do if Jarvis cannot delete them.</param>
-internal sealed record SnapshotObstacle(IReadOnlyList<Snapshot> Snapshots, string Cause, string Advice)
+internal sealed record SnapshotObstacle(IReadOnlyList<Snapshot> Snapshots, MigrationRefusal Refusal, string Advice)
 {
     private const int MaxListedNames = 10;
 

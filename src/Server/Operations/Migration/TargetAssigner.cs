@@ -87,11 +87,13 @@ internal sealed class TargetAssigner(TargetResolver resolver)
         var migration = await GuestMigrator.PrepareAsync(handle, target, null, policy, facts, cancellationToken);
         if (migration.Dependents.Count > 0)
         {
-            throw new WrongStateException(
-                $"Cannot migrate {handle.DisplayName} by itself: an HA affinity rule keeps it with "
+            throw new MigrationRefusal(
+                handle.DisplayName,
+                "by itself",
+                "an HA affinity rule keeps it with "
                     + $"{string.Join(", ", migration.Dependents.Select(d => d.Label))}. "
-                    + $"Migrate one of them separately, which moves them together."
-            );
+                    + "Migrate one of them separately, which moves them together."
+            ).ToException();
         }
 
         return migration;
@@ -225,7 +227,7 @@ internal sealed class TargetAssigner(TargetResolver resolver)
             }
 
             var shortage = capacity.DescribeShortage(guest, untried[guest]);
-            return refusal is null ? new(guest, shortage) : refusal with { Reason = $"{refusal.Reason} {shortage}" };
+            return refusal is null ? new(guest, shortage) : refusal.Append(shortage);
         }
     }
 
@@ -302,7 +304,10 @@ internal sealed class TargetAssigner(TargetResolver resolver)
             var choice = request.HaTargets?[guest] is { Count: > 1 } nodes
                 ? $"HA could move it to any of {string.Join(", ", nodes)}. "
                 : "";
-            return new UnmovableGuest(guest, choice + e.Message, e.Cause);
+            return new UnmovableGuest(guest, choice + e.Message, e.Cause)
+            {
+                PluralReason = choice + (e.Plural ?? e.Message),
+            };
         }
     }
 }

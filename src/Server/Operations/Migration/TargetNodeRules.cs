@@ -46,10 +46,11 @@ internal sealed class TargetNodeRules(GuestHandle handle, string target, NodeFac
             : unmet.Where(item => item.IsCertain && (isRunning || GuestVolume.IsSlot(item.Key))).ToList();
         if (blocking.Find(item => isRunning || item.Requirement is Requirement.Storage) is { } obstacle)
         {
-            throw new WrongStateException($"Cannot migrate {Name} to {target}: {obstacle.Explanation}", "target_node")
+            throw new MigrationRefusal(Name, $"to {target}", obstacle.Explanation)
             {
+                Argument = "target_node",
                 Cause = obstacle.Cause,
-            };
+            }.ToException();
         }
 
         List<PlanWarning> warnings = [.. unmet.Select(item => item.Describe(Name, target))];

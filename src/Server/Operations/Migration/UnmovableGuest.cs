@@ -6,8 +6,18 @@ namespace Jarvis.Server.Operations.Migration;
 /// <summary>A guest that cannot migrate, and why.</summary>
 internal sealed record UnmovableGuest(GuestView Guest, string Reason, CauseCode? Cause = null)
 {
+    /// <summary>The reason in the wording for several guests.</summary>
+    public string PluralReason { get; init; } = Reason;
+
     public static string Describe(IEnumerable<UnmovableGuest> guests) =>
         string.Join(' ', guests.Select(u => $"{u.Guest.DisplayName} cannot migrate. {u.Reason}"));
+
+    public UnmovableGuest Append(string sentence) =>
+        this with
+        {
+            Reason = $"{Reason} {sentence}",
+            PluralReason = $"{PluralReason} {sentence}",
+        };
 
     /// <summary>Warns that the guest is down while its node reboots.</summary>
     public PlanWarning DescribeShutdown(TimeSpan downtime) =>
@@ -20,14 +30,12 @@ internal sealed record UnmovableGuest(GuestView Guest, string Reason, CauseCode?
     public PlanWarning Describe(string consequence)
     {
         var name = Guest.DisplayName;
-        var sharedReason = Reason.Replace($"Cannot migrate {name}", "Cannot migrate them", StringComparison.Ordinal);
+        var namesGuest = PluralReason.Contains(name, StringComparison.Ordinal);
         return new($"{name} {consequence}. {Reason}")
         {
             Cause = Cause,
             About = name,
-            Plural = sharedReason.Contains(name, StringComparison.Ordinal)
-                ? null
-                : $"{{0}} {consequence}. {sharedReason}",
+            Plural = namesGuest ? null : $"{{0}} {consequence}. {PluralReason}",
         };
     }
 }

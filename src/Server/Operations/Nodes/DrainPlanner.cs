@@ -194,12 +194,7 @@ internal sealed class DrainPlanner(
             }
             else if (nodes.Except(request.Targets.Select(target => target.Name)).FirstOrDefault() is { } other)
             {
-                unmovable.Add(
-                    entry with
-                    {
-                        Reason = $"{entry.Reason} HA could move it to {other}, which is not a target node.",
-                    }
-                );
+                unmovable.Add(entry.Append($"HA could move it to {other}, which is not a target node."));
             }
             else
             {

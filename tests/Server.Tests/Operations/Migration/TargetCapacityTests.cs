@@ -62,8 +62,10 @@ public sealed class TargetCapacityTests
     public void Guests_that_stay_for_the_same_reason_share_a_warning()
     {
         var guest = CreateGuest(1, 1) with { Name = "web", Node = "pve1" };
-        var unmovable = new UnmovableGuest(guest, "Cannot migrate web (100) to pve2: scsi1 needs storage tank.");
+        var refusal = new MigrationRefusal(guest.DisplayName, "to pve2", "scsi1 needs storage tank.").ToException();
+        var unmovable = new UnmovableGuest(guest, refusal.Message) { PluralReason = refusal.Plural! };
 
+        Assert.Equal("Cannot migrate web (100) to pve2: scsi1 needs storage tank.", unmovable.Reason);
         Assert.Equal(
             "{0} will stay on pve1. Cannot migrate them to pve2: scsi1 needs storage tank.",
             unmovable.Describe("will stay on pve1").Plural

@@ -121,10 +121,7 @@ internal sealed class AppFactsReader(
         };
     }
 
-    private async Task<Result<string[], string>> ReadLogAsync(
-        CurrentApp app,
-        CancellationToken cancellationToken
-    )
+    private async Task<Result<string[], string>> ReadLogAsync(CurrentApp app, CancellationToken cancellationToken)
     {
         var handle = resolver.CreateHandle(app.Cluster, app.Guest);
         try

@@ -113,7 +113,9 @@ internal sealed class FaultFactsQuery(
             async token =>
             {
                 var result = await dependencies.FindStorageServersAsync(reader.Cluster, token);
-                return result.Failed ? new(error: "The servers of the storages are unknown.") : new(value: result.Value);
+                return result.Failed
+                    ? new(error: "The servers of the storages are unknown.")
+                    : new(value: result.Value);
             },
             cancellationToken
         );

@@ -115,9 +115,10 @@ internal sealed partial class ChatChunkAccumulator
                     _ => null,
                 };
             var json = call.Json.Length == 0 ? "{}" : call.Json.ToString();
-            var content = error is null && !DispatchDeclaration.IsCallable(declared, call.Name)
-                ? RawArguments.CreateUndeclaredCall(id, name, json)
-                : RawArguments.CreateCall(id, name, json, error);
+            var content =
+                error is null && !DispatchDeclaration.IsCallable(declared, call.Name)
+                    ? RawArguments.CreateUndeclaredCall(id, name, json)
+                    : RawArguments.CreateCall(id, name, json, error);
             if (call.Extra is { } extra)
             {
                 (content.AdditionalProperties ??= [])[extra.Key] = extra.Value;
