@@ -10,8 +10,6 @@ public sealed class Approvals
     /// <summary>The <see cref="Approval.Reason"/> of a request that <see cref="WithdrawOwn"/> closed.</summary>
     public const string WithdrawnReason = "the request was withdrawn";
 
-    internal const string ReplacedReason = "the assistant withdrew its request";
-    internal const string LoweredReason = "the user's role or scope was changed";
     private const int MaxListed = 500;
     private readonly KernelContext _context;
     private readonly ApprovalReplanner _replanner;
@@ -269,17 +267,16 @@ public sealed class Approvals
             );
         }
 
-        WithdrawForUser(user, LoweredReason);
+        WithdrawWhere(approval => DependsOn(approval, user), "the user's role or scope was changed", isListedAsWithdrawn: true);
     }
 
     internal void WithdrawForUser(string user, string reason) =>
-        WithdrawWhere(
-            approval =>
-                approval.Person == user || (approval.State is ApprovalState.Approved && approval.DecidedBy == user),
-            reason
-        );
+        WithdrawWhere(approval => DependsOn(approval, user), reason);
 
-    private void WithdrawWhere(Func<Approval, bool> predicate, string reason)
+    private static bool DependsOn(Approval approval, string user) =>
+        approval.Person == user || (approval.State is ApprovalState.Approved && approval.DecidedBy == user);
+
+    private void WithdrawWhere(Func<Approval, bool> predicate, string reason, bool isListedAsWithdrawn = false)
     {
         var withdrawn = _context.Store.Write(transaction =>
         {
@@ -290,14 +287,7 @@ public sealed class Approvals
                 var requester = JsonSerializer.Deserialize(approval.Caller, SafetyJson.Default.Caller)!;
                 transaction.Approvals.Decide(approval.Id, ApprovalState.Denied, "Jarvis", reason, _context.Clock.Now);
                 transaction.Approvals.MarkWithdrawn(approval.Id, isReplaced: false);
-                AppendAudit(
-                    transaction,
-                    _context.AuditEntries.NewId(),
-                    requester,
-                    approval.Id,
-                    approval.Tool,
-                    "DENIED",
-                    reason
+                AppendAudit(transaction, _context.AuditEntries.NewId(), requester, approval.Id, approval.Tool, "DENIED", reason, isWithdrawn: isListedAsWithdrawn
                 );
             }
 
@@ -313,7 +303,7 @@ public sealed class Approvals
 
     private List<Approval> WithdrawPending(Caller requester, Func<Approval, bool> isSelected, bool isReplaced)
     {
-        var reason = isReplaced ? ReplacedReason : WithdrawnReason;
+        var reason = isReplaced ? "the assistant withdrew its request" : WithdrawnReason;
         var withdrawn = _context.Store.Write(transaction =>
         {
             var approvals = transaction
@@ -332,14 +322,7 @@ public sealed class Approvals
                     _context.Clock.Now
                 );
                 transaction.Approvals.MarkWithdrawn(approval.Id, isReplaced);
-                AppendAudit(
-                    transaction,
-                    _context.AuditEntries.NewId(),
-                    requester,
-                    approval.Id,
-                    approval.Tool,
-                    "DENIED",
-                    reason
+                AppendAudit(transaction, _context.AuditEntries.NewId(), requester, approval.Id, approval.Tool, "DENIED", reason, isWithdrawn: true
                 );
             }
 
@@ -499,7 +482,8 @@ public sealed class Approvals
         string action,
         string? reason,
         PreparedToolCall? call = null,
-        CauseCode? cause = null
+        CauseCode? cause = null,
+        bool isWithdrawn = false
     )
     {
         var payload = call is null ? [] : _context.AuditEntries.CreatePayload(call, Success("Edited."), by);
@@ -507,6 +491,11 @@ public sealed class Approvals
         if (reason is not null)
         {
             payload["reason"] = reason;
+        }
+
+        if (action is "DENIED")
+        {
+            payload[AuditActionReader.WithdrawnField] = isWithdrawn;
         }
 
         transaction.Audit.Append(

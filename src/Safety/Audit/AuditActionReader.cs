@@ -8,6 +8,9 @@ namespace Jarvis.Safety;
 /// <summary>Reads the audit log as one row per action.</summary>
 internal static class AuditActionReader
 {
+    /// <summary>The field of a denial's payload that says whether the request was withdrawn.</summary>
+    public const string WithdrawnField = "withdrawn";
+
     /// <summary>The approval column has no index, so the search for a request's run or denial is bounded.</summary>
     private const int MaxRowsUntilDecision = 10_000;
     private const string SummaryResult = "json_extract(outcome_payload.text, '$.summary.result')";
@@ -47,7 +50,8 @@ internal static class AuditActionReader
             ApprovalState.Approved}) AND approval.expires_at > $11
                         THEN {(int)AuditActionResult.AwaitingApproval}
                     ELSE {(int)AuditActionResult.Expired}
-                END AS result
+                END AS result,
+                json_extract(decision_payload.text, '$.{WithdrawnField}') AS withdrawn
             FROM audit a
             LEFT JOIN supplemented_payloads payload ON payload.seq = a.seq
             LEFT JOIN audit outcome ON outcome.seq = (
@@ -111,6 +115,9 @@ internal static class AuditActionReader
             );
         });
 
+    private static bool IsWithdrawn(SqliteDataReader row) =>
+        row.IsDBNull(13) ? OldWithdrawalReasons.Contains(GetText(row, 11)) : row.GetBoolean(13);
+
     private static AuditAction Map(SqliteDataReader row)
     {
         var payload = JsonNode.Parse(GetText(row, 8) ?? "null");
@@ -130,9 +137,7 @@ internal static class AuditActionReader
             TargetDetails = AuditTargets.Read(payload),
             Result = result,
             HasChangedPlan = (string?)payload?["cause"] == nameof(CauseCode.TargetsChanged),
-            IsWithdrawn =
-                result is AuditActionResult.Denied
-                && GetText(row, 11) is Approvals.WithdrawnReason or Approvals.ReplacedReason or Approvals.LoweredReason,
+            IsWithdrawn = result is AuditActionResult.Denied && IsWithdrawn(row),
             Detail = result switch
             {
                 AuditActionResult.Refused or AuditActionResult.AwaitingApproval => (string?)(

@@ -58,7 +58,7 @@ public sealed record JobStep(
     public bool HasFailed => State is JobStepState.Refused or JobStepState.Failed or JobStepState.Unknown;
 
     /// <summary>Whether the step did not succeed, and was running when the server stopped.</summary>
-    public bool WasInterrupted => Detail?.StartsWith(JobStepRunner.Restarted, StringComparison.Ordinal) is true;
+    public bool WasInterrupted { get; init; }
 
     public Verification? Verification { get; init; }
 

@@ -52,7 +52,7 @@ public sealed class JobRun
 
         RecordSteps(job);
         var cause =
-            _activeRun.CancelledBy is null && job.StopReason != Jobs.Withdrawn ? (CauseCode?)null : CauseCode.Cancelled;
+            _activeRun.CancelledBy is null && !job.IsWithdrawn ? (CauseCode?)null : CauseCode.Cancelled;
         if (job.ToJob().RanPastFailure)
         {
             throw new JobStoppedException(DescribeFailures(job), cause);

@@ -7,7 +7,6 @@ namespace Jarvis.Safety;
 internal sealed class JobStepRunner
 {
     private const int MaxDetailLength = 1500;
-    internal const string Restarted = "Jarvis restarted during this step.";
     private static readonly TimeSpan ReconcileInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan StoreRetryInterval = TimeSpan.FromSeconds(5);
 
@@ -146,7 +145,7 @@ internal sealed class JobStepRunner
         var result = isKnown ? ToResult(run.ToOutcome()) : new(JobStepState.Unknown, id, "It is not repeated.", null);
         if (result.State is not JobStepState.Completed)
         {
-            result = result with { Detail = $"{Restarted} {result.Detail}" };
+            result = result with { Detail = $"Jarvis restarted during this step. {result.Detail}", WasInterrupted = true };
         }
         else if (reverse is not null && await _states.HasSameGuestsAsync(job, step, cancellationToken))
         {

@@ -6,7 +6,6 @@ namespace Jarvis.Safety;
 /// <summary>Reads jobs, and carries the unfinished ones across a restart.</summary>
 public sealed class Jobs
 {
-    internal const string Withdrawn = "The user cancelled or edited the request.";
     private const int MaxSearched = 200;
 
     private readonly KernelContext _context;
@@ -70,7 +69,8 @@ public sealed class Jobs
                     && job.Consent is Consent.Request
                     && job.Caller.Actor == by.Actor
                     && job.Results.Count < job.Steps.Count,
-                Withdrawn
+                "The user cancelled or edited the request.",
+                isWithdrawn: true
             )
         );
 

@@ -37,6 +37,10 @@ internal sealed record StoredJob
     /// <summary>Why no further step may start, or null.</summary>
     public string? StopReason { get; init; }
 
+    /// <summary>Whether the job stopped because its requester withdrew it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsWithdrawn { get; init; }
+
     /// <summary>Whether the last step that had its turn has no result yet.</summary>
     [JsonIgnore]
     public bool IsInStep => Results is [.., { State: JobStepState.Running }];
@@ -91,6 +95,7 @@ internal sealed record StoredJob
         {
             AuditId = result?.AuditId,
             Detail = result?.Detail,
+            WasInterrupted = result?.WasInterrupted is true,
             Verification = result?.Verification,
             Result = result?.Result,
         };
@@ -162,6 +167,10 @@ internal sealed record StepResult(JobStepState State, string? AuditId, string? D
     /// <summary>The result in the summary of the step's run, if it has one.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RunResult? Result { get; init; }
+
+    /// <inheritdoc cref="JobStep.WasInterrupted"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool WasInterrupted { get; init; }
 
     [JsonIgnore]
     public bool HasFailed => State is JobStepState.Refused or JobStepState.Failed or JobStepState.Unknown;

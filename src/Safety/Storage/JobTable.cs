@@ -37,11 +37,11 @@ internal sealed class JobTable(StatementCache sql)
         );
 
     /// <summary>Prevents the further steps of the unfinished jobs that match.</summary>
-    public void StopWhere(Func<StoredJob, bool> predicate, string reason)
+    public void StopWhere(Func<StoredJob, bool> predicate, string reason, bool isWithdrawn = false)
     {
-        foreach (var job in ListUnfinished().Where(predicate))
+        foreach (var job in ListUnfinished().Where(job => job.StopReason is null && predicate(job)))
         {
-            Save(job with { StopReason = job.StopReason ?? reason });
+            Save(job with { StopReason = reason, IsWithdrawn = isWithdrawn });
         }
     }
 

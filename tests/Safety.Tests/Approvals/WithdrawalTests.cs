@@ -84,5 +84,6 @@ public sealed class WithdrawalTests : IDisposable
         await _rig.Deny(waiting, Safety.Approvals.WithdrawnReason);
 
         Assert.False(_rig.Kernel.Approvals.Find(waiting.Id)!.IsWithdrawn);
+        Assert.False(Assert.Single(_rig.Kernel.Audit.ReadActions()).IsWithdrawn);
     }
 }
