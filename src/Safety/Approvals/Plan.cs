@@ -117,6 +117,13 @@ public sealed record ShownPlan
 {
     public required string Tool { get; init; }
     public required string Arguments { get; init; }
+
+    /// <summary>
+    /// The complete arguments, for decisions. They are not redacted, so never show them. Null once a request is closed,
+    /// because the gate then deletes them.
+    /// </summary>
+    [JsonIgnore]
+    public string? CanonicalArguments { get; init; }
     public required Tier Tier { get; init; }
     public required string? RaisedBecause { get; init; }
     public required string Summary { get; init; }

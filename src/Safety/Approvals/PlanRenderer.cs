@@ -30,6 +30,7 @@ internal sealed class PlanRenderer(OutputPolicy output)
         {
             Tool = call.Tool.Name,
             Arguments = Sanitize(output.RedactArguments(call.CanonicalArguments), 20_000),
+            CanonicalArguments = call.CanonicalArguments,
             Tier = call.Tier,
             RaisedBecause = Sanitize(call.EscalationReason),
             Summary = Sanitize(GetSummary(call), call.Tier is Tier.Orange ? MaxOrangeSummaryLength : MaxTextLength),

@@ -170,13 +170,14 @@ internal sealed class ApprovalTable(StatementCache sql)
     private static Approval MapRow(SqliteDataReader row)
     {
         var stored = StoredPlan.Read(row.GetString(18));
+        var arguments = row.GetString(4);
         return new()
         {
             Id = row.GetString(0),
             State = (ApprovalState)row.GetInt32(1),
             Consent = (Consent)row.GetInt32(2),
             Tool = row.GetString(3),
-            Arguments = row.GetString(4),
+            Arguments = arguments,
             Digest = row.GetString(5),
             Policy = row.GetString(6),
             Basis = row.GetString(7),
@@ -191,7 +192,7 @@ internal sealed class ApprovalTable(StatementCache sql)
             Channel = row.GetString(15),
             Conversation = row.GetString(16),
             Targets = row.GetString(17),
-            Plan = stored.Plan,
+            Plan = stored.Plan with { CanonicalArguments = arguments is "" ? null : arguments },
             Seen = row.GetString(19),
             AskedAt = DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(20)),
             ExpiresAt = DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(21)),

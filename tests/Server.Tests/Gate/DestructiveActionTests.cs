@@ -10,7 +10,7 @@ public sealed class DestructiveActionTests
     [InlineData("shutdown_vm", "{}", Effect.Interrupts, false)]
     [InlineData("stop_vm", "{}", Effect.Interrupts, true)]
     [InlineData("rollback_snapshot", "{}", Effect.Interrupts, true)]
-    [InlineData("delete_snapshot", "{\"trunc", Effect.Changes, true)]
+    [InlineData("delete_snapshot", "{}", Effect.Changes, true)]
     [InlineData("restore_backup", "{}", Effect.Adds, false)]
     [InlineData("delete_backup", "{}", Effect.Removes, true)]
     [InlineData("bulk_guests", """{"action":"start"}""", Effect.Changes, false)]
@@ -19,6 +19,8 @@ public sealed class DestructiveActionTests
     [InlineData("run_pbs_job", """{"type":"prune"}""", Effect.Changes, true)]
     [InlineData("create_schedule", """{"tool":"start_vm","args":{}}""", Effect.Changes, false)]
     [InlineData("create_schedule", """{"tool":"bulk_guests","args":{"action":"stop"}}""", Effect.Changes, true)]
+    [InlineData("run_job", """{"steps":[{"tool":"run_pbs_job","args":{"type":"verify"}}]}""", Effect.Changes, false)]
+    [InlineData("run_job", """{"steps":[{"tool":"run_pbs_job","args":{"type":"prune"}}]}""", Effect.Changes, true)]
     public void A_plan_is_destructive_if_it_removes_a_target_or_its_tool_says_so(
         string tool,
         string arguments,
@@ -26,7 +28,19 @@ public sealed class DestructiveActionTests
         bool expected
     )
     {
-        var plan = new ShownPlan
+        var open = CreatePlan(tool, "{\"trunc", effect) with { CanonicalArguments = arguments };
+        var closed = CreatePlan(tool, arguments, effect);
+
+        Assert.Equal(expected, DestructiveActions.Includes(open));
+        Assert.Equal(expected, DestructiveActions.Includes(closed));
+    }
+
+    [Fact]
+    public void A_closed_request_with_truncated_arguments_is_judged_by_its_tool() =>
+        Assert.True(DestructiveActions.Includes(CreatePlan("delete_snapshot", "{\"trunc", Effect.Changes)));
+
+    private static ShownPlan CreatePlan(string tool, string arguments, Effect effect) =>
+        new()
         {
             Tool = tool,
             Arguments = arguments,
@@ -41,7 +55,4 @@ public sealed class DestructiveActionTests
             UntrustedSources = [],
             ModelSays = null,
         };
-
-        Assert.Equal(expected, DestructiveActions.Includes(plan));
-    }
 }

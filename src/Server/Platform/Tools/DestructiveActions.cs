@@ -8,15 +8,20 @@ internal static class DestructiveActions
 {
     public static bool Includes(ShownPlan plan) =>
         plan.Targets.Any(target => target.Effect is Effect.Removes)
-        || IsDeclared(plan.Tool, Parse(plan.Arguments))
-        || plan.Steps?.Any(step => IsDeclared(step.Tool, Parse(step.Arguments))) is true;
+        || IsDeclared(plan.Tool, GetArguments(plan))
+        || plan.Steps?.Any(step => IsDeclared(step.Tool, default)) is true;
 
     private static bool IsDeclared(string tool, JsonElement arguments)
     {
-        // A schedule is as destructive as the call that it runs.
-        if (Read(arguments, "tool") is { ValueKind: JsonValueKind.String } scheduled)
+        // A schedule is as destructive as the call that it runs, and a job as its steps.
+        if (Read(arguments, "tool").ValueKind is JsonValueKind.String)
         {
-            return IsDeclared(scheduled.GetString()!, Read(arguments, "args"));
+            return IsDeclared(arguments);
+        }
+
+        if (Read(arguments, "steps") is { ValueKind: JsonValueKind.Array } steps)
+        {
+            return steps.EnumerateArray().Any(IsDeclared);
         }
 
         return ToolFacts.Get(tool).Destructive is { } declaration
@@ -26,15 +31,22 @@ internal static class DestructiveActions
             );
     }
 
+    private static bool IsDeclared(JsonElement call) => IsDeclared(Read(call, "tool").ToString(), Read(call, "args"));
+
     private static JsonElement Read(JsonElement arguments, string name) =>
         arguments.ValueKind is JsonValueKind.Object && arguments.TryGetProperty(name, out var value) ? value : default;
 
-    // A plan truncates long arguments.
-    private static JsonElement Parse(string arguments)
+    private static JsonElement GetArguments(ShownPlan plan)
     {
-        try
+        if (plan.CanonicalArguments is { } arguments)
         {
             return JsonElement.Parse(arguments);
+        }
+
+        // A closed request has only the shown arguments, which can be truncated.
+        try
+        {
+            return JsonElement.Parse(plan.Arguments);
         }
         catch (JsonException)
         {
