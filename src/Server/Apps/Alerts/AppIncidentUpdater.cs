@@ -52,6 +52,7 @@ internal sealed class AppIncidentUpdater(AlertStore alerts, IncidentStore incide
         {
             State = IncidentState.Open,
             Blocked = null,
+            BlockedParts = null,
             LikelyCause = null,
             NextStep = null,
             ModelCause = null,

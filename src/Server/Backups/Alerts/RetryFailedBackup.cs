@@ -8,6 +8,7 @@ using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Monitoring.Alerts;
+using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Runbooks;
 using Jarvis.Server.Platform.Formatting;
@@ -101,9 +102,9 @@ internal sealed partial class RetryFailedBackup : Runbook
 
         if (facts is not null && FindLastingCause(facts, guest, storage, context.Snapshot.View) is { } cause)
         {
-            return new RemediationPlan.Blocked(
-                $"A retry of the backup of {guest.DisplayName} would fail again: {cause}"
-            );
+            var reason = $"A retry of the backup of {guest.DisplayName} would fail again: {cause.Text}";
+            var advice = cause.Advice.OfType<string>().Select(ReasonPart.Advice);
+            return new RemediationPlan.Blocked([new(reason), .. advice]);
         }
 
         var fix = await ChooseVariantAsync(guest, storage, context, cancellationToken);
@@ -131,7 +132,7 @@ internal sealed partial class RetryFailedBackup : Runbook
         );
 
     /// <summary>Returns why the backup would fail again and what to do, or null if a retry can succeed.</summary>
-    private static string? FindLastingCause(
+    private static (string Text, string?[] Advice)? FindLastingCause(
         FailedBackupFacts facts,
         GuestView guest,
         string? storageName,
@@ -143,7 +144,7 @@ internal sealed partial class RetryFailedBackup : Runbook
         if (kind is ErrorCategory.Access)
         {
             // Jarvis cannot see whether such an error has been corrected.
-            return $"{BackupErrors.Describe(facts.Error)}. {advice ?? "Correct this."} Then back up the guest.";
+            return ($"{BackupErrors.Describe(facts.Error)}.", [advice ?? "Correct this.", "Then back up the guest."]);
         }
 
         if (storageName is null)
@@ -156,7 +157,7 @@ internal sealed partial class RetryFailedBackup : Runbook
         );
         if (storage?.StatusOn(guest.Node) is not StorageStatus.Available)
         {
-            return $"{storageName} is not available on {guest.Node}. {advice ?? "Check the storage under Datacenter → Storage."}";
+            return ($"{storageName} is not available on {guest.Node}.", [advice ?? "Check the storage under Datacenter → Storage."]);
         }
 
         var free = storage.Free;
@@ -168,12 +169,12 @@ internal sealed partial class RetryFailedBackup : Runbook
 
         if (isFull)
         {
-            return $"{storageName} still has only {Sizes.FormatGib(free)} free. {advice}";
+            return ($"{storageName} still has only {Sizes.FormatGib(free)} free.", [advice]);
         }
 
         // A quota or the node's temporary directory can run out while the storage shows free space.
         return free - facts.FreeBytes < MinFreedBytes
-            ? $"no space has been freed on {storageName} since it failed. {advice} If the storage has room, check its quota and the node's temporary directory."
+            ? ($"no space has been freed on {storageName} since it failed.", [advice, "If the storage has room, check its quota and the node's temporary directory."])
             : null;
     }
 

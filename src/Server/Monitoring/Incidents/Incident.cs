@@ -83,6 +83,10 @@ public sealed record Incident : IProjectedEntry<Incident>
     /// <summary>The reason why no fix is running. The monitor rechecks it periodically.</summary>
     public string? Blocked { get; init; }
 
+    /// <summary>The parts of <see cref="Blocked"/>, if it contains advice.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<ReasonPart>? BlockedParts { get; init; }
+
     /// <summary>Why the incident was last escalated.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public EscalationReason? EscalationReason { get; init; }
@@ -116,6 +120,12 @@ public sealed record Incident : IProjectedEntry<Incident>
     internal DateTimeOffset? GetSilenceEnd(Alert alert) =>
         alert.SilencedBy is null && HasNeededOperator ? null : alert.SilencedUntil;
 
+    /// <summary>Returns <see cref="Blocked"/> without the advice that the reader gets elsewhere.</summary>
+    internal string? DescribeBlocked(Func<string, bool> isShownElsewhere) =>
+        BlockedParts is null
+            ? Blocked
+            : ReasonPart.Join(BlockedParts.Where(part => !(part.IsAdvice && isShownElsewhere(part.Text))));
+
     Incident IProjectedEntry<Incident>.WithoutDiagnosis() =>
         this with
         {
@@ -128,6 +138,7 @@ public sealed record Incident : IProjectedEntry<Incident>
             Offers = [],
             Approval = null,
             Blocked = null,
+            BlockedParts = null,
             EscalationReason = null,
         };
 
@@ -144,9 +155,9 @@ public sealed record Incident : IProjectedEntry<Incident>
             return this with { Offers = [.. Offers.Take(Offers.Count / 2)] };
         }
 
-        if (LikelyCause is not null || ModelCause is not null)
+        if (LikelyCause is not null || ModelCause is not null || BlockedParts is not null)
         {
-            return this with { LikelyCause = null, NextStep = null, ModelCause = null };
+            return this with { LikelyCause = null, NextStep = null, ModelCause = null, BlockedParts = null };
         }
 
         if (CauseKeys is not null)

@@ -97,7 +97,7 @@ internal sealed class IncidentNotifier(AlertStore alerts, IncidentStore incident
                     is "incident.proposed"
                     ? ""
                     : DescribeProposal(incident),
-                RemoveAdvice(DescribeStep(step, incident), freeSpaceAdvice),
+                DescribeStep(step, incident, hasAdviceLine: freeSpaceAdvice is { Length: > 0 }),
                 incident.LikelyCause is { } cause ? $"Likely cause: {cause}" : AlertNotifier.FormatCause(evidence),
                 incident.ModelCause is { } hypothesis ? $"Possible cause (suggested by a model): {hypothesis}" : "",
                 needsOperator
@@ -121,22 +121,22 @@ internal sealed class IncidentNotifier(AlertStore alerts, IncidentStore incident
             && Evidence.Find(evidence, EvidenceKind.FreeSpaceAdvice) is { Length: > 0 }
         );
 
-    private static string DescribeStep(NewEvent step, Incident incident)
+    private static string DescribeStep(NewEvent step, Incident incident, bool hasAdviceLine)
     {
+        var reason = incident.DescribeBlocked(_ => hasAdviceLine) ?? "";
+
         // The cause and the evidence have their own lines, and the updated message must still say why no fix is running.
         if (step is { Type: "incident.investigated" } or { Type: "alert.changed", Actor: null })
         {
-            return incident.State is IncidentState.Proposed ? "" : incident.Blocked ?? "";
+            return incident.State is IncidentState.Proposed ? "" : reason;
+        }
+
+        if (step.Type is "incident.blocked" && incident.BlockedParts is not null)
+        {
+            return IncidentSummaries.About(incident.Name, reason);
         }
 
         return step.Summary == incident.Summary || step.Type is "incident.diagnosed" ? "" : step.Summary;
-    }
-
-    /// <summary>The reason why no fix frees space ends with the advice, perhaps truncated, which has its own line.</summary>
-    private static string RemoveAdvice(string step, string? advice)
-    {
-        var start = advice is { Length: > 0 } ? step.IndexOf(advice.Split(". ")[0], StringComparison.Ordinal) : -1;
-        return start < 0 ? step : step[..start].TrimEnd();
     }
 
     private static string DescribeProposal(Incident incident) =>

@@ -377,6 +377,7 @@ internal sealed partial class IncidentReconciler(
                     IsClosed = closedReason is not null,
                     HasOutlastedFix = i.State is IncidentState.Proposed or IncidentState.Escalated,
                     Blocked = null,
+                    BlockedParts = null,
                     Approval = null,
                 },
             null,

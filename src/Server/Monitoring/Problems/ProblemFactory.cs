@@ -193,23 +193,12 @@ internal static class ProblemFactory
         return new(
             state,
             hasAction ? incident!.Proposal?.Description : null,
-            RemoveAdvice(incident?.Blocked, advice),
+            incident?.DescribeBlocked(sentence => advice.Contains(sentence, StringComparison.Ordinal)),
             advice
         )
         {
             Offers = incident is { IsOpen: true } ? incident.Offers : [],
         };
-    }
-
-    /// <summary>The reason why no fix runs can end with the same advice as the diagnosis.</summary>
-    private static string? RemoveAdvice(string? note, string advice)
-    {
-        var sentences = advice
-            .Split(". ", StringSplitOptions.RemoveEmptyEntries)
-            .Select(text => $" {text.TrimEnd('.')}.");
-        return note is null
-            ? null
-            : sentences.Aggregate(note, (rest, sentence) => rest.Replace(sentence, "", StringComparison.Ordinal));
     }
 
     /// <summary>Creates a substitute for the cleared alert of an incident that is still open.</summary>

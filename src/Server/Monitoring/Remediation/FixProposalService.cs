@@ -128,6 +128,7 @@ internal sealed class FixProposalService(
                         EscalationReason = EscalationReason.Declined,
                         Approval = null,
                         Blocked = explanation,
+                        BlockedParts = null,
                     }
                     : null,
             user,

@@ -76,6 +76,7 @@ internal sealed class RemediationEngine(
                         {
                             State = IncidentState.Diagnosing,
                             Blocked = null,
+                            BlockedParts = null,
                         }
                         : null,
                 null,
@@ -399,7 +400,8 @@ internal sealed class RemediationEngine(
                         Runbook = runbook.Name,
                         Proposal = call,
                         Blocked = plan.ApprovalReason,
-                        Evidence = Merge(i.Evidence, plan.Evidence),
+                        BlockedParts = null,
+ Evidence = Merge(i.Evidence, plan.Evidence),
                         Offers = plan.Alternatives,
                     },
             null,
@@ -434,6 +436,7 @@ internal sealed class RemediationEngine(
                         Runbook = runbook.Name,
                         Proposal = call,
                         Blocked = null,
+                        BlockedParts = null,
                         Attempts = [.. i.Attempts, attempt],
                         Evidence = Merge(i.Evidence, plan.Evidence),
                     },
@@ -644,6 +647,7 @@ internal sealed class RemediationEngine(
                     {
                         State = IncidentState.Diagnosing,
                         Blocked = reason,
+                        BlockedParts = null,
                         Attempts = [.. i.Attempts.Where(a => a != attempt)],
                     }
                     : null,
@@ -727,6 +731,7 @@ internal sealed class RemediationEngine(
                             EscalationReason = EscalationReason.Declined,
                             Blocked =
                                 $"{approval.DecidedBy} declined{(approval.Reason is null ? "" : $": {approval.Reason}")}.",
+                            BlockedParts = null,
                         }
                         : i with
                         {
@@ -754,6 +759,7 @@ internal sealed class RemediationEngine(
                     State = IncidentState.Acting,
                     Approval = null,
                     Blocked = null,
+                    BlockedParts = null,
                     Attempts = [.. i.Attempts, new(approval.DecidedAt ?? time.GetUtcNow(), i.Runbook!, runId, null)],
                 },
             null,
@@ -784,7 +790,8 @@ internal sealed class RemediationEngine(
                     {
                         State = IncidentState.Diagnosing,
                         Blocked = reason,
-                        Evidence = Merge(i.Evidence, plan?.Evidence ?? []),
+                        BlockedParts = (plan as RemediationPlan.Blocked)?.Parts,
+ Evidence = Merge(i.Evidence, plan?.Evidence ?? []),
                         Offers = plan?.Alternatives ?? i.Offers,
                     },
             null,
@@ -816,6 +823,7 @@ internal sealed class RemediationEngine(
                         HasNeededOperator = true,
                         EscalationReason = code,
                         Blocked = reason,
+                        BlockedParts = null,
                     },
             null,
             cancellationToken

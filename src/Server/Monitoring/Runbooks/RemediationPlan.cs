@@ -42,5 +42,12 @@ internal abstract record RemediationPlan
     }
 
     /// <param name="Reason">A complete sentence. The runbook is planned again later.</param>
-    public sealed record Blocked(string Reason) : RemediationPlan;
+    public sealed record Blocked(string Reason) : RemediationPlan
+    {
+        public Blocked(IReadOnlyList<ReasonPart> parts)
+            : this(ReasonPart.Join(parts)) => Parts = parts.Any(part => part.IsAdvice) ? parts : null;
+
+        /// <summary>The parts of the reason, if it contains advice.</summary>
+        public IReadOnlyList<ReasonPart>? Parts { get; }
+    }
 }

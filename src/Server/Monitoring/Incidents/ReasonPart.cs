@@ -1,0 +1,16 @@
+using System.Text.Json.Serialization;
+
+namespace Jarvis.Server.Monitoring.Incidents;
+
+/// <summary>One or more sentences of the reason why no fix is running.</summary>
+/// <param name="Text">The sentences.</param>
+/// <param name="IsAdvice">Whether they say what to do, so that a text with advice of its own can leave them out.</param>
+public sealed record ReasonPart(
+    string Text,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool IsAdvice = false
+)
+{
+    internal static ReasonPart Advice(string text) => new(text, IsAdvice: true);
+
+    internal static string Join(IEnumerable<ReasonPart> parts) => string.Join(' ', parts.Select(part => part.Text));
+}
