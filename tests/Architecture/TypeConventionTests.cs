@@ -58,6 +58,15 @@ public sealed class TypeConventionTests
         "ToolCatalogue.ByPolicy",
     ];
 
+    private static readonly string[] ErrorNames = ["Error", "Failure", "Problem", "Refusal", "Refused"];
+
+    private static readonly Dictionary<string, string> ValuesBesideErrors = new()
+    {
+        ["GuestChangeRunner.RestoreAsync"] = "The files can be restored although a command has failed.",
+        ["JobCombiner.SelectStepsAsync"] = "Some calls are refused, and the others run.",
+        ["JobStepValidator.PrepareAsync"] = "The audit row of a refusal describes the prepared call.",
+    };
+
     [Fact]
     public void The_rules_cover_every_assembly() =>
         Assert.All(Assemblies.All, assembly => Assert.NotEmpty(assembly.GetTypes()));
@@ -120,6 +129,29 @@ public sealed class TypeConventionTests
             where types.Contains(typeof(CancellationToken)) && types[^1] != typeof(CancellationToken)
             select $"{type.FullName}.{method.Name}"
         );
+
+    [Fact]
+    public void An_expected_failure_is_a_Result_and_not_a_tuple_or_an_out_parameter()
+    {
+        var found = (
+            from type in Assemblies.Types
+            from method in type.GetMethods(Static | BindingFlags.Instance)
+            where !method.Name.Contains('<', StringComparison.Ordinal) && method.Name != "Deconstruct"
+            where !method.Attributes.HasFlag(MethodAttributes.PinvokeImpl)
+            where method.GetParameters().Append(method.ReturnParameter).Any(CarriesError)
+            select $"{type.Name}.{method.Name}"
+        ).ToList();
+
+        Expect.None(found.Except(ValuesBesideErrors.Keys));
+        Expect.None(ValuesBesideErrors.Keys.Except(found));
+    }
+
+    private static bool CarriesError(ParameterInfo parameter)
+    {
+        var elements = parameter.GetCustomAttribute<TupleElementNamesAttribute>()?.TransformNames ?? [];
+        var names = elements.Append(parameter.IsOut ? parameter.Name : null);
+        return names.Intersect(ErrorNames, StringComparer.OrdinalIgnoreCase).Any();
+    }
 
     private static bool IsMutable(Type type) =>
         MutableTypes.Contains(type.IsGenericType ? type.GetGenericTypeDefinition() : type);

@@ -267,7 +267,11 @@ public sealed class Approvals
             );
         }
 
-        WithdrawWhere(approval => DependsOn(approval, user), "the user's role or scope was changed", isListedAsWithdrawn: true);
+        WithdrawWhere(
+            approval => DependsOn(approval, user),
+            "the user's role or scope was changed",
+            isListedAsWithdrawn: true
+        );
     }
 
     internal void WithdrawForUser(string user, string reason) =>
@@ -287,7 +291,15 @@ public sealed class Approvals
                 var requester = JsonSerializer.Deserialize(approval.Caller, SafetyJson.Default.Caller)!;
                 transaction.Approvals.Decide(approval.Id, ApprovalState.Denied, "Jarvis", reason, _context.Clock.Now);
                 transaction.Approvals.MarkWithdrawn(approval.Id, isReplaced: false);
-                AppendAudit(transaction, _context.AuditEntries.NewId(), requester, approval.Id, approval.Tool, "DENIED", reason, isWithdrawn: isListedAsWithdrawn
+                AppendAudit(
+                    transaction,
+                    _context.AuditEntries.NewId(),
+                    requester,
+                    approval.Id,
+                    approval.Tool,
+                    "DENIED",
+                    reason,
+                    isWithdrawn: isListedAsWithdrawn
                 );
             }
 
@@ -322,7 +334,15 @@ public sealed class Approvals
                     _context.Clock.Now
                 );
                 transaction.Approvals.MarkWithdrawn(approval.Id, isReplaced);
-                AppendAudit(transaction, _context.AuditEntries.NewId(), requester, approval.Id, approval.Tool, "DENIED", reason, isWithdrawn: true
+                AppendAudit(
+                    transaction,
+                    _context.AuditEntries.NewId(),
+                    requester,
+                    approval.Id,
+                    approval.Tool,
+                    "DENIED",
+                    reason,
+                    isWithdrawn: true
                 );
             }
 

@@ -51,8 +51,7 @@ public sealed class JobRun
         }
 
         RecordSteps(job);
-        var cause =
-            _activeRun.CancelledBy is null && !job.IsWithdrawn ? (CauseCode?)null : CauseCode.Cancelled;
+        var cause = _activeRun.CancelledBy is null && !job.IsWithdrawn ? (CauseCode?)null : CauseCode.Cancelled;
         if (job.ToJob().RanPastFailure)
         {
             throw new JobStoppedException(DescribeFailures(job), cause);

@@ -145,7 +145,11 @@ internal sealed class JobStepRunner
         var result = isKnown ? ToResult(run.ToOutcome()) : new(JobStepState.Unknown, id, "It is not repeated.", null);
         if (result.State is not JobStepState.Completed)
         {
-            result = result with { Detail = $"Jarvis restarted during this step. {result.Detail}", WasInterrupted = true };
+            result = result with
+            {
+                Detail = $"Jarvis restarted during this step. {result.Detail}",
+                WasInterrupted = true,
+            };
         }
         else if (reverse is not null && await _states.HasSameGuestsAsync(job, step, cancellationToken))
         {

@@ -32,7 +32,7 @@ internal sealed class McpRequestContext
     public string BaseUrl { get; private set; } = "";
 
     /// <summary>Parses the body before the SDK does. Returns the error, or null if the body is valid.</summary>
-    public (McpErrorCode Code, string Error)? Parse(HttpRequest request, ReadOnlyMemory<byte> body)
+    public (McpErrorCode Code, string Message)? Parse(HttpRequest request, ReadOnlyMemory<byte> body)
     {
         BaseUrl = $"{request.Scheme}://{request.Host}";
         Tool = "";

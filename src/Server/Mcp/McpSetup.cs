@@ -200,10 +200,10 @@ public static partial class McpSetup
             var handler = context.RequestServices.GetRequiredService<McpToolCallHandler>();
             if (call.Parse(context.Request, body.GetBuffer().AsMemory(0, (int)body.Length)) is { } error)
             {
-                handler.AuditMalformed(call, error.Error);
+                handler.AuditMalformed(call, error.Message);
                 context.Response.StatusCode = StatusCodes.Status400BadRequest;
                 await context.Response.WriteAsJsonAsync(
-                    new JsonRpcErrorResponse("2.0", null, new((int)error.Code, error.Error)),
+                    new JsonRpcErrorResponse("2.0", null, new((int)error.Code, error.Message)),
                     context.RequestAborted
                 );
                 return;

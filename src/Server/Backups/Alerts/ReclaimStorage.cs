@@ -110,9 +110,17 @@ internal sealed class ReclaimStorage(ManagedSnapshotStore restorePoints, LiveClu
                 names.Length == 0
                     ? $"Proxmox lists no volumes on {storage.Id}, so other data fills it."
                     : $"The largest uses of {storage.Id}: {names}. {usage.DescribeUnlisted()}".TrimEnd(),
-                .. hasBackups ? [ $"Jarvis proposes deleting no backup, because it keeps the newest {BackupsToKeep} of each guest.", ] : Array.Empty<string>(),
-];
-            return new RemediationPlan.Blocked([new(string.Join(' ', sentences)), .. usage.Advice.Select(ReasonPart.Advice)])
+                .. hasBackups
+                    ?
+                    [
+                        $"Jarvis proposes deleting no backup, because it keeps the newest {BackupsToKeep} of each guest.",
+                    ]
+                    : Array.Empty<string>(),
+            ];
+            return new RemediationPlan.Blocked([
+                new(string.Join(' ', sentences)),
+                .. usage.Advice.Select(ReasonPart.Advice),
+            ])
             {
                 Evidence = evidence,
                 Alternatives = alternatives,

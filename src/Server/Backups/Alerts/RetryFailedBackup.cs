@@ -157,7 +157,10 @@ internal sealed partial class RetryFailedBackup : Runbook
         );
         if (storage?.StatusOn(guest.Node) is not StorageStatus.Available)
         {
-            return ($"{storageName} is not available on {guest.Node}.", [advice ?? "Check the storage under Datacenter → Storage."]);
+            return (
+                $"{storageName} is not available on {guest.Node}.",
+                [advice ?? "Check the storage under Datacenter → Storage."]
+            );
         }
 
         var free = storage.Free;
@@ -174,7 +177,10 @@ internal sealed partial class RetryFailedBackup : Runbook
 
         // A quota or the node's temporary directory can run out while the storage shows free space.
         return free - facts.FreeBytes < MinFreedBytes
-            ? ($"no space has been freed on {storageName} since it failed.", [advice, "If the storage has room, check its quota and the node's temporary directory."])
+            ? (
+                $"no space has been freed on {storageName} since it failed.",
+                [advice, "If the storage has room, check its quota and the node's temporary directory."]
+            )
             : null;
     }
 

@@ -101,7 +101,7 @@ internal static partial class FirewallRulesApi
     private static string? FindMacro(ConfigSection rule) =>
         Array.Find(Macros, macro => macro.Equals(rule.Get("macro"), StringComparison.OrdinalIgnoreCase));
 
-    private static (string Option, string Error)? FindError(ApiCall call, ConfigSection rule)
+    private static (string Option, string Message)? FindError(ApiCall call, ConfigSection rule)
     {
         foreach (var key in (string[])["source", "dest"])
         {
