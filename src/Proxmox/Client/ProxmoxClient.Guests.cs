@@ -49,8 +49,15 @@ public sealed partial class ProxmoxClient
         ObjectDisposedException.ThrowIf(disposed.IsCancellationRequested, this);
         cancellationToken.ThrowIfCancellationRequested();
         var path = GuestPath("/status/current", node, type, vmid);
+        if (policy is not null)
+        {
+            return await GetGuestStatusNowAsync(node, type, vmid, cancellationToken);
+        }
+
         return await cache
-            .GetAsync(path.Value, maxAge, () => GetGuestStatusNowAsync(node, type, vmid, disposed.Token))
+            .GetAsync(path.Value, maxAge, options.StorageAge, () =>
+                GetGuestStatusNowAsync(node, type, vmid, disposed.Token)
+            )
             .WaitAsync(cancellationToken);
     }
 
@@ -97,15 +104,23 @@ public sealed partial class ProxmoxClient
     {
         ObjectDisposedException.ThrowIf(disposed.IsCancellationRequested, this);
         var path = GuestPath("/status/current", node, type, vmid);
+        if (policy is not null)
+        {
+            return ReadWithPolicyAsync(policy, path, () => EnqueueAsync(disposed.Token), cancellationToken);
+        }
+
         return ShareAsync(
             path,
             async token =>
             {
                 await options.AdmitCall(token);
-                return await guestStatuses.GetAsync(path.Value, () => FetchGuestStatusAsync(path, node, vmid), token);
+                return await EnqueueAsync(token);
             },
             cancellationToken
         );
+
+        Task<GuestStatus> EnqueueAsync(CancellationToken token) =>
+            guestStatuses.GetAsync(path.Value, () => owner.FetchGuestStatusAsync(path, node, vmid), token);
     }
 
     /// <summary>Returns the guest's settings with the pending values that apply at the next start.</summary>

@@ -26,7 +26,7 @@ public sealed partial class ProxmoxClient
         "/storage",
     ];
 
-    private readonly ConditionalWeakTable<ReadScope, ResponseCache> sharedResponses = [];
+    private readonly ConditionalWeakTable<ReadScope, ResponseCache> sharedResponses;
 
     /// <summary>Sends the read, unless the current <see cref="ReadScope"/> has done so.</summary>
     private Task<T> ShareAsync<T>(
@@ -42,7 +42,9 @@ public sealed partial class ProxmoxClient
 
         cancellationToken.ThrowIfCancellationRequested();
         var disposal = disposed.Token;
-        return responses.GetAsync(path.Value, MaxSharedAge, () => read(disposal)).WaitAsync(cancellationToken);
+        return responses
+            .GetAsync(path.Value, MaxSharedAge, MaxSharedAge, () => read(disposal))
+            .WaitAsync(cancellationToken);
     }
 
     private Task<T>? FindShared<T>(ApiPath path) => FindSharedResponses(path)?.Find<T>(path.Value, MaxSharedAge);

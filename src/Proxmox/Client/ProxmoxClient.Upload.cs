@@ -51,6 +51,7 @@ public sealed partial class ProxmoxClient
                     timeout,
                     cancellationToken
                 );
+                startedTasks.Add(response.Data);
                 return Upid.TryParse(response.Data.ToString(), out var upid)
                     ? upid
                     : throw context.CreateException(ProxmoxFailure.OutcomeUnknown, "the response has no task ID");
@@ -80,7 +81,7 @@ public sealed partial class ProxmoxClient
             }
             finally
             {
-                cache.Clear();
+                Forget();
             }
         }
 

@@ -18,8 +18,9 @@ public sealed partial class ProxmoxClient : IDisposable
     private readonly ResponseCache cache;
     private readonly GuestStatusQueue guestStatuses;
     private readonly CallLog log;
-    private readonly ProxmoxJson json = ProxmoxJson.Create();
-    private readonly CancellationTokenSource disposed = new();
+    private readonly StartedTasks startedTasks;
+    private readonly ProxmoxJson json;
+    private readonly CancellationTokenSource disposed;
 
     public ProxmoxClient(ProxmoxOptions options, TimeProvider time)
     {
@@ -31,6 +32,11 @@ public sealed partial class ProxmoxClient : IDisposable
         cache = new ResponseCache(time);
         guestStatuses = new GuestStatusQueue(time);
         log = new CallLog(time, options.CallFinished);
+        startedTasks = new StartedTasks();
+        json = ProxmoxJson.Create();
+        disposed = new CancellationTokenSource();
+        sharedResponses = [];
+        owner = this;
     }
 
     /// <summary>Statistics of the requests of the last minute.</summary>
@@ -53,13 +59,18 @@ public sealed partial class ProxmoxClient : IDisposable
 
     public void Dispose()
     {
+        if (owner != this)
+        {
+            return;
+        }
+
         disposed.Cancel();
         endpoints.Dispose();
         session.Dispose();
         disposed.Dispose();
     }
 
-    /// <summary>Clears the response cache, for example after a task has changed the cluster.</summary>
+    /// <summary>Clears the response cache, for example after a command over SSH has changed the cluster.</summary>
     public void Forget()
     {
         cache.Clear();
@@ -70,11 +81,18 @@ public sealed partial class ProxmoxClient : IDisposable
     {
         ObjectDisposedException.ThrowIf(disposed.IsCancellationRequested, this);
         cancellationToken.ThrowIfCancellationRequested();
+        if (policy is not null)
+        {
+            return (await ReadWithPolicyAsync<T>(policy, path, cancellationToken)).Data!;
+        }
+
         var response = FindShared<Envelope<T>>(path) ?? cache.Find<Envelope<T>>(path.Value, maxAge);
         if (response is null)
         {
             await options.AdmitCall(cancellationToken);
-            response = cache.GetAsync(path.Value, maxAge, () => FetchWithFailoverAsync<T>(path, disposed.Token));
+            response = cache.GetAsync(path.Value, maxAge, options.StorageAge, () =>
+                FetchWithFailoverAsync<T>(path, disposed.Token)
+            );
         }
 
         return (await response.WaitAsync(cancellationToken)).Data!;
@@ -82,15 +100,24 @@ public sealed partial class ProxmoxClient : IDisposable
 
     /// <summary>
     /// Reads without caching or request sharing. For responses that are large, rarely needed or must be current.
+    /// A view follows its <see cref="ReadPolicy"/> instead.
     /// </summary>
     private async Task<T> ReadUncachedAsync<T>(ApiPath path, CancellationToken cancellationToken)
     {
         ObjectDisposedException.ThrowIf(disposed.IsCancellationRequested, this);
-        return (await ShareAsync(path, token => FetchAsync<T>(path, token), cancellationToken)).Data!;
+        var response = policy is null
+            ? ShareAsync(path, token => FetchAsync<T>(path, token), cancellationToken)
+            : ReadWithPolicyAsync<T>(policy, path, cancellationToken);
+        return (await response).Data!;
     }
 
     private async Task<Envelope<T>> FetchAsync<T>(ApiPath path, CancellationToken cancellationToken)
     {
+        if (policy is not null)
+        {
+            return await ReadWithPolicyAsync<T>(policy, path, cancellationToken);
+        }
+
         await options.AdmitCall(cancellationToken);
         return await FetchWithFailoverAsync<T>(path, cancellationToken);
     }
@@ -102,7 +129,7 @@ public sealed partial class ProxmoxClient : IDisposable
         CancellationToken cancellationToken
     )
     {
-        await options.AdmitCall(cancellationToken);
+        await AdmitAsync(path, cancellationToken);
         return await SendReadAsync<T>(endpoint, path, remaining, cancellationToken);
     }
 
@@ -138,6 +165,7 @@ public sealed partial class ProxmoxClient : IDisposable
                     report(config);
                 }
 
+                InvalidateAfterTasks(path, envelope.Data);
                 await RefreshFingerprintsAsync(path, failures, cancellationToken);
                 return envelope;
             }
@@ -216,12 +244,12 @@ public sealed partial class ProxmoxClient : IDisposable
     )
     {
         ObjectDisposedException.ThrowIf(disposed.IsCancellationRequested, this);
-        await options.AdmitCall(cancellationToken);
+        await AdmitAsync(path, cancellationToken);
         var isQuery = method == HttpMethod.Delete;
         var target = isQuery ? path.WithQuery(form) : path;
         var started = TimeoutClock.GetTimestamp();
         var failures = new List<ProxmoxException>();
-        Forget();
+        InvalidateForWrite(path);
         try
         {
             foreach (var endpoint in endpoints.InFailoverOrder())
@@ -246,6 +274,7 @@ public sealed partial class ProxmoxClient : IDisposable
                         cancellationToken
                     );
                     endpoints.MarkSucceeded(endpoint);
+                    startedTasks.Add(envelope.Data);
                     return (envelope.Data, endpoint);
                 }
                 catch (ProxmoxException failure) when (body.WasSent && IsOutcomeUnknown(failure))
@@ -277,7 +306,7 @@ public sealed partial class ProxmoxClient : IDisposable
         }
         finally
         {
-            Forget();
+            InvalidateForWrite(path);
             if (GuestConfigTraffic.FindWrittenGuest(path) is { } vmid)
             {
                 options.GuestConfigs?.Invalidate(vmid);

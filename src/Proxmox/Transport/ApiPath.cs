@@ -41,6 +41,8 @@ internal readonly record struct ApiPath(string Template, string Value)
 
     public ApiPath WithQuery(Form query) => query.IsEmpty ? this : this with { Value = $"{Value}?{query}" };
 
+    public ProxmoxRequest ToRequest() => new(Template, Value.Split('?')[0]);
+
     public bool IsNodePath => Template.StartsWith("/nodes/", StringComparison.Ordinal);
 
     /// <summary>Whether reading this path is a large download, or waits for storages or disks, which may be remote or asleep.</summary>
@@ -53,6 +55,10 @@ internal readonly record struct ApiPath(string Template, string Value)
                 or "/nodes/{node}/disks/list"
                 or "/nodes/{node}/disks/smart"
                 or "/pve-docs/api-viewer/apidoc.js";
+
+    /// <summary>A period can be very large, and is hardly ever requested twice.</summary>
+    public bool IsJournalPeriod =>
+        Template is "/nodes/{node}/journal" && Value.Contains("until=", StringComparison.Ordinal);
 
     public bool IsGuestStatus =>
         Template is "/nodes/{node}/qemu/{vmid}/status/current" or "/nodes/{node}/lxc/{vmid}/status/current";

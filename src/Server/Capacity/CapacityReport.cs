@@ -98,7 +98,7 @@ public sealed record StorageAllocation(
 )
 {
     internal static async Task<StorageAllocation> ReadAsync(
-        LookupService lookups,
+        ClusterReaders readers,
         LiveCluster cluster,
         StorageView storage,
         StorageOutlook? outlook,
@@ -114,14 +114,14 @@ public sealed record StorageAllocation(
             storage.Id,
             storage.Total,
             storage.Used,
-            await ReadAllocatedAsync(lookups, cluster, storage, cancellationToken),
+            await ReadAllocatedAsync(readers, cluster, storage, cancellationToken),
             outlook?.Trend ?? StorageTrend.Unknown,
             outlook?.DaysUntilFull
         );
     }
 
     private static async Task<long?> ReadAllocatedAsync(
-        LookupService lookups,
+        ClusterReaders readers,
         LiveCluster cluster,
         StorageView storage,
         CancellationToken cancellationToken
@@ -137,14 +137,13 @@ public sealed record StorageAllocation(
             return null;
         }
 
-        var volumes = await lookups.ListStorageAsync(
-            cluster,
-            $"allocated volumes {storage.Id}",
-            TimeSpan.FromMinutes(1),
-            1,
-            client => client.GetStorageContentAsync(node, storage.Name, null, null, CancellationToken.None),
-            cancellationToken
-        );
+        var volumes = await readers
+            .For(cluster, CallerScope.Current)
+            .ReadAsync(
+                TimeSpan.FromMinutes(1),
+                client => client.GetStorageContentAsync(node, storage.Name, null, null, cancellationToken),
+                cancellationToken
+            );
         return volumes.Value?.Where(v => IsGuestDisk(v.Content)).Sum(v => v.Size);
     }
 

@@ -15,7 +15,7 @@ namespace Jarvis.Server.Capacity;
 /// <summary>The capacity planning tools.</summary>
 internal sealed class CapacityTools(
     TargetResolver resolver,
-    LookupService lookups,
+    ClusterReaders readers,
     DependencyService dependencies,
     MetricHistory history,
     MetricsReader metricsReader,
@@ -186,7 +186,7 @@ internal sealed class CapacityTools(
         var storages = view
             .Storages.Where(s => !s.Missing)
             .Select(s =>
-                StorageAllocation.ReadAsync(lookups, live, s, outlooks.GetValueOrDefault(s.Id), cancellationToken)
+                StorageAllocation.ReadAsync(readers, live, s, outlooks.GetValueOrDefault(s.Id), cancellationToken)
             );
         var allocations = await Task.WhenAll(storages);
         var byNode = await samples;
@@ -377,8 +377,7 @@ internal sealed class CapacityTools(
         {
             return await resolver.QueryAsync(
                 cluster,
-                $"memory headroom {node.Name}",
-                client => MemoryHeadroom.GetAsync(cluster, client, node, node.MaxMemory, CancellationToken.None),
+                client => MemoryHeadroom.GetAsync(cluster, client, node, node.MaxMemory, cancellationToken),
                 cancellationToken
             );
         }
@@ -402,8 +401,7 @@ internal sealed class CapacityTools(
         {
             return await resolver.QueryAsync(
                 cluster,
-                "nodes in HA maintenance",
-                client => HaManagerState.ReadNodesInMaintenanceAsync(cluster, client, CancellationToken.None),
+                client => HaManagerState.ReadNodesInMaintenanceAsync(cluster, client, cancellationToken),
                 cancellationToken
             );
         }

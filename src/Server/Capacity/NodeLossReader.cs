@@ -69,7 +69,6 @@ internal static class NodeLossReader
 
     [Limit("Nodes whose bridges, CPU and files the prediction of a node failure reads")]
     private const int MaxCheckedNodes = 32;
-    private const int HaCalls = 5;
     private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(5);
 
     /// <summary>With <c>onlyVmid</c>, the prediction is complete only for that guest, and needs fewer calls.</summary>
@@ -108,11 +107,10 @@ internal static class NodeLossReader
 
         async ValueTask ReadConfigAsync(GuestView guest, CancellationToken token)
         {
-            var type = LookupService.GetApiGuestType(guest);
+            var type = guest.GetApiType();
             var query = resolver.QueryAsync(
                 cluster,
-                $"recovery config {guest.Vmid}",
-                client => client.GetGuestConfigAsync(node, type, guest.Vmid, CancellationToken.None),
+                client => client.GetGuestConfigAsync(node, type, guest.Vmid, token),
                 token
             );
             if (await TryAsync(query) is { } config)
@@ -167,7 +165,7 @@ internal static class NodeLossReader
         TargetResolver resolver,
         LiveCluster cluster,
         CancellationToken cancellationToken
-    ) => resolver.QueryAsync(cluster, "HA configuration", ReadHaAsync, HaCalls, cancellationToken);
+    ) => resolver.QueryAsync(cluster, ReadHaAsync, cancellationToken);
 
     /// <summary>Counts the votes that remain without the node.</summary>
     public static Task<QuorumVotes> ReadVotesAsync(
@@ -178,8 +176,7 @@ internal static class NodeLossReader
     ) =>
         resolver.QueryAsync(
             cluster,
-            $"votes without {node}",
-            client => QuorumVotes.ReadAsync(client, cluster, new HashSet<string> { node }, CancellationToken.None),
+            client => QuorumVotes.ReadAsync(client, cluster, new HashSet<string> { node }, cancellationToken),
             cancellationToken
         );
 
@@ -192,8 +189,7 @@ internal static class NodeLossReader
     ) =>
         resolver.QueryAsync(
             cluster,
-            $"recovery replication {node}",
-            client => client.GetNodeReplicationNowAsync(node, CancellationToken.None),
+            client => client.GetNodeReplicationNowAsync(node, cancellationToken),
             cancellationToken
         );
 

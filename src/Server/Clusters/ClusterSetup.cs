@@ -74,7 +74,7 @@ internal static class ClusterSetup
             .AddSingleton<PollerSupervisor>();
         builder
             .Services.AddSingleton<ClusterResponseWriter>()
-            .AddSingleton<LookupService>()
+            .AddSingleton<ClusterReaders>()
             .AddSingleton<GuestSystemReader>()
             .AddSingleton<GuestAddressCache>()
             .AddSingleton<MetricsReader>()
@@ -86,7 +86,6 @@ internal static class ClusterSetup
             .AddSingleton<HaReplicaReader>()
             .AddSingleton<CephLocator>()
             .AddSingleton<UncheckedItems>()
-            .AddSingleton<BackgroundReader>()
             .AddClusterData<SettingFamilies>()
             .AddSingleton<WriteAccess>();
         builder

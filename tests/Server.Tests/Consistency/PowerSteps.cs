@@ -172,7 +172,7 @@ internal static class PowerSteps
         Assert.True(await TryRunAsync(world, "shutdown_node", new { node = "pve3" }));
         await rig.AdvanceAsync(TimeSpan.FromMinutes(3), 3);
         var token = rig
-            .Cluster.Server.Services.GetRequiredService<LookupService>()
+            .Cluster.Server.Services.GetRequiredService<ClusterReaders>()
             .GetTokenId(rig.Cluster.Clusters.Find(rig.Lab)!);
         var bearer = await world.GetTokenAsync("admin");
         var run = await world.TryStartApprovedAsync("start_cluster", new { node = "pve3" });

@@ -124,7 +124,7 @@ public sealed class SelfProtectionTests
         var machine = new LocalMachine([], [UnusedMac], null, GuestType.Vm) { IsInAppContainer = isInDocker };
         await using var rig = await StartAsync(machine);
         var cluster = rig.Cluster.Clusters.Only!;
-        var locator = new SelfLocator(machine, rig.Cluster.Server.Services.GetRequiredService<LookupService>());
+        var locator = new SelfLocator(machine, rig.Cluster.Server.Services.GetRequiredService<ClusterReaders>());
         if (hasUnreadGuest)
         {
             // A read that is still under way would succeed.

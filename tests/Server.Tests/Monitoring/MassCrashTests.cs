@@ -389,7 +389,7 @@ public sealed class MassCrashTests : IAsyncLifetime
             budget.MarkAsUrgent();
             while (true)
             {
-                await budget.AdmitAsync(1, cancellationToken);
+                await budget.AdmitAsync(cancellationToken);
             }
         }
     }

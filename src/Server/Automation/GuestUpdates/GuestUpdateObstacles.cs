@@ -1,6 +1,5 @@
 using Jarvis.Server.Automation.GuestUpdates.Planning;
 using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Tools;
 
@@ -12,13 +11,12 @@ internal sealed class GuestUpdateObstacles(TargetResolver resolver)
     /// <summary>Returns null if the guest's configuration allows an update, or cannot be read.</summary>
     public async Task<string?> FindAsync(LiveCluster cluster, GuestView guest, CancellationToken cancellationToken)
     {
-        var type = LookupService.GetApiGuestType(guest);
+        var type = guest.GetApiType();
         try
         {
             var config = await resolver.QueryAsync(
                 cluster,
-                $"config {guest.Vmid}",
-                client => client.GetGuestConfigAsync(guest.Node, type, guest.Vmid, CancellationToken.None),
+                client => client.GetGuestConfigAsync(guest.Node, type, guest.Vmid, cancellationToken),
                 cancellationToken
             );
             return GuestUpdatePlanner.FindCommandObstacle(resolver.CreateHandle(cluster, guest), config);

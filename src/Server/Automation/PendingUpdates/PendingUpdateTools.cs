@@ -94,8 +94,6 @@ internal sealed class PendingUpdateTools(
             return await fanOut.QueryNodesAsync<NodeUpdates>(
                 null,
                 cluster,
-                "pending updates",
-                NodeUpdateQuery.Calls,
                 async (client, target) => [await NodeUpdateQuery.ReadAsync(client, target)],
                 _ => 0,
                 int.MaxValue,

@@ -94,7 +94,7 @@ internal static class SchedulesApi
         [MaxLength(16)] string? kind,
         [MaxLength(64)] string? cluster,
         LiveClusters clusters,
-        LookupService lookupService,
+        ClusterReaders readers,
         TimeProvider time,
         CancellationToken cancellationToken
     )
@@ -111,14 +111,13 @@ internal static class SchedulesApi
         }
 
         var node = selected.Current.View.Nodes.FirstOrDefault(n => n.Status is NodeStatus.Online)?.Name ?? "localhost";
-        var clock = await lookupService.QueryAsync(
-            selected,
-            "time zone",
-            TimeZoneCacheDuration,
-            1,
-            client => client.GetNodeTimeAsync(node, CancellationToken.None),
-            cancellationToken
-        );
+        var clock = await readers
+            .For(selected, CallerScope.Current)
+            .ReadAsync(
+                TimeZoneCacheDuration,
+                client => client.GetNodeTimeAsync(node, cancellationToken),
+                cancellationToken
+            );
         return clock.Value is { } value ? Preview(text, value.TimeZone ?? "", kind, time) : clock.Error!.ToProblem();
     }
 

@@ -13,23 +13,18 @@ internal static class BackupConfigQuery
     private static readonly TimeSpan MaxAge = TimeSpan.FromMinutes(10);
 
     public static Task<Result<GuestConfig, ApiError>> ReadAsync(
-        LookupService lookups,
+        ClusterReaders readers,
         LiveCluster cluster,
         StorageView storage,
         BackupFile backup,
         CancellationToken cancellationToken
     ) =>
-        lookups.ListStorageAsync(
-            cluster,
-            $"configuration in {storage.Id} {backup.VolumeId}",
-            MaxAge,
-            1,
-            client =>
-                client.GetBackupConfigAsync(
-                    storage.Node ?? storage.QueryNode!,
-                    backup.VolumeId,
-                    CancellationToken.None
-                ),
-            cancellationToken
-        );
+        readers
+            .For(cluster, CallerScope.Current)
+            .ReadAsync(
+                MaxAge,
+                client =>
+                    client.GetBackupConfigAsync(storage.Node ?? storage.QueryNode!, backup.VolumeId, cancellationToken),
+                cancellationToken
+            );
 }

@@ -1,11 +1,9 @@
 using System.Runtime.CompilerServices;
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Safety;
 using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
-using Jarvis.Server.Platform.Http;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
 namespace Jarvis.Server.Backups.Inventory;
@@ -31,7 +29,7 @@ internal sealed record BackupConfig(ILookup<int, ExcludedDisk> ExcludedDisks, Ti
 }
 
 /// <summary>Reads the settings that affect backups. The number of calls does not depend on the guests.</summary>
-internal sealed class BackupConfigReader(LookupService lookupService)
+internal sealed class BackupConfigReader(ClusterReaders readers)
 {
     [Limit("Enabled backup jobs that are checked for excluded disks")]
     private const int MaxJobs = 50;
@@ -54,13 +52,13 @@ internal sealed class BackupConfigReader(LookupService lookupService)
     {
         if (cluster.Current.View.Header.UnreachableSince is null)
         {
-            var result = await QueryAsync(
-                cluster,
-                "backup storage settings",
-                maxAge,
-                client => client.GetStorageConfigNowAsync(CancellationToken.None),
-                cancellationToken
-            );
+            var result = await readers
+                .For(cluster, CallerScope.Jarvis)
+                .ReadInBackgroundAsync(
+                    maxAge,
+                    client => client.GetStorageConfigNowAsync(cancellationToken),
+                    cancellationToken
+                );
             if (result.Value is { } storages)
             {
                 _lastStorages.AddOrUpdate(cluster, storages.DistinctBy(s => s.Storage).ToDictionary(s => s.Storage));
@@ -80,15 +78,17 @@ internal sealed class BackupConfigReader(LookupService lookupService)
         string? error = null;
         foreach (var job in jobs.Where(job => job.WillRun).Take(MaxJobs))
         {
-            var result = await QueryAsync(
-                cluster,
-                $"disks of backup job {job.Id}",
-                BackupStatusReader.CacheDuration,
-                client => ReadExcludedDisksAsync(client, job.Id),
-                cancellationToken
-            );
-            disks.UnionWith(result.Value?.Disks ?? []);
-            error = result.Error?.Detail ?? result.Value!.Error;
+            // A slow node must not delay every request.
+            var result = await readers
+                .For(cluster, CallerScope.Jarvis)
+                .ReusingFailures()
+                .ReadInBackgroundAsync(
+                    BackupStatusReader.CacheDuration,
+                    client => ReadExcludedDisksAsync(client, job.Id, cancellationToken),
+                    cancellationToken
+                );
+            disks.UnionWith(result.Value ?? []);
+            error = result.Error?.Detail;
             if (error is not null)
             {
                 break;
@@ -98,33 +98,27 @@ internal sealed class BackupConfigReader(LookupService lookupService)
         return new(disks.ToLookup(disk => disk.Vmid), await GetUtcOffsetAsync(cluster, cancellationToken), error);
     }
 
-    private static async Task<JobDisks> ReadExcludedDisksAsync(ProxmoxClient client, string jobId)
+    private static async Task<IReadOnlyList<ExcludedDisk>> ReadExcludedDisksAsync(
+        ProxmoxClient client,
+        string jobId,
+        CancellationToken cancellationToken
+    )
     {
-        try
-        {
-            var content = await client.GetBackupJobContentAsync(jobId, CancellationToken.None);
-            return new(
-                [
-                    .. from guest in content.Children ?? []
-                    let volumes = guest.Children ?? []
-                    let hasData = volumes.Any(volume => volume.Included is true && !IsFirmwareState(volume.Id))
-                    from volume in volumes
-                    // Proxmox also leaves out an EFI disk that the VM does not use, which is no loss.
-                    where volume is { Included: false, Reason: "backup=no" or "disabled" or "not a volume" }
-                    select new ExcludedDisk(guest.Id, volume.Id.Split(':')[^1], volume.Reason != "not a volume")
-                    {
-                        LeavesNoDisk = !hasData,
-                        NeedsRoot = RootOnly.PreventsDriveChange(volume.Name ?? ""),
-                    },
-                ],
-                null
-            );
-        }
-        catch (ProxmoxException failure)
-        {
-            // Returned instead of thrown, so that the failure is cached and a slow node does not delay every request.
-            return new([], failure.Message);
-        }
+        var content = await client.GetBackupJobContentAsync(jobId, cancellationToken);
+        return
+        [
+            .. from guest in content.Children ?? []
+            let volumes = guest.Children ?? []
+            let hasData = volumes.Any(volume => volume.Included is true && !IsFirmwareState(volume.Id))
+            from volume in volumes
+            // Proxmox also leaves out an EFI disk that the VM does not use, which is no loss.
+            where volume is { Included: false, Reason: "backup=no" or "disabled" or "not a volume" }
+            select new ExcludedDisk(guest.Id, volume.Id.Split(':')[^1], volume.Reason != "not a volume")
+            {
+                LeavesNoDisk = !hasData,
+                NeedsRoot = RootOnly.PreventsDriveChange(volume.Name ?? ""),
+            },
+        ];
     }
 
     private static bool IsFirmwareState(string volumeId) => volumeId.Split(':')[^1] is "efidisk0" or "tpmstate0";
@@ -137,30 +131,14 @@ internal sealed class BackupConfigReader(LookupService lookupService)
             return TimeSpan.Zero;
         }
 
-        var result = await QueryAsync(
-            cluster,
-            "backup time zone",
-            BackupStatusReader.CacheDuration,
-            client => client.GetNodeTimeAsync(node.Name, CancellationToken.None),
-            cancellationToken
-        );
+        var result = await readers
+            .For(cluster, CallerScope.Jarvis)
+            .ReadInBackgroundAsync(
+                BackupStatusReader.CacheDuration,
+                client => client.GetNodeTimeAsync(node.Name, cancellationToken),
+                cancellationToken
+            );
         var minutes = result.Value is { } clock ? ((clock.LocalTime ?? clock.Time) - clock.Time) / 60 : 0;
         return TimeSpan.FromMinutes(Math.Clamp(minutes, -MaxUtcOffsetMinutes, MaxUtcOffsetMinutes));
     }
-
-    private Task<Result<T, ApiError>> QueryAsync<T>(
-        LiveCluster cluster,
-        string cacheKey,
-        TimeSpan maxAge,
-        Func<ProxmoxClient, Task<T>> query,
-        CancellationToken cancellationToken
-    )
-        where T : class =>
-        lookupService.RunInBackgroundAsync(
-            cluster,
-            () => lookupService.QueryAsync(cluster, cacheKey, maxAge, 1, query, cancellationToken),
-            cancellationToken
-        );
-
-    private sealed record JobDisks(IReadOnlyList<ExcludedDisk> Disks, string? Error);
 }

@@ -13,8 +13,7 @@ namespace Jarvis.Server.Backups.Inventory;
 
 /// <summary>Reads backups, jobs and task logs within the polling budget. Null means that they could not be read.</summary>
 internal sealed class BackupDataReader(
-    LookupService lookupService,
-    BackgroundReader reader,
+    ClusterReaders readers,
     BackupLister backupLister,
     UncheckedItems uncheckedItems,
     ErrorCatalog catalog
@@ -44,7 +43,6 @@ internal sealed class BackupDataReader(
         List<BackupFile> files = [];
         List<UnreadableStorage> unreadable = [];
         List<ApiError> errors = [];
-        // Sequential, because listing all storages at once might never fit into the call budget.
         foreach (var sameName in storages.GroupBy(s => s.Name))
         {
             var listing = await ReadAsync(sameName.Key);
@@ -82,12 +80,11 @@ internal sealed class BackupDataReader(
 
         return new BackupListing(files, unreadable);
 
-        Task<Result<BackupListing, ApiError>> ReadAsync(string? storage) =>
-            lookupService.RunInBackgroundAsync(
-                cluster,
-                () => backupLister.ReadNowAsync(cluster, storage, cancellationToken),
-                cancellationToken
-            );
+        async Task<Result<BackupListing, ApiError>> ReadAsync(string? storage)
+        {
+            readers.For(cluster, CallerScope.Jarvis).BeginBackgroundReads();
+            return await backupLister.ReadNowAsync(cluster, storage, cancellationToken);
+        }
     }
 
     public Task<IReadOnlyList<ScheduledBackup>?> GetBackupJobsAsync(
@@ -96,14 +93,14 @@ internal sealed class BackupDataReader(
     )
     {
         var node = cluster.Current.View.Nodes.FirstOrDefault(n => n is { Status: NodeStatus.Online, Missing: false });
-        return reader.CheckAsync(
-            cluster,
-            ResourceRef.Cluster,
-            "backup jobs",
-            2,
-            client => ScheduledBackup.ReadAllAsync(client, node?.Name, CancellationToken.None),
-            cancellationToken
-        );
+        return readers
+            .For(cluster, CallerScope.Jarvis)
+            .CheckAsync(
+                ResourceRef.Cluster,
+                "backup jobs",
+                client => ScheduledBackup.ReadAllAsync(client, node?.Name, cancellationToken),
+                cancellationToken
+            );
     }
 
     /// <summary>Reads the newest finished backup tasks from a node's own task list.</summary>
@@ -120,54 +117,54 @@ internal sealed class BackupDataReader(
             Limit = limit,
             IncludeRunning = false,
         };
-        var result = await lookupService.RunInBackgroundAsync(
-            cluster,
-            () =>
-                lookupService.QueryAsync(
-                    cluster,
-                    $"backup tasks of {node}",
-                    TimeSpan.MinValue,
-                    1,
-                    client => client.GetNodeTasksNowAsync(node, filter, CancellationToken.None),
-                    cancellationToken
-                ),
-            cancellationToken
-        );
+        var result = await readers
+            .For(cluster, CallerScope.Jarvis)
+            .ReadInBackgroundAsync(
+                ReadPolicy.Uncached,
+                client => client.GetNodeTasksNowAsync(node, filter, cancellationToken),
+                cancellationToken
+            );
         uncheckedItems.Record(cluster, ResourceRef.Node(node), "backup tasks", result.Error);
         return result.Value?.Select(row => SnapshotBuilder.BuildTask(row, text => text)).OfType<TaskView>().ToList();
     }
 
     /// <summary>Reads the result for each guest from the log of a backup job.</summary>
-    public Task<BackupLog?> GetBackupLogAsync(LiveCluster cluster, string upid, CancellationToken cancellationToken) =>
-        reader.QueryAsync(
-            cluster,
-            $"log of {upid}",
-            1,
-            async client =>
-            {
-                // vzdump logs up to 100 progress lines for each VM, so an early failure is far from the end.
-                var parser = new BackupLogParser(catalog);
-                for (var page = 0; page < MaxLogPages; page++)
-                {
-                    var lines = await client.GetTaskLogAsync(
-                        Upid.Parse(upid),
-                        page * LogPageLines,
-                        LogPageLines,
-                        CancellationToken.None
-                    );
-                    foreach (var line in lines)
-                    {
-                        parser.Add(line.T ?? "");
-                    }
+    public async Task<BackupLog?> GetBackupLogAsync(
+        LiveCluster cluster,
+        string upid,
+        CancellationToken cancellationToken
+    )
+    {
+        // The pages are too large to keep.
+        var result = await readers
+            .For(cluster, CallerScope.Jarvis)
+            .ReadInBackgroundAsync(ReadPolicy.Uncached, ReadPagesAsync, cancellationToken);
+        return result.Value;
 
-                    if (lines.Count < LogPageLines)
-                    {
-                        return parser.Build(isComplete: true);
-                    }
+        async Task<BackupLog> ReadPagesAsync(ProxmoxClient client)
+        {
+            // vzdump logs up to 100 progress lines for each VM, so an early failure is far from the end.
+            var parser = new BackupLogParser(catalog);
+            for (var page = 0; page < MaxLogPages; page++)
+            {
+                var lines = await client.GetTaskLogAsync(
+                    Upid.Parse(upid),
+                    page * LogPageLines,
+                    LogPageLines,
+                    cancellationToken
+                );
+                foreach (var line in lines)
+                {
+                    parser.Add(line.T ?? "");
                 }
 
-                return parser.Build(isComplete: false);
-            },
-            cancellationToken
-        );
+                if (lines.Count < LogPageLines)
+                {
+                    return parser.Build(isComplete: true);
+                }
+            }
+
+            return parser.Build(isComplete: false);
+        }
+    }
 }

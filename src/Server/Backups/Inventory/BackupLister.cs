@@ -54,7 +54,7 @@ internal sealed record BackupListing(
 /// Lists the backups on all storages of a cluster. An unreadable storage does not hide the others and is never treated
 /// as empty.
 /// </summary>
-internal sealed class BackupLister(LookupService lookupService)
+internal sealed class BackupLister(ClusterReaders readers)
 {
     private const string MissingPrivileges =
         "The API token needs Datastore.AllocateSpace on the storage and VM.Backup on the guests to list backups.";
@@ -117,14 +117,14 @@ internal sealed class BackupLister(LookupService lookupService)
             return NoReadableStorageError(skipped);
         }
 
-        var result = await lookupService.ListStorageAsync(
-            cluster,
-            bypassCache ? $"backups now {storage}" : $"backups {vmid} {storage}",
-            bypassCache ? TimeSpan.MinValue : CacheDuration,
-            Math.Max(1, readable.Count),
-            async client => await Task.WhenAll(readable.Select(s => ReadAsync(client, s, vmid, bypassCache))),
-            cancellationToken
-        );
+        var result = await readers
+            .For(cluster, CallerScope.Current)
+            .ReusingFailures()
+            .ReadAsync(
+                bypassCache ? ReadPolicy.Uncached : CacheDuration,
+                async client => await Task.WhenAll(readable.Select(s => ReadAsync(client, s, vmid, cancellationToken))),
+                cancellationToken
+            );
         if (result.Value is not { } listings)
         {
             return result.Error!;
@@ -164,16 +164,14 @@ internal sealed class BackupLister(LookupService lookupService)
         ProxmoxClient client,
         StorageView backupStorage,
         int? vmid,
-        bool bypassCache
+        CancellationToken cancellationToken
     )
     {
         try
         {
             var node = backupStorage.QueryNode!;
             var name = backupStorage.Name;
-            var rows = bypassCache
-                ? await client.GetStorageContentNowAsync(node, name, "backup", CancellationToken.None)
-                : await client.GetStorageContentAsync(node, name, "backup", vmid, CancellationToken.None);
+            var rows = await client.GetStorageContentAsync(node, name, "backup", vmid, cancellationToken);
             var finished = rows.Where(v => !UnfinishedBackup.Matches(v));
             return ([.. finished.Select(v => new BackupFile(name, v) { StorageId = backupStorage.Id })], null);
         }
@@ -225,14 +223,9 @@ internal sealed class BackupLister(LookupService lookupService)
         var guests = vmid is { } guestId ? $"/vms/{guestId}" : "/vms";
         foreach (var maxAge in (TimeSpan[])[PermissionsCacheDuration, CacheDuration])
         {
-            var result = await lookupService.QueryAsync(
-                cluster,
-                "permissions",
-                maxAge,
-                1,
-                client => client.GetPermissionsAsync(CancellationToken.None),
-                cancellationToken
-            );
+            var result = await readers
+                .For(cluster, CallerScope.Current)
+                .ReadAsync(maxAge, client => client.GetPermissionsAsync(cancellationToken), cancellationToken);
             if (result.Value is not { } permissions)
             {
                 return result.Error!;
@@ -247,6 +240,6 @@ internal sealed class BackupLister(LookupService lookupService)
             }
         }
 
-        return PermissionDenial.ForHiddenBackups(lookupService.GetTokenId(cluster)).ToApiError();
+        return PermissionDenial.ForHiddenBackups(readers.GetTokenId(cluster)).ToApiError();
     }
 }

@@ -13,7 +13,7 @@ namespace Jarvis.Server.Backups.Inventory;
 /// Finds out whose the backups are that precede what Jarvis has seen of a guest. It compares the configuration in the
 /// newest of them with the guest's, once.
 /// </summary>
-internal sealed class BackupOwnerChecker(LookupService lookups, ClusterClients clients, TimeProvider clock)
+internal sealed class BackupOwnerChecker(ClusterReaders readers, ClusterClients clients, TimeProvider clock)
 {
     private const int MaxChecksPerCall = 10;
 
@@ -105,22 +105,21 @@ internal sealed class BackupOwnerChecker(LookupService lookups, ClusterClients c
 
         if (cluster.Ledger.Find(guest.Vmid)?.Last.Marks is null)
         {
-            var type = LookupService.GetApiGuestType(guest);
-            var current = await lookups.QueryAsync(
-                cluster,
-                $"marks of {guest.Vmid}",
-                ConfigAge,
-                1,
-                client => client.GetGuestConfigNowAsync(guest.Node, type, guest.Vmid, CancellationToken.None),
-                cancellationToken
-            );
+            var type = guest.GetApiType();
+            var current = await readers
+                .For(cluster, CallerScope.Jarvis)
+                .ReadAsync(
+                    ConfigAge,
+                    client => client.GetGuestConfigNowAsync(guest.Node, type, guest.Vmid, cancellationToken),
+                    cancellationToken
+                );
             if (current.Value is null || !cluster.Ledger.Recognize(guest.Vmid, current.Value.Settings))
             {
                 return null;
             }
         }
 
-        var stored = await BackupConfigQuery.ReadAsync(lookups, cluster, storage, backup, cancellationToken);
+        var stored = await BackupConfigQuery.ReadAsync(readers, cluster, storage, backup, cancellationToken);
         return stored.Value is { } config
             ? cluster.Ledger.Find(guest.Vmid)?.Last.Marks?.Compare(GuestMarks.From(config.Settings))
             : null;

@@ -27,7 +27,7 @@ internal sealed record BackupVolume(
 }
 
 /// <summary>Reads backup volumes directly from the storages, without caching.</summary>
-internal sealed class BackupVolumeReader(LiveStateReader guestReader, LookupService lookupService)
+internal sealed class BackupVolumeReader(LiveStateReader guestReader, ClusterReaders readers)
 {
     /// <summary>
     /// Finds the backups with a volume ID. There can be one per node if several nodes have a local storage of that
@@ -76,7 +76,7 @@ internal sealed class BackupVolumeReader(LiveStateReader guestReader, LookupServ
             )
         )
         {
-            var denial = PermissionDenial.ForHiddenBackups(lookupService.GetTokenId(cluster), $"/storage/{storage}");
+            var denial = PermissionDenial.ForHiddenBackups(readers.GetTokenId(cluster), $"/storage/{storage}");
             throw new InvalidOperationException(denial.Message).WithFixCommands(denial.Commands);
         }
     }

@@ -9,7 +9,7 @@ using Jarvis.Server.Clusters.State;
 namespace Jarvis.Server.Backups.Jobs;
 
 /// <summary>Lists backup jobs, and keeps the caches that depend on them current when a tool changes one.</summary>
-internal sealed class BackupJobService(LookupService lookupService, BackupStatusReader statusReader) : IDisposable
+internal sealed class BackupJobService(ClusterReaders readers, BackupStatusReader statusReader) : IDisposable
 {
     private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(5);
 
@@ -20,14 +20,13 @@ internal sealed class BackupJobService(LookupService lookupService, BackupStatus
     {
         var results = await Task.WhenAll(
             clusters.Select(cluster =>
-                lookupService.QueryAsync(
-                    cluster,
-                    "backup job list",
-                    CacheDuration,
-                    1,
-                    client => client.GetBackupJobsNowAsync(CancellationToken.None),
-                    cancellationToken
-                )
+                readers
+                    .For(cluster, CallerScope.Current)
+                    .ReadAsync(
+                        CacheDuration,
+                        client => client.GetBackupJobsNowAsync(cancellationToken),
+                        cancellationToken
+                    )
             )
         );
         List<BackupJobView> items = [];
@@ -61,11 +60,7 @@ internal sealed class BackupJobService(LookupService lookupService, BackupStatus
         }
     }
 
-    public void Invalidate(LiveCluster cluster)
-    {
-        lookupService.Invalidate(cluster);
-        statusReader.Invalidate(cluster);
-    }
+    public void Invalidate(LiveCluster cluster) => statusReader.Invalidate(cluster);
 
     public void Dispose() => _editLock.Dispose();
 

@@ -22,7 +22,7 @@ internal sealed record RestoreCandidate(BackupGroup Group, BackupFile Backup, St
 }
 
 /// <summary>Decides which backups belong to guests that do not exist, and reads their configurations.</summary>
-internal sealed class RestoreCandidateFinder(LiveClusters clusters, LookupService lookupService)
+internal sealed class RestoreCandidateFinder(LiveClusters clusters, ClusterReaders readers)
 {
     /// <summary>Each guest costs a call that opens its backup.</summary>
     [Limit("Lost guests that one restore plan checks")]
@@ -67,13 +67,7 @@ internal sealed class RestoreCandidateFinder(LiveClusters clusters, LookupServic
                 continue;
             }
 
-            var config = await BackupConfigQuery.ReadAsync(
-                lookupService,
-                cluster,
-                storage!,
-                backup!,
-                cancellationToken
-            );
+            var config = await BackupConfigQuery.ReadAsync(readers, cluster, storage!, backup!, cancellationToken);
             if (config.Value is null)
             {
                 leftOut.Add(
@@ -180,20 +174,14 @@ internal sealed class RestoreCandidateFinder(LiveClusters clusters, LookupServic
                 return ($"It exists as {name}.", false);
             }
 
-            var config = await lookupService.QueryAsync(
-                owner,
-                $"configuration before a restore {guest.Vmid}",
-                GuestConfigAge,
-                1,
-                client =>
-                    client.GetGuestConfigNowAsync(
-                        guest.Node,
-                        LookupService.GetApiGuestType(guest),
-                        guest.Vmid,
-                        CancellationToken.None
-                    ),
-                cancellationToken
-            );
+            var config = await readers
+                .For(owner, CallerScope.Current)
+                .ReadAsync(
+                    GuestConfigAge,
+                    client =>
+                        client.GetGuestConfigNowAsync(guest.Node, guest.GetApiType(), guest.Vmid, cancellationToken),
+                    cancellationToken
+                );
             if (config.Value is null)
             {
                 return ($"It may exist as {name}, whose configuration cannot be read: {config.Error!.Detail}", false);

@@ -11,7 +11,6 @@ namespace Jarvis.Server.Capacity.HighAvailability;
 /// <summary>The REST endpoints for the HA and replication state. Changes are tools.</summary>
 internal static class HaApi
 {
-    private const int ChoiceCalls = 3;
     private static readonly TimeSpan ChoicesMaxAge = TimeSpan.FromSeconds(2);
 
     public static void MapHaApi(this IEndpointRouteBuilder app)
@@ -72,7 +71,7 @@ internal static class HaApi
         string key,
         int vmid,
         LiveClusters clusters,
-        LookupService lookupService,
+        ClusterReaders readers,
         CancellationToken cancellationToken
     )
     {
@@ -84,20 +83,19 @@ internal static class HaApi
 
         var (cluster, guest) = found.Value;
         return LookupApi.ToHttpResult(
-            await lookupService.QueryAsync(
-                cluster,
-                $"HA choices {vmid}",
-                ChoicesMaxAge,
-                ChoiceCalls,
-                client => ReadChoicesAsync(client, cluster.Current.View, guest),
-                cancellationToken
-            )
+            await readers
+                .For(cluster, CallerScope.Current)
+                .ReadAsync(
+                    ChoicesMaxAge,
+                    client => ReadChoicesAsync(client, cluster.Current.View, guest),
+                    cancellationToken
+                )
         );
     }
 
     private static async Task<GuestHaChoices> ReadChoicesAsync(ProxmoxClient client, ClusterView view, GuestView guest)
     {
-        var type = LookupService.GetApiGuestType(guest);
+        var type = guest.GetApiType();
         var config = client.GetGuestConfigNowAsync(guest.Node, type, guest.Vmid, CancellationToken.None);
         var replication = client.GetReplicationJobsNowAsync(CancellationToken.None);
         var groups = NodeLossReader.ReadGroupsAsync(client, CancellationToken.None);

@@ -102,8 +102,7 @@ internal sealed class HaStateReader(TargetResolver resolver, DependencyService d
     {
         var jobs = await resolver.QueryAsync(
             cluster,
-            "replication jobs",
-            client => client.GetReplicationJobsNowAsync(CancellationToken.None),
+            client => client.GetReplicationJobsNowAsync(cancellationToken),
             cancellationToken
         );
         var snapshot = cluster.Current;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Checks;
@@ -13,7 +13,7 @@ namespace Jarvis.Server.Capacity.HighAvailability;
 [AlertKind(Kind, "has a failing replication job")]
 internal sealed class ReplicationCheck(
     HealthDataReader healthData,
-    BackgroundReader reader,
+    ClusterReaders readers,
     ErrorCatalog catalog,
     ErrorExplainer explainer,
     TimeProvider time
@@ -87,13 +87,12 @@ internal sealed class ReplicationCheck(
             return known.Explanation;
         }
 
-        var log = await reader.QueryAsync(
-            cluster,
-            $"replication log of {job.Job}",
-            1,
-            client => client.GetReplicationLogAsync(node, job.Job, MaxLogLines, CancellationToken.None),
-            cancellationToken
-        );
+        var log = await readers
+            .For(cluster, CallerScope.Jarvis)
+            .TryReadInBackgroundAsync(
+                client => client.GetReplicationLogAsync(node, job.Job, MaxLogLines, cancellationToken),
+                cancellationToken
+            );
         var explanation = catalog.ExplainTask(
             LogScopes.Replication,
             [.. (log ?? []).Select(line => line.T ?? ""), job.Error ?? ""]

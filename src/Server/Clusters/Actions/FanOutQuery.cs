@@ -25,19 +25,15 @@ internal sealed class FanOutQuery(TargetResolver resolver)
     public Task<Rows<T>> QueryNodesAsync<T>(
         NodeName? node,
         ClusterKey? cluster,
-        string cacheKey,
-        int calls,
         Func<ProxmoxClient, FanOutTarget, Task<IReadOnlyList<T>>> query,
         Func<T, int> sortKey,
         CancellationToken cancellationToken
-    ) => QueryNodesAsync(node, cluster, cacheKey, calls, query, sortKey, MaxRows, cancellationToken);
+    ) => QueryNodesAsync(node, cluster, query, sortKey, MaxRows, cancellationToken);
 
     /// <summary>Queries one node, or all nodes, with a custom row limit.</summary>
     public Task<Rows<T>> QueryNodesAsync<T>(
         NodeName? node,
         ClusterKey? cluster,
-        string cacheKey,
-        int calls,
         Func<ProxmoxClient, FanOutTarget, Task<IReadOnlyList<T>>> query,
         Func<T, int> sortKey,
         int maxRows,
@@ -45,8 +41,6 @@ internal sealed class FanOutQuery(TargetResolver resolver)
     ) =>
         QueryAsync(
             GetTargets(node, cluster),
-            cacheKey,
-            calls,
             query,
             sortKey,
             target => $"{target.Key}/{target.Node}",
@@ -58,16 +52,12 @@ internal sealed class FanOutQuery(TargetResolver resolver)
     /// <summary>Queries each cluster once, through one of its nodes.</summary>
     public Task<Rows<T>> QueryClustersAsync<T>(
         ClusterKey? cluster,
-        string cacheKey,
-        int calls,
         Func<ProxmoxClient, FanOutTarget, Task<IReadOnlyList<T>>> query,
         Func<T, int> sortKey,
         CancellationToken cancellationToken
     ) =>
         QueryAsync(
             [.. resolver.GetClusters(cluster).Select(c => new FanOutTarget(c, SelectNode(c)))],
-            cacheKey,
-            calls,
             query,
             sortKey,
             target => target.Key,
@@ -79,15 +69,12 @@ internal sealed class FanOutQuery(TargetResolver resolver)
     /// <summary>Queries guests, nodes, or clusters whose node is empty, and returns all rows in the order of the targets.</summary>
     public Task<Rows<T>> QueryTargetsAsync<T>(
         IReadOnlyList<FanOutTarget> targets,
-        string cacheKey,
         int maxParallel,
         Func<ProxmoxClient, FanOutTarget, Task<IReadOnlyList<T>>> query,
         CancellationToken cancellationToken
     ) =>
         QueryAsync(
             targets,
-            cacheKey,
-            1,
             query,
             _ => 0,
             target => $"{target.Key}/{target.Guest?.DisplayName ?? target.Node}".TrimEnd('/'),
@@ -100,7 +87,6 @@ internal sealed class FanOutQuery(TargetResolver resolver)
     public async Task<T> QueryNodeAsync<T>(
         NodeName node,
         ClusterKey? cluster,
-        string cacheKey,
         Func<ProxmoxClient, FanOutTarget, Task<T>> query,
         CancellationToken cancellationToken
     )
@@ -112,12 +98,7 @@ internal sealed class FanOutQuery(TargetResolver resolver)
             throw new ReadFailedException(reason);
         }
 
-        return await resolver.QueryAsync(
-            target.Cluster,
-            $"{cacheKey} {target.Node}",
-            client => query(client, target),
-            cancellationToken
-        );
+        return await resolver.QueryAsync(target.Cluster, client => query(client, target), cancellationToken);
     }
 
     private IReadOnlyList<FanOutTarget> GetTargets(NodeName? node, ClusterKey? cluster)
@@ -137,8 +118,6 @@ internal sealed class FanOutQuery(TargetResolver resolver)
 
     private async Task<Rows<T>> QueryAsync<T>(
         IReadOnlyList<FanOutTarget> targets,
-        string cacheKey,
-        int calls,
         Func<ProxmoxClient, FanOutTarget, Task<IReadOnlyList<T>>> query,
         Func<T, int> sortKey,
         Func<FanOutTarget, string> getLabel,
@@ -158,16 +137,7 @@ internal sealed class FanOutQuery(TargetResolver resolver)
                 {
                     results[i] = GetOfflineError(target) is { } reason
                         ? (null, new ReadFailedException(reason))
-                        : (
-                            await resolver.QueryAsync(
-                                target.Cluster,
-                                $"{cacheKey} {target.Node} {target.Guest?.Vmid}",
-                                client => query(client, target),
-                                calls,
-                                token
-                            ),
-                            null
-                        );
+                        : (await resolver.QueryAsync(target.Cluster, client => query(client, target), token), null);
                 }
                 catch (ReadFailedException e)
                 {

@@ -1,5 +1,4 @@
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
 
@@ -8,7 +7,7 @@ namespace Jarvis.Server.Clusters.Actions;
 /// <summary>A guest together with its cluster and API client.</summary>
 internal sealed record GuestHandle(LiveCluster Cluster, GuestView Guest, ProxmoxClient Client)
 {
-    public Jarvis.Proxmox.GuestType Type => LookupService.GetApiGuestType(Guest);
+    public Jarvis.Proxmox.GuestType Type => Guest.GetApiType();
 
     public int Vmid => Guest.Vmid;
 

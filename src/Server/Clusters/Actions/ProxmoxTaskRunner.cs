@@ -45,7 +45,7 @@ public sealed class TaskFailedException(string message) : Exception(message), IH
 /// <summary>Starts Proxmox tasks, waits for them to finish, and then refreshes the cluster state.</summary>
 internal sealed class ProxmoxTaskRunner(
     TargetRefresher refresher,
-    LookupService lookupService,
+    ClusterReaders readers,
     ErrorExplainer explainer,
     RunTasks runTasks,
     IGuestEditObserver editObserver,
@@ -590,7 +590,7 @@ internal sealed class ProxmoxTaskRunner(
         ToolRun run
     )
     {
-        if (PermissionDenial.FromTask(result, lookupService.GetTokenId(cluster)) is not { } denial)
+        if (PermissionDenial.FromTask(result, readers.GetTokenId(cluster)) is not { } denial)
         {
             return TaskFailedException.FromStep(operation, detail);
         }

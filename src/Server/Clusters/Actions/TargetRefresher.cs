@@ -1,7 +1,6 @@
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Clusters.Actions;
@@ -13,7 +12,7 @@ internal sealed record ActionScope(string? Node, int? Vmid = null);
 /// Shows the result of an action at once. Proxmox's cluster list lags by up to 10 s, so the guest, any new guests, and
 /// the nodes involved with their storages are read from those nodes and published ahead of the list.
 /// </summary>
-internal sealed class TargetRefresher(LookupService lookupService, TimeProvider time)
+internal sealed class TargetRefresher(TimeProvider time)
 {
     private const int MaxNewGuests = 8;
     private const int MaxStorages = 16;
@@ -55,7 +54,6 @@ internal sealed class TargetRefresher(LookupService lookupService, TimeProvider 
     public async Task PublishAsync(LiveCluster cluster, ProxmoxClient client)
     {
         client.Forget();
-        lookupService.Invalidate(cluster);
         await cluster
             .RefreshAsync()
             .WaitAsync(PublishTimeout, time)

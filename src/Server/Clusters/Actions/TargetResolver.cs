@@ -10,8 +10,10 @@ using Jarvis.Server.Platform.Tools;
 namespace Jarvis.Server.Clusters.Actions;
 
 /// <summary>Looks up the cluster, node or guest for tool arguments that the safety gate has resolved.</summary>
-internal sealed class TargetResolver(LiveClusters clusters, LiveStateReader facts, LookupService lookupService)
+internal sealed class TargetResolver(LiveClusters clusters, LiveStateReader facts, ClusterReaders readers)
 {
+    private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(5);
+
     /// <summary>Returns the specified cluster, or all clusters if the key is null.</summary>
     public IReadOnlyList<LiveCluster> GetClusters(ClusterKey? key)
     {
@@ -103,7 +105,7 @@ internal sealed class TargetResolver(LiveClusters clusters, LiveStateReader fact
 
     public ProxmoxClient GetClient(LiveCluster cluster) => facts.GetClient(cluster);
 
-    public string GetTokenId(LiveCluster cluster) => lookupService.GetTokenId(cluster);
+    public string GetTokenId(LiveCluster cluster) => readers.GetTokenId(cluster);
 
     public GuestHandle CreateHandle(LiveCluster cluster, GuestView guest) =>
         new(cluster, guest, GetClient(cluster)) { Pin = facts.CreatePin(cluster, guest.Vmid) };
@@ -134,35 +136,16 @@ internal sealed class TargetResolver(LiveClusters clusters, LiveStateReader fact
                 .Select(c => $" {c.Key} has not been polled yet.")
         );
 
-    /// <summary>Queries Proxmox within the cluster's request budget. Identical queries share one response.</summary>
-    /// <exception cref="ReadFailedException">The query failed.</exception>
-    public Task<T> QueryAsync<T>(
-        LiveCluster cluster,
-        string cacheKey,
-        Func<ProxmoxClient, Task<T>> query,
-        CancellationToken cancellationToken
-    )
-        where T : class => QueryAsync(cluster, cacheKey, query, 1, cancellationToken);
-
-    /// <summary>Runs a query that takes several API calls, within the cluster's request budget.</summary>
+    /// <summary>Queries Proxmox for a tool, in the scope of the tool's caller.</summary>
     /// <exception cref="ReadFailedException">The query failed.</exception>
     public async Task<T> QueryAsync<T>(
         LiveCluster cluster,
-        string cacheKey,
         Func<ProxmoxClient, Task<T>> query,
-        int calls,
         CancellationToken cancellationToken
     )
         where T : class
     {
-        var result = await lookupService.QueryAsync(
-            cluster,
-            $"tool {cacheKey}",
-            TimeSpan.FromSeconds(5),
-            calls,
-            query,
-            cancellationToken
-        );
+        var result = await readers.For(cluster, CallerScope.Current).ReadAsync(MaxAge, query, cancellationToken);
         return result.Value
             ?? throw new ReadFailedException(result.Error!.Detail).WithFixCommands(result.Error.FixCommands);
     }

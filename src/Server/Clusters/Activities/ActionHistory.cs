@@ -17,7 +17,7 @@ internal sealed class ActionHistory(
     EventLog events,
     ActionRecordReader reader,
     LiveClusters clusters,
-    LookupService lookups
+    ClusterReaders readers
 )
 {
     public const string EndedEvent = "run.ended";
@@ -86,7 +86,7 @@ internal sealed class ActionHistory(
     }
 
     public bool IsOwnToken(string cluster, string user) =>
-        clusters.Find(cluster) is { } liveCluster && lookups.GetTokenId(liveCluster) == user;
+        clusters.Find(cluster) is { } liveCluster && readers.GetTokenId(liveCluster) == user;
 
     /// <summary>A start has no targets of its own: it undoes whatever the shutdown did.</summary>
     private static bool IsClusterStart(ActionRecord action) => action is { Nodes.Count: 0, Guests.Count: 0 };

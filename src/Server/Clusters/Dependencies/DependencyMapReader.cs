@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Jarvis.Proxmox;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
@@ -24,9 +25,15 @@ internal sealed class DependencyMapReader(
         LiveCluster cluster,
         MapRequest request,
         CancellationToken cancellationToken
+    ) => await ReadAsync(cluster, liveState.GetClient(cluster), request, cancellationToken);
+
+    public async Task<DependencyMap> ReadAsync(
+        LiveCluster cluster,
+        ProxmoxClient client,
+        MapRequest request,
+        CancellationToken cancellationToken
     )
     {
-        var client = liveState.GetClient(cluster);
         var facts = new DependencyFacts(cluster.Unfiltered.View);
         var cache = _caches.GetValue(cluster, _ => new(time));
         cache.RestoreAddresses(facts);

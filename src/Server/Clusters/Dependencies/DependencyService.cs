@@ -25,7 +25,7 @@ public sealed record DependencyReport(
 internal sealed record ServedStorage(string Name, GuestView Server, IReadOnlyList<GuestView> Users);
 
 /// <summary>Reads dependencies for pages.</summary>
-internal sealed class DependencyService(DependencyMapReader maps, LookupService lookupService)
+internal sealed class DependencyService(DependencyMapReader maps, ClusterReaders readers)
 {
     private const int MaxItems = 200;
     private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(10);
@@ -44,7 +44,6 @@ internal sealed class DependencyService(DependencyMapReader maps, LookupService 
         var resource = MapResource.Guest(guest);
         return QueryAsync(
             cluster,
-            $"dependencies of {resource.Id}",
             new([guest], Parts),
             map =>
                 (
@@ -81,7 +80,6 @@ internal sealed class DependencyService(DependencyMapReader maps, LookupService 
         };
         return QueryAsync(
             cluster,
-            $"dependents of {string.Join(' ', resources.Select(resource => $"{resource.Type}/{resource.Id}"))}",
             request,
             map => ([], resources.SelectMany(map.ListDependents).Where(other => other.Target is not null)),
             cancellationToken
@@ -94,48 +92,50 @@ internal sealed class DependencyService(DependencyMapReader maps, LookupService 
         string node,
         CancellationToken cancellationToken
     ) =>
-        lookupService.QueryAsync(
-            cluster,
-            $"storages served on {node}",
-            MaxConfigAge,
-            1,
-            async _ =>
-            {
-                var guests = cluster.Unfiltered.View.Guests.Where(g => g.Node == node && g.MayBeRunning()).ToList();
-                var request = new MapRequest(guests, MapParts.Dependents) { MaxAge = MaxConfigAge };
-                var map = await maps.ReadAsync(cluster, request, CancellationToken.None);
-                var served =
-                    from guest in guests
-                    from storage in map.ListServedStorages(guest)
-                    let users = map.ListDependentGuests(MapResource.Storage(storage)).Where(user => user != guest)
-                    select new ServedStorage(storage.Name, guest, [.. users]);
-                return served.ToList();
-            },
-            cancellationToken
-        );
+        readers
+            .For(cluster, CallerScope.Jarvis)
+            .ReadAsync(
+                MaxConfigAge,
+                async client =>
+                {
+                    var guests = cluster.Unfiltered.View.Guests.Where(g => g.Node == node && g.MayBeRunning()).ToList();
+                    var request = new MapRequest(guests, MapParts.Dependents)
+                    {
+                        MaxAge = MaxConfigAge,
+                        MaxTargetAge = MaxConfigAge,
+                    };
+                    var map = await maps.ReadAsync(cluster, client, request, cancellationToken);
+                    var served =
+                        from guest in guests
+                        from storage in map.ListServedStorages(guest)
+                        let users = map.ListDependentGuests(MapResource.Storage(storage)).Where(user => user != guest)
+                        select new ServedStorage(storage.Name, guest, [.. users]);
+                    return served.ToList();
+                },
+                cancellationToken
+            );
 
     /// <summary>Returns the VMIDs of the guests that provide each storage, by its name, whatever the caller's scope.</summary>
     public Task<Result<ILookup<string, int>, ApiError>> FindStorageServersAsync(
         LiveCluster cluster,
         CancellationToken cancellationToken
     ) =>
-        lookupService.QueryAsync(
-            cluster,
-            "storage servers",
-            MaxConfigAge,
-            1,
-            async _ =>
-            {
-                var request = new MapRequest([], MapParts.AllProviders) { MaxAge = MaxConfigAge };
-                var map = await maps.ReadAsync(cluster, request, CancellationToken.None);
-                var served =
-                    from guest in cluster.Unfiltered.View.Guests
-                    from storage in map.ListServedStorages(guest)
-                    select (storage.Name, guest.Vmid);
-                return served.Distinct().ToLookup(pair => pair.Name, pair => pair.Vmid, StringComparer.Ordinal);
-            },
-            cancellationToken
-        );
+        readers
+            .For(cluster, CallerScope.Jarvis)
+            .ReadAsync(
+                MaxConfigAge,
+                async client =>
+                {
+                    var request = new MapRequest([], MapParts.AllProviders) { MaxAge = MaxConfigAge };
+                    var map = await maps.ReadAsync(cluster, client, request, cancellationToken);
+                    var served =
+                        from guest in cluster.Unfiltered.View.Guests
+                        from storage in map.ListServedStorages(guest)
+                        select (storage.Name, guest.Vmid);
+                    return served.Distinct().ToLookup(pair => pair.Name, pair => pair.Vmid, StringComparer.Ordinal);
+                },
+                cancellationToken
+            );
 
     private static List<DependencyItem> ToItems(LiveCluster cluster, IEnumerable<MapResource> resources) =>
         [
@@ -146,28 +146,35 @@ internal sealed class DependencyService(DependencyMapReader maps, LookupService 
                 .Select(resource => new DependencyItem(resource.Type, resource.Name, resource.Target)),
         ];
 
+    /// <summary>A chain of dependencies can lead through guests outside the caller's scope, so only the report is filtered.</summary>
     private Task<Result<DependencyReport, ApiError>> QueryAsync(
         LiveCluster cluster,
-        string cacheKey,
         MapRequest request,
         Func<DependencyMap, (IEnumerable<MapResource> Needs, IEnumerable<MapResource> NeededBy)> select,
         CancellationToken cancellationToken
     ) =>
-        lookupService.QueryAsync(
-            cluster,
-            cacheKey,
-            CacheDuration,
-            1,
-            async _ =>
-            {
-                var map = await maps.ReadAsync(cluster, request with { MaxAge = MaxConfigAge }, CancellationToken.None);
-                var (needs, neededBy) = select(map);
-                return new DependencyReport(
-                    ToItems(cluster, needs),
-                    ToItems(cluster, neededBy),
-                    [.. map.Gaps.Describe(cluster)]
-                );
-            },
-            cancellationToken
-        );
+        readers
+            .For(cluster, CallerScope.Jarvis)
+            .ReadAsync(
+                CacheDuration,
+                async client =>
+                {
+                    var map = await maps.ReadAsync(
+                        cluster,
+                        client,
+                        request with
+                        {
+                            MaxAge = MaxConfigAge,
+                        },
+                        cancellationToken
+                    );
+                    var (needs, neededBy) = select(map);
+                    return new DependencyReport(
+                        ToItems(cluster, needs),
+                        ToItems(cluster, neededBy),
+                        [.. map.Gaps.Describe(cluster)]
+                    );
+                },
+                cancellationToken
+            );
 }

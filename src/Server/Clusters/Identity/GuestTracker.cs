@@ -6,7 +6,6 @@ using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Server.Clusters.History;
 using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
@@ -284,7 +283,7 @@ internal sealed class GuestTracker(
             return;
         }
 
-        var type = LookupService.GetApiGuestType(guest);
+        var type = guest.GetApiType();
         var config = await TryReadAsync(() => client.GetGuestConfigNowAsync(guest.Node, type, vmid, cancellationToken));
         if (config is null)
         {

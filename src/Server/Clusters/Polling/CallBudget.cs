@@ -135,13 +135,13 @@ internal sealed class CallBudget(TimeProvider clock, Func<int> countNodes)
     }
 
     /// <summary>
-    /// Marks a query for which <see cref="AdmitAsync"/> has returned. Its further calls are counted but do not wait,
-    /// because a user's request may share its result.
+    /// Marks work for which <see cref="AdmitAsync"/> has returned. Its further calls are counted but do not wait,
+    /// because it holds a lock that a user's request may need.
     /// </summary>
     public void MarkAsAdmitted() => _callsOfQuery.Value = new(0);
 
-    /// <summary>Waits until a number of calls fit, and counts the first of them.</summary>
-    public async Task AdmitAsync(int calls, CancellationToken cancellationToken)
+    /// <summary>Waits until a call fits, and counts it.</summary>
+    public async Task AdmitAsync(CancellationToken cancellationToken)
     {
         var lane = GetLane();
         if (_callsOfQuery.Value is { } made)
@@ -157,7 +157,7 @@ internal sealed class CallBudget(TimeProvider clock, Func<int> countNodes)
         }
         else if (!TryUseStartAllowance(lane))
         {
-            await WaitForTurnAsync(lane, calls, cancellationToken);
+            await WaitForTurnAsync(lane, cancellationToken);
         }
     }
 
@@ -199,12 +199,12 @@ internal sealed class CallBudget(TimeProvider clock, Func<int> countNodes)
         }
     }
 
-    private async Task WaitForTurnAsync(Lane lane, int calls, CancellationToken cancellationToken)
+    private async Task WaitForTurnAsync(Lane lane, CancellationToken cancellationToken)
     {
         await _queues[lane].WaitAsync(cancellationToken);
         try
         {
-            while (!TryCount(lane, calls))
+            while (!TryCount(lane))
             {
                 var untilNextSlot = TimeSpan.FromSeconds(SlotSeconds - (CurrentSecond() % SlotSeconds));
                 var delay = lane is Lane.Check or Lane.Scan ? untilNextSlot : ReserveRetryDelay;
@@ -217,7 +217,7 @@ internal sealed class CallBudget(TimeProvider clock, Func<int> countNodes)
         }
     }
 
-    private bool TryCount(Lane lane, int calls)
+    private bool TryCount(Lane lane)
     {
         lock (_lock)
         {
@@ -227,8 +227,8 @@ internal sealed class CallBudget(TimeProvider clock, Func<int> countNodes)
             {
                 Lane.UrgentReserve => GetUsedReserve() + 1 <= reserve,
                 Lane.Reserve => GetUsedReserve() + 1 <= reserve * OrdinaryShareOfReserve,
-                Lane.Check => GetCurrentSlotCalls().Paced < perSlot && FitsInBackground(calls),
-                _ => GetCurrentSlotCalls().Paced < perSlot / 2 && FitsInBackground(calls),
+                Lane.Check => GetCurrentSlotCalls().Paced < perSlot && FitsInBackground(),
+                _ => GetCurrentSlotCalls().Paced < perSlot / 2 && FitsInBackground(),
             };
             if (fits)
             {
@@ -264,10 +264,9 @@ internal sealed class CallBudget(TimeProvider clock, Func<int> countNodes)
     /// Constant activity causes so many extra polls that nothing is left. After three minutes of that, background checks
     /// get their usual share in addition, so that they do not stop.
     /// </summary>
-    private bool FitsInBackground(int calls)
+    private bool FitsInBackground()
     {
-        var needed = Math.Clamp(calls, 1, BackgroundShare);
-        if (needed <= GetBackgroundCapacity())
+        if (GetBackgroundCapacity() > 0)
         {
             _starvedSinceSlot = null;
             return true;
@@ -277,7 +276,7 @@ internal sealed class CallBudget(TimeProvider clock, Func<int> countNodes)
         _starvedSinceSlot ??= slot;
         Volatile.Write(ref _lastRefusedSlot, slot);
         return slot - _starvedSinceSlot >= MaxStarvedSlots
-            && needed <= BackgroundShare - SumLastMinute(entry => entry.Background);
+            && SumLastMinute(entry => entry.Background) < BackgroundShare;
     }
 
     /// <summary>Reserves a full minute of fixed polls, even if fewer have been made so far.</summary>

@@ -7,7 +7,7 @@ namespace Jarvis.Server.Clusters.Privileges;
 /// <summary>
 /// Supports code that changes a cluster: checks the token's privileges and exempts requests from the polling budget.
 /// </summary>
-internal sealed class WriteAccess(LookupService lookupService, ClusterClients clients)
+internal sealed class WriteAccess(ClusterReaders readers, ClusterClients clients)
 {
     private static readonly TimeSpan CacheDuration = TimeSpan.FromMinutes(1);
 
@@ -22,14 +22,9 @@ internal sealed class WriteAccess(LookupService lookupService, ClusterClients cl
     /// </summary>
     public async Task<bool?> HasPowerPrivilegeAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
         (
-            await lookupService.QueryAsync(
-                cluster,
-                "permissions",
-                CacheDuration,
-                1,
-                client => client.GetPermissionsAsync(CancellationToken.None),
-                cancellationToken
-            )
+            await readers
+                .For(cluster, CallerScope.Jarvis)
+                .ReadAsync(CacheDuration, client => client.GetPermissionsAsync(cancellationToken), cancellationToken)
         ).Value
             is { } permissions
             ? permissions.Values.Any(granted =>

@@ -80,11 +80,10 @@ internal sealed class ApiReader(TargetResolver resolver, FanOutQuery fanOut, Tim
     {
         var started = time.GetTimestamp();
         var maxBytes = Math.Max(MinBytesPerAnswer, (MaxBytes / targets.Count) - 200);
-        var cacheKey = JsonSerializer.Serialize<object[]>([$"{request.Match}", request.Parameters, fields, maxBytes]);
         var maxParallel = request.Rule.Path.Text.Contains("/agent", StringComparison.Ordinal)
             ? MaxParallelAgentReads
             : ParallelReads.Max;
-        return fanOut.QueryTargetsAsync<ApiAnswer>(targets, cacheKey, maxParallel, ReadTargetAsync, cancellationToken);
+        return fanOut.QueryTargetsAsync<ApiAnswer>(targets, maxParallel, ReadTargetAsync, cancellationToken);
 
         async Task<IReadOnlyList<ApiAnswer>> ReadTargetAsync(ProxmoxClient client, FanOutTarget target)
         {
@@ -142,8 +141,7 @@ internal sealed class ApiReader(TargetResolver resolver, FanOutQuery fanOut, Tim
         {
             granted = await resolver.QueryAsync(
                 cluster,
-                "permissions",
-                client => client.GetPermissionsAsync(CancellationToken.None),
+                client => client.GetPermissionsAsync(cancellationToken),
                 cancellationToken
             );
         }

@@ -34,7 +34,7 @@ internal static class LookupApi
         string key,
         int vmid,
         LiveClusters clusters,
-        LookupService lookupService,
+        ClusterReaders readers,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
     )
@@ -46,22 +46,16 @@ internal static class LookupApi
         }
 
         var (cluster, guest) = found.Value;
-        var result = await lookupService.QueryAsync(
-            cluster,
-            $"config {vmid}",
-            CacheDuration,
-            1,
-            async client =>
-                ToGuestConfig(
-                    await client.GetGuestConfigAsync(
-                        guest.Node,
-                        LookupService.GetApiGuestType(guest),
-                        vmid,
-                        CancellationToken.None
-                    )
-                ),
-            cancellationToken
-        );
+        var result = await readers
+            .For(cluster, CallerScope.Current)
+            .ReadAsync(
+                CacheDuration,
+                async client =>
+                    ToGuestConfig(
+                        await client.GetGuestConfigAsync(guest.Node, guest.GetApiType(), vmid, cancellationToken)
+                    ),
+                cancellationToken
+            );
         return ToHttpResult(LookupRedaction.Apply(result, user));
     }
 
@@ -69,7 +63,7 @@ internal static class LookupApi
         string key,
         int vmid,
         LiveClusters clusters,
-        LookupService lookupService,
+        ClusterReaders readers,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
     )
@@ -81,22 +75,13 @@ internal static class LookupApi
         }
 
         var (cluster, guest) = found.Value;
-        var result = await lookupService.QueryAsync(
-            cluster,
-            $"snapshots {vmid}",
-            CacheDuration,
-            1,
-            async client =>
-                ToSnapshotViews(
-                    await client.GetSnapshotsAsync(
-                        guest.Node,
-                        LookupService.GetApiGuestType(guest),
-                        vmid,
-                        CancellationToken.None
-                    )
-                ),
-            cancellationToken
-        );
+        var result = await readers
+            .For(cluster, CallerScope.Current)
+            .ReadAsync(
+                CacheDuration,
+                client => SnapshotQuery.ReadAsync(client, guest, cancellationToken),
+                cancellationToken
+            );
         return ToHttpResult(LookupRedaction.Apply(result, user));
     }
 
@@ -105,7 +90,7 @@ internal static class LookupApi
         string storage,
         string? node,
         LiveClusters clusters,
-        LookupService lookupService,
+        ClusterReaders readers,
         CancellationToken cancellationToken
     )
     {
@@ -140,27 +125,17 @@ internal static class LookupApi
                 .ToProblem();
         }
 
-        // A shared storage may be restricted to some nodes, so the requested node may not have it.
-        var queryNode = storages[0].QueryNode!;
         return ToHttpResult(
-            await lookupService.ListStorageAsync(
-                cluster,
-                $"content {queryNode} {storage}",
-                CacheDuration,
-                1,
-                async client =>
-                {
-                    var rows = await client.GetStorageContentAsync(
-                        queryNode,
-                        storage,
-                        null,
-                        null,
-                        CancellationToken.None
-                    );
-                    return ToVolumePage([.. rows.Where(row => BackupOwner.IsVisible(row, cluster))]);
-                },
-                cancellationToken
-            )
+            await readers
+                .For(cluster, CallerScope.Current)
+                .ReadAsync(
+                    CacheDuration,
+                    async client =>
+                        ToVolumePage(
+                            await VolumeQuery.ReadAsync(client, cluster, storages[0], null, cancellationToken)
+                        ),
+                    cancellationToken
+                )
         );
     }
 
@@ -170,7 +145,7 @@ internal static class LookupApi
         int? start,
         int? limit,
         LiveClusters clusters,
-        LookupService lookupService,
+        ClusterReaders readers,
         ErrorExplainer explainer,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
@@ -210,27 +185,22 @@ internal static class LookupApi
                 .ToProblem();
         }
 
-        var result = await lookupService.QueryAsync(
-            cluster,
-            $"log {from} {maxLines} {upid}",
-            CacheDuration,
-            2,
-            async client =>
-            {
-                // Read the status first. Otherwise, the last lines of a task that ends between the two calls would
-                // be lost.
-                var state = await client.GetTaskStateAsync(task, CancellationToken.None);
-                var rows = await client.GetTaskLogAsync(task, from, maxLines, CancellationToken.None);
-                return ToTaskLog(upid, state, from, maxLines, rows) with
+        var result = await readers
+            .For(cluster, CallerScope.Current)
+            .ReadAsync(
+                CacheDuration,
+                async client =>
                 {
-                    Explanation =
-                        from == 0
-                            ? await explainer.ExplainPageAsync(cluster, client, task, state.ExitStatus, rows)
-                            : null,
-                };
-            },
-            cancellationToken
-        );
+                    var part = await new TaskLogQuery(client, cluster, explainer).ReadAsync(
+                        task,
+                        from,
+                        maxLines,
+                        cancellationToken
+                    );
+                    return ToTaskLog(upid, part, from, maxLines);
+                },
+                cancellationToken
+            );
         return ToHttpResult(LookupRedaction.Apply(result, user));
     }
 
@@ -262,25 +232,10 @@ internal static class LookupApi
                 .Select(s => new ConfigEntry(s.Key, LookupRedaction.MaskPassword(s.Key, s.Value))),
         ]);
 
-    private static IReadOnlyList<SnapshotView> ToSnapshotViews(IReadOnlyList<Snapshot> rows) =>
-        [
-            .. rows.OrderBy(r => r.SnapTime ?? long.MaxValue)
-                .Select(r => new SnapshotView(
-                    r.Name,
-                    r.Description?.Trim() is { Length: > 0 } text ? text : null,
-                    FromUnixTime(r.SnapTime),
-                    r.Parent,
-                    r.VmState is true,
-                    r.Name == "current"
-                )),
-        ];
-
     private static VolumePage ToVolumePage(IReadOnlyList<StorageVolume> rows) =>
         new(
             [
-                .. rows.OrderByDescending(r => r.CTime ?? 0)
-                    .ThenBy(r => r.VolId, StringComparer.Ordinal)
-                    .Take(MaxVolumes)
+                .. rows.Take(MaxVolumes)
                     .Select(r => new VolumeView(
                         r.VolId,
                         r.Content ?? "unknown",
@@ -293,22 +248,14 @@ internal static class LookupApi
             rows.Count > MaxVolumes
         );
 
-    private static TaskLog ToTaskLog(
-        string upid,
-        Jarvis.Proxmox.Wire.TaskState state,
-        int from,
-        int maxLines,
-        IReadOnlyList<TaskLogLine> rows
-    )
+    private static TaskLog ToTaskLog(string upid, TaskLogPart part, int from, int maxLines)
     {
-        string[] lines = [.. rows.Where(r => !(r.N == 1 && r.T == "no content")).Select(r => SanitizeLine(r.T ?? ""))];
-        return new(
-            upid,
-            state.Status,
-            state.ExitStatus,
-            lines,
-            rows.Count >= maxLines || state.Status == "running" ? from + lines.Length : null
-        );
+        string[] lines = [.. part.Lines.Select(line => SanitizeLine(line.T ?? ""))];
+        var mayHaveMore = lines.Length >= maxLines || part.State.Status == "running";
+        return new(upid, part.State.Status, part.State.ExitStatus, lines, mayHaveMore ? from + lines.Length : null)
+        {
+            Explanation = part.Explanation,
+        };
     }
 
     private static string SanitizeLine(string line)

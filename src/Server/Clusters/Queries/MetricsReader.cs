@@ -12,7 +12,7 @@ namespace Jarvis.Server.Clusters.Queries;
 /// <summary>
 /// Reads a target's metrics from the local history if it covers the range, otherwise from Proxmox's RRD data.
 /// </summary>
-internal sealed class MetricsReader(MetricHistory history, LookupService lookupService, TimeProvider clock)
+internal sealed class MetricsReader(MetricHistory history, ClusterReaders readers, TimeProvider clock)
 {
     /// <summary>The duration of each named range.</summary>
     public static readonly IReadOnlyDictionary<string, TimeSpan> Ranges = new Dictionary<string, TimeSpan>(
@@ -80,18 +80,17 @@ internal sealed class MetricsReader(MetricHistory history, LookupService lookupS
         }
 
         var start = history.GetStart(cluster.Key, target);
-        return await lookupService.QueryAsync(
-            cluster,
-            $"metrics {range} {target} {start}",
-            range is "hour" or "day" ? OneMinute : OneMinute * 10,
-            1,
-            async client =>
-            {
-                var points = TrimToRange(await query(client), Ranges[range]);
-                return ToResponse(cluster, target, range, [.. points.Where(point => point.Time >= start)]);
-            },
-            cancellationToken
-        );
+        return await readers
+            .For(cluster, CallerScope.Current)
+            .ReadAsync(
+                range is "hour" or "day" ? OneMinute : OneMinute * 10,
+                async client =>
+                {
+                    var points = TrimToRange(await query(client), Ranges[range]);
+                    return ToResponse(cluster, target, range, [.. points.Where(point => point.Time >= start)]);
+                },
+                cancellationToken
+            );
     }
 
     private async Task<HistorySeries?> ReadLocalAsync(
@@ -139,7 +138,7 @@ internal sealed class MetricsReader(MetricHistory history, LookupService lookupS
                 return client =>
                     client.GetGuestRrdAsync(
                         guest.Node,
-                        LookupService.GetApiGuestType(guest),
+                        guest.GetApiType(),
                         guest.Vmid,
                         timeframe,
                         RrdFold.Average,

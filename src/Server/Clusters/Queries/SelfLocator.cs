@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 
 namespace Jarvis.Server.Clusters.Queries;
@@ -17,7 +16,7 @@ internal sealed record SelfLocation(string? Node, int? Guest, bool IsComplete)
 /// Finds the machine that Jarvis runs on in a cluster: a node by its IP address, a guest by its MAC address or SMBIOS
 /// UUID.
 /// </summary>
-internal sealed class SelfLocator(LocalMachine machine, LookupService lookupService)
+internal sealed class SelfLocator(LocalMachine machine, ClusterReaders readers)
 {
     private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan MaxConfigAge = TimeSpan.FromHours(1);
@@ -41,19 +40,13 @@ internal sealed class SelfLocator(LocalMachine machine, LookupService lookupServ
 
     private async Task<SelfLocation> SearchAsync(LiveCluster cluster, CancellationToken cancellationToken)
     {
-        var (rows, _) = await lookupService.RunInBackgroundAsync(
-            cluster,
-            () =>
-                lookupService.QueryAsync(
-                    cluster,
-                    "own node",
-                    CacheDuration,
-                    1,
-                    client => client.GetClusterStatusAsync(cancellationToken),
-                    cancellationToken
-                ),
-            cancellationToken
-        );
+        var (rows, _) = await readers
+            .For(cluster, CallerScope.Jarvis)
+            .ReadInBackgroundAsync(
+                CacheDuration,
+                client => client.GetClusterStatusAsync(cancellationToken),
+                cancellationToken
+            );
         if (rows?.FirstOrDefault(r => r is { Type: "node", Ip: { } ip } && machine.Addresses.Contains(ip)) is { } node)
         {
             return new(node.Name, null, true);
@@ -71,12 +64,9 @@ internal sealed class SelfLocator(LocalMachine machine, LookupService lookupServ
             )
         )
         {
-            var (config, _) = await lookupService.GetConfigInBackgroundAsync(
-                cluster,
-                guest,
-                MaxConfigAge,
-                cancellationToken
-            );
+            var (config, _) = await readers
+                .For(cluster, CallerScope.Jarvis)
+                .GetConfigInBackgroundAsync(guest, MaxConfigAge, cancellationToken);
             if (config is not null && MatchesLocalMachine(config))
             {
                 return new(null, guest.Vmid, true);

@@ -1,5 +1,4 @@
 using Jarvis.Server.Clusters.Polling;
-using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Demo;
 using Jarvis.Server.Platform.Persistence;
@@ -17,7 +16,6 @@ internal sealed class ClusterActivator(
     PollerSupervisor pollers,
     ClusterRepository repository,
     TokenFiles tokens,
-    LookupService lookupService,
     DemoSimulator demo,
     IOptions<DemoOptions> demoOptions,
     DataFolder folder,
@@ -87,7 +85,6 @@ internal sealed class ClusterActivator(
         if (reconnect is not null)
         {
             clients.Open(cluster, reconnect.ToOptions(tokens));
-            lookupService.Invalidate(cluster);
         }
 
         cluster.SetEntry(entry);
@@ -113,7 +110,6 @@ internal sealed class ClusterActivator(
     {
         live.Replace([.. live.All.Where(c => c != cluster)]);
         clients.Close(cluster);
-        lookupService.Invalidate(cluster);
     }
 
     public async Task<ClusterOptions> StartDemoAsync(StoredCluster stored, CancellationToken cancellationToken)

@@ -3,6 +3,7 @@ using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Polling;
 using Jarvis.Server.Clusters.Privileges;
+using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Outbound;
 
@@ -11,15 +12,7 @@ namespace Jarvis.Server.Clusters.Registry;
 /// <summary>The connection to a cluster: its settings, API client and call budget.</summary>
 internal sealed record ClusterConnection(ClusterOptions Options, ProxmoxClient Client, CallBudget Budget)
 {
-    /// <summary>Further requests queue, so that a burst of page loads cannot take every connection from the poller.</summary>
-    public const int MaxConcurrentUserRequests = Actions.ParallelReads.Max;
-
-    /// <summary>A storage that hangs blocks one of a node's few API workers with each listing.</summary>
-    private const int MaxConcurrentStorageListings = 4;
-
-    public SemaphoreSlim UserRequestSlots { get; } = new(MaxConcurrentUserRequests);
-
-    public SemaphoreSlim StorageListingSlots { get; } = new(MaxConcurrentStorageListings);
+    public ReadQueues Queues { get; } = new();
 }
 
 /// <summary>
@@ -85,7 +78,7 @@ internal sealed class ClusterClients(ClusterMeters meters, TimeProvider clock, O
                     Transport = transport.ForProxmox(),
                     DescribeError = failure => DescribeError(failure, options.TokenId),
                     GuestConfigs = cluster.Configs,
-                    AdmitCall = cancellationToken => budget.AdmitAsync(1, cancellationToken),
+                    AdmitCall = budget.AdmitAsync,
                     CallFinished = call => meters.RecordCall(options.Key, call),
                 },
                 clock

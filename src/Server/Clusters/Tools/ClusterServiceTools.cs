@@ -53,8 +53,6 @@ internal sealed class ClusterServiceTools(FanOutQuery fanOut, TargetResolver res
     ) =>
         fanOut.QueryClustersAsync<CephReport>(
             ResolveClusterKey(node, cluster),
-            $"ceph {node}",
-            3,
             async (client, target) => [await ReadCephAsync(client, target, node)],
             r =>
                 r.Health switch
@@ -102,11 +100,9 @@ internal sealed class ClusterServiceTools(FanOutQuery fanOut, TargetResolver res
     ) =>
         fanOut.QueryClustersAsync<HaReport>(
             ResolveClusterKey(node, cluster),
-            $"ha {node}",
-            1,
             async (client, target) =>
             {
-                var rows = (await client.GetHaStatusAsync(CancellationToken.None))
+                var rows = (await client.GetHaStatusAsync(cancellationToken))
                     .Where(r =>
                         node is null || r.Node is null || r.Node == node.Value.Value || r.Type is "quorum" or "master"
                     )
@@ -185,11 +181,9 @@ internal sealed class ClusterServiceTools(FanOutQuery fanOut, TargetResolver res
         fanOut.QueryNodesAsync<ReplicationRow>(
             node,
             cluster,
-            "replication",
-            1,
             async (client, target) =>
                 [
-                    .. from j in await client.GetNodeReplicationAsync(target.Node, CancellationToken.None)
+                    .. from j in await client.GetNodeReplicationAsync(target.Node, cancellationToken)
                     orderby j.Id
                     select new ReplicationRow(
                         target.Key,

@@ -115,14 +115,8 @@ internal sealed class ClusterTools(TargetResolver resolver)
         // The poller reads the size of the cache only for a node that is short of memory.
         var points = await resolver.QueryAsync(
             live,
-            $"ZFS cache {node.Value}",
             client =>
-                client.GetNodeRrdAsync(
-                    node.Value,
-                    Proxmox.RrdSpan.Hour,
-                    Proxmox.RrdFold.Average,
-                    CancellationToken.None
-                ),
+                client.GetNodeRrdAsync(node.Value, Proxmox.RrdSpan.Hour, Proxmox.RrdFold.Average, cancellationToken),
             cancellationToken
         );
         return status with { ArcSize = (long?)ArcSizeTracker.FindLatest(points)?.ArcSize };
@@ -145,8 +139,7 @@ internal sealed class ClusterTools(TargetResolver resolver)
         {
             var details = await resolver.QueryAsync(
                 handle.Cluster,
-                $"details {node.Value}",
-                client => client.GetNodeStatusAsync(node.Value, CancellationToken.None),
+                client => client.GetNodeStatusAsync(node.Value, cancellationToken),
                 cancellationToken
             );
             return SnapshotBuilder.WithDetails(handle.Node, details);

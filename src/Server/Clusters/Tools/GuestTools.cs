@@ -3,6 +3,7 @@ using System.ComponentModel;
 using System.Net;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
+using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
@@ -155,8 +156,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
         var handle = resolver.GetReachableGuest(guest, cluster);
         var config = await resolver.QueryAsync(
             handle.Cluster,
-            $"config {handle.Vmid}",
-            client => client.GetGuestConfigAsync(handle.Guest.Node, handle.Type, handle.Vmid, CancellationToken.None),
+            client => client.GetGuestConfigAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken),
             cancellationToken
         );
         return new(
@@ -297,14 +297,13 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
         var handle = resolver.GetReachableGuest(guest, cluster);
         var status = await resolver.QueryAsync(
             handle.Cluster,
-            $"status {handle.Vmid}",
             client =>
                 client.GetGuestStatusAsync(
                     handle.Guest.Node,
                     handle.Type,
                     handle.Vmid,
                     TimeSpan.Zero,
-                    CancellationToken.None
+                    cancellationToken
                 ),
             cancellationToken
         );
@@ -318,13 +317,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
         var canBeQueried = handle.Type == Jarvis.Proxmox.GuestType.Lxc || status.Agent is true;
         var skipReason = GetSkipReason(running, canBeQueried, statusOnly);
         var internals = skipReason is null
-            ? await resolver.QueryAsync(
-                handle.Cluster,
-                $"inside {handle.Vmid}",
-                client => ReadInternalsAsync(client, handle),
-                2,
-                cancellationToken
-            )
+            ? await resolver.QueryAsync(handle.Cluster, client => ReadInternalsAsync(client, handle), cancellationToken)
             : new(skipReason, [], []);
         return new(
             handle.Cluster.Key,
@@ -472,21 +465,17 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
         var handle = resolver.GetReachableGuest(guest, cluster);
         var rows = await resolver.QueryAsync(
             handle.Cluster,
-            $"snapshots {handle.Vmid}",
-            client => client.GetSnapshotsAsync(handle.Guest.Node, handle.Type, handle.Vmid, CancellationToken.None),
+            client => SnapshotQuery.ReadAsync(client, handle.Guest, cancellationToken),
             cancellationToken
         );
         return new SnapshotList([
-            .. rows.Where(r => r.Name != "current")
-                .OrderBy(r => r.SnapTime ?? long.MaxValue)
-                .Select(r => new SnapshotRow(
-                    r.Name,
-                    r.Description is null ? null : SecretRedactor.Default.RedactNotes(r.Description.Trim()),
-                    r.SnapTime is > 0 and <= TimestampLimits.MaxUnixSeconds
-                        ? DateTimeOffset.FromUnixTimeSeconds(r.SnapTime.Value)
-                        : null,
-                    r.Parent,
-                    r.VmState is true
+            .. rows.Where(row => !row.Current)
+                .Select(row => new SnapshotRow(
+                    row.Name,
+                    SecretRedactor.Default.RedactNotes(row.Description ?? ""),
+                    row.At,
+                    row.Parent,
+                    row.Memory
                 )),
         ]);
     }

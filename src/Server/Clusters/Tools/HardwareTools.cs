@@ -93,8 +93,6 @@ internal sealed class HardwareTools(FanOutQuery fanOut, TimeProvider time)
         fanOut.QueryNodesAsync<DiskInfo>(
             node,
             cluster,
-            "disks",
-            1 + MaxConcurrentSmartReads,
             ReadDisksAsync,
             d =>
                 d.SmartHealth switch
@@ -167,13 +165,11 @@ internal sealed class HardwareTools(FanOutQuery fanOut, TimeProvider time)
         fanOut.QueryNodesAsync<ZfsPoolInfo>(
             node,
             cluster,
-            "zfs",
-            2,
             async (client, target) =>
             {
                 List<ZfsPoolInfo> rows = [];
                 foreach (
-                    var pool in (await ZfsHealth.ListPoolsAsync(client, target.Node, CancellationToken.None)).OrderBy(
+                    var pool in (await ZfsHealth.ListPoolsAsync(client, target.Node, cancellationToken)).OrderBy(
                         p => p.Name,
                         StringComparer.Ordinal
                     )
@@ -185,7 +181,7 @@ internal sealed class HardwareTools(FanOutQuery fanOut, TimeProvider time)
                     {
                         detail =
                             rows.Count < MaxPoolDetails
-                                ? await client.GetZfsPoolAsync(target.Node, pool.Name, CancellationToken.None)
+                                ? await client.GetZfsPoolAsync(target.Node, pool.Name, cancellationToken)
                                 : null;
                     }
                     catch (Jarvis.Proxmox.ProxmoxException error)
@@ -196,7 +192,7 @@ internal sealed class HardwareTools(FanOutQuery fanOut, TimeProvider time)
                     var hasProblem = detail is not null && ZfsHealth.Evaluate(pool, detail).HasProblem;
                     var disks = hasProblem
                         ? await TryReadAsync(() =>
-                            client.GetDisksAsync(target.Node, withSmart: false, CancellationToken.None)
+                            client.GetDisksAsync(target.Node, withSmart: false, cancellationToken)
                         )
                         : null;
                     var health = ZfsHealth.Evaluate(pool, detail, disks);
@@ -279,11 +275,9 @@ internal sealed class HardwareTools(FanOutQuery fanOut, TimeProvider time)
         fanOut.QueryNodesAsync<NetworkInfo>(
             node,
             cluster,
-            "network",
-            1,
             async (client, target) =>
                 [
-                    .. from i in await client.GetNetworkAsync(target.Node, CancellationToken.None)
+                    .. from i in await client.GetNetworkAsync(target.Node, cancellationToken)
                     orderby i.Iface
                     select new NetworkInfo(
                         target.Key,
@@ -342,14 +336,12 @@ internal sealed class HardwareTools(FanOutQuery fanOut, TimeProvider time)
         fanOut.QueryNodesAsync<CertificateRow>(
             node,
             cluster,
-            "certificates",
-            1,
             async (client, target) =>
             {
                 var now = time.GetUtcNow();
                 return
                 [
-                    .. from c in await client.GetCertificatesAsync(target.Node, CancellationToken.None)
+                    .. from c in await client.GetCertificatesAsync(target.Node, cancellationToken)
                     let expiresAt = UnixTime.FromSeconds(c.NotAfter)
                     orderby expiresAt ?? DateTimeOffset.MaxValue
                     select new CertificateRow(

@@ -45,7 +45,7 @@ internal sealed class NodeConfigTools(FanOutQuery fanOut)
         NodeName node,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) => fanOut.QueryNodeAsync(node, cluster, "configuration", ReadAsync, cancellationToken);
+    ) => fanOut.QueryNodeAsync(node, cluster, ReadAsync, cancellationToken);
 
     private static async Task<NodeSettings> ReadAsync(ProxmoxClient client, FanOutTarget target)
     {

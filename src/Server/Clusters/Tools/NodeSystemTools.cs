@@ -54,7 +54,7 @@ internal sealed class NodeSystemTools(FanOutQuery fanOut, NodeJournalReader jour
         NodeName node,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) => fanOut.QueryNodeAsync(node, cluster, "updates", NodeUpdateQuery.ReadAsync, cancellationToken);
+    ) => fanOut.QueryNodeAsync(node, cluster, NodeUpdateQuery.ReadAsync, cancellationToken);
 
     [
         Tool(Tier.Green, Outside = false, Scope = ScopeAccess.WholeClusters),
@@ -96,11 +96,9 @@ internal sealed class NodeSystemTools(FanOutQuery fanOut, NodeJournalReader jour
         fanOut.QueryNodesAsync<ServiceInfo>(
             node,
             cluster,
-            $"services {unit}",
-            1,
             async (client, target) =>
             {
-                var rows = await client.GetServicesAsync(target.Node, CancellationToken.None);
+                var rows = await client.GetServicesAsync(target.Node, cancellationToken);
                 var matching = rows.Where(s => unit is null || $"{s.Service}.service" == unit.Value.Value).ToList();
                 return matching.Count == 0 && unit is not null
                     ? throw new InvalidOperationException(
@@ -191,7 +189,6 @@ internal sealed class NodeSystemTools(FanOutQuery fanOut, NodeJournalReader jour
         fanOut.QueryNodeAsync(
             node,
             cluster,
-            $"journal {unit} {lines} {priority} {search}",
             async (client, target) =>
             {
                 var filter = new JournalSearch(lines)

@@ -8,8 +8,6 @@ namespace Jarvis.Server.Clusters.Tools;
 /// <summary>Reads the available updates of a node, and the age of its package lists.</summary>
 internal static partial class NodeUpdateQuery
 {
-    public const int Calls = 5;
-
     private const int MaxRefreshTasks = 30;
 
     public static async Task<NodeUpdates> ReadAsync(ProxmoxClient client, FanOutTarget target)

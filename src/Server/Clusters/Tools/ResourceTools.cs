@@ -279,8 +279,7 @@ internal sealed class ResourceTools(TargetResolver resolver, IGuestContentSource
                 {
                     var pools = await resolver.QueryAsync(
                         liveCluster,
-                        "pools",
-                        client => client.GetPoolsAsync(CancellationToken.None),
+                        client => client.GetPoolsAsync(cancellationToken),
                         cancellationToken
                     );
                     rows.AddRange(
@@ -465,8 +464,7 @@ internal sealed class ResourceTools(TargetResolver resolver, IGuestContentSource
         {
             var status = await resolver.QueryAsync(
                 liveCluster,
-                "addresses",
-                client => client.GetClusterStatusAsync(CancellationToken.None),
+                client => client.GetClusterStatusAsync(cancellationToken),
                 cancellationToken
             );
             if (
@@ -508,14 +506,7 @@ internal sealed class ResourceTools(TargetResolver resolver, IGuestContentSource
                 {
                     var interfaces = await resolver.QueryAsync(
                         liveCluster,
-                        $"interfaces {guest.Vmid}",
-                        client =>
-                            client.GetGuestInterfacesAsync(
-                                guest.Node,
-                                LookupService.GetApiGuestType(guest),
-                                guest.Vmid,
-                                CancellationToken.None
-                            ),
+                        client => client.GetGuestInterfacesAsync(guest.Node, guest.GetApiType(), guest.Vmid, token),
                         token
                     );
                     if (GuestAddressParser.Parse(interfaces).Any(a => a.Address.Equals(address)))

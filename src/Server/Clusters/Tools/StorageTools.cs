@@ -2,6 +2,7 @@ using System.ComponentModel;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Privileges;
+using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Tools;
 
@@ -54,8 +55,7 @@ internal sealed class StorageTools(TargetResolver resolver)
         var (liveCluster, storageView) = FindStorage(resolver, storage, node, cluster);
         var permissions = await resolver.QueryAsync(
             liveCluster,
-            "permissions",
-            client => client.GetPermissionsAsync(CancellationToken.None),
+            client => client.GetPermissionsAsync(cancellationToken),
             cancellationToken
         );
         var canListBackups = PermissionEvaluator.CanListBackups(permissions, storageView.Name);
@@ -71,26 +71,15 @@ internal sealed class StorageTools(TargetResolver resolver)
         var kind = content?.ToString().ToLowerInvariant();
         var rows = await resolver.QueryAsync(
             liveCluster,
-            $"content {storageView.Id} {kind}",
-            client =>
-                client.GetStorageContentAsync(
-                    storageView.QueryNode!,
-                    storageView.Name,
-                    kind,
-                    null,
-                    CancellationToken.None
-                ),
+            client => VolumeQuery.ReadAsync(client, liveCluster, storageView, kind, cancellationToken),
             cancellationToken
         );
-        rows = [.. rows.Where(row => BackupOwner.IsVisible(row, liveCluster))];
         return new(
             liveCluster.Key,
             storageView.Id,
             rows.Count,
             [
-                .. rows.OrderByDescending(r => r.CTime ?? 0)
-                    .ThenBy(r => r.VolId, StringComparer.Ordinal)
-                    .Take(FanOutQuery.MaxRows)
+                .. rows.Take(FanOutQuery.MaxRows)
                     .Select(r => new VolumeRow(
                         r.VolId,
                         r.Content,

@@ -18,7 +18,7 @@ internal sealed class TaskTools(
     FanOutQuery fanOut,
     LiveClusters clusters,
     ErrorExplainer explainer,
-    LookupService lookupService
+    ClusterReaders readers
 )
 {
     private const int MaxTasks = 500;
@@ -126,11 +126,9 @@ internal sealed class TaskTools(
         var rows = await fanOut.QueryNodesAsync<TaskRow>(
             node,
             cluster,
-            $"tasks {perNode} {filter.VmId} {errorsOnly}",
-            1,
             async (client, target) =>
                 [
-                    .. (await client.GetNodeTasksAsync(target.Node, filter, CancellationToken.None)).Select(t =>
+                    .. (await client.GetNodeTasksAsync(target.Node, filter, cancellationToken)).Select(t =>
                         TaskRow.Create(target, t)
                     ),
                 ],
@@ -168,14 +166,13 @@ internal sealed class TaskTools(
             return job;
         }
 
-        var (vmids, _) = await lookupService.QueryAsync(
-            cluster,
-            $"failed backups of {job.Upid}",
-            LogCacheDuration,
-            1,
-            client => ErrorExplainer.ListFailedBackupsAsync(client, Upid.Parse(job.Upid)),
-            cancellationToken
-        );
+        var (vmids, _) = await readers
+            .For(cluster, CallerScope.Current)
+            .ReadAsync(
+                LogCacheDuration,
+                client => ErrorExplainer.ListFailedBackupsAsync(client, Upid.Parse(job.Upid)),
+                cancellationToken
+            );
         var names = (
             from vmid in vmids ?? []
             let guest = ErrorExplainer.FindGuest(cluster, job.Type, vmid)
@@ -219,19 +216,15 @@ internal sealed class TaskTools(
             ? fanOut.QueryNodeAsync(
                 node,
                 cluster,
-                $"log {limit} {upid}",
                 async (client, target) =>
                 {
-                    if (clusters.Find(target.Key) is not { } live || !live.CanSeeTask(upid.Value))
-                    {
-                        throw new ReadFailedException("The task does not belong to a guest in your scope.");
-                    }
-
-                    // Read the state before the log, or the last lines of a task that ends in between would be missing.
-                    var state = await client.GetTaskStateAsync(task, CancellationToken.None);
-                    var lines = (await client.GetTaskLogTailAsync(task, limit, CancellationToken.None))
-                        .Where(l => !(l.N == 1 && l.T == "no content"))
-                        .ToList();
+                    var query = new TaskLogQuery(client, target.Cluster, explainer);
+                    var (state, lines, explanation) = await query.ReadAsync(
+                        task,
+                        start: null,
+                        limit,
+                        cancellationToken
+                    );
                     var shown = NodeSystemTools.TakeNewestLines([.. lines.Select(l => l.T ?? "")]);
                     var earlier = lines.Count == 0 ? 0 : lines[0].N - 1 + (lines.Count - shown.Count);
                     return new TaskLogExcerpt(
@@ -245,7 +238,7 @@ internal sealed class TaskTools(
                         earlier
                     )
                     {
-                        Explanation = await explainer.ExplainPageAsync(live, client, task, state.ExitStatus, lines),
+                        Explanation = explanation,
                     };
                 },
                 cancellationToken

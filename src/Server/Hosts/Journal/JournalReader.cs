@@ -26,7 +26,7 @@ internal sealed record JournalPart(IReadOnlyList<JournalEntry> Entries, bool Lac
 
 /// <summary>Reads a node's journal for crash detection, the patrol and the diagnosis.</summary>
 internal sealed class JournalReader(
-    LookupService lookups,
+    ClusterReaders readers,
     SshHostResolver? hosts = null,
     SshCommandRunner? commands = null
 )
@@ -78,14 +78,13 @@ internal sealed class JournalReader(
         CancellationToken cancellationToken
     )
     {
-        var result = await lookups.QueryAsync(
-            cluster,
-            $"{lineCount} journal lines of {node}",
-            CacheDuration,
-            1,
-            client => client.GetJournalAsync(node, lineCount, CancellationToken.None),
-            cancellationToken
-        );
+        var result = await readers
+            .For(cluster, CallerScope.Jarvis)
+            .ReadAsync(
+                CacheDuration,
+                client => client.GetJournalAsync(node, lineCount, cancellationToken),
+                cancellationToken
+            );
         var lines = result.Value ?? await ReadOverSshAsync(cluster, node, lineCount, cancellationToken);
         return lines is null ? null : JournalEntry.Parse(node, lines, reference);
     }

@@ -1,5 +1,4 @@
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
@@ -30,14 +29,8 @@ internal sealed class GuestConsoleConnector(LiveClusters clusters, LiveStateRead
     public Task<GuestScreen> OpenScreenAsync(TerminalTarget target) => ConnectAsync(target, OpenVncAsync);
 
     private static async Task<GuestScreen> OpenVncAsync(ProxmoxClient client, GuestView guest) =>
-        new(
-            await client.OpenGuestVncAsync(
-                guest.Node,
-                LookupService.GetApiGuestType(guest),
-                guest.Vmid,
-                CancellationToken.None
-            ),
-            () => DescribeCloseAsync(client, guest)
+        new(await client.OpenGuestVncAsync(guest.Node, guest.GetApiType(), guest.Vmid, CancellationToken.None), () =>
+            DescribeCloseAsync(client, guest)
         );
 
     private static async Task<ConsoleConnection> OpenTextConsoleAsync(
@@ -54,7 +47,7 @@ internal sealed class GuestConsoleConnector(LiveClusters clusters, LiveStateRead
 
         var terminal = await client.OpenGuestTerminalAsync(
             guest.Node,
-            LookupService.GetApiGuestType(guest),
+            guest.GetApiType(),
             guest.Vmid,
             CancellationToken.None
         );
@@ -111,28 +104,15 @@ internal sealed class GuestConsoleConnector(LiveClusters clusters, LiveStateRead
     }
 
     private static async Task<bool> IsRunningAsync(ProxmoxClient client, GuestView guest) =>
-        (
-            await client.GetGuestStatusNowAsync(
-                guest.Node,
-                LookupService.GetApiGuestType(guest),
-                guest.Vmid,
-                CancellationToken.None
-            )
-        ).Status == "running";
+        (await client.GetGuestStatusNowAsync(guest.Node, guest.GetApiType(), guest.Vmid, CancellationToken.None)).Status
+        == "running";
 
     /// <summary>
     /// A VM has a text console only on a serial port. Returns null if it has one, or else an explanation.
     /// </summary>
     private static async Task<string?> CheckSerialPortAsync(ProxmoxClient client, GuestView guest)
     {
-        var ports = (
-            await client.GetPendingAsync(
-                guest.Node,
-                LookupService.GetApiGuestType(guest),
-                guest.Vmid,
-                CancellationToken.None
-            )
-        )
+        var ports = (await client.GetPendingAsync(guest.Node, guest.GetApiType(), guest.Vmid, CancellationToken.None))
             .Where(p => p.Key.StartsWith("serial", StringComparison.Ordinal))
             .ToList();
         if (ports.Any(p => p.Value?.ToString() == "socket"))

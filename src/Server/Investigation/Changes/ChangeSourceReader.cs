@@ -10,7 +10,7 @@ using GuestType = Jarvis.Server.Clusters.State.GuestType;
 namespace Jarvis.Server.Investigation.Changes;
 
 /// <summary>Reads configurations, task lists and the cluster log from Proxmox, with one call each.</summary>
-internal sealed class ChangeSourceReader(LookupService lookups)
+internal sealed class ChangeSourceReader(ClusterReaders readers)
 {
     public const int MaxTasksPerNode = 500;
     private const int MaxLogRows = 200;
@@ -64,16 +64,15 @@ internal sealed class ChangeSourceReader(LookupService lookups)
             return ApiError.Conflict("CONFIG_UNREADABLE", reason);
         }
 
-        return await lookups.QueryAsync(
-            cluster,
-            $"version {subject.Kind} {subject.Name}",
-            TimeSpan.Zero,
-            1,
-            async client =>
-                Normalize(cluster, subject, await GetConfigAsync(client, snapshot, subject))
-                ?? throw new ProxmoxException(ProxmoxFailure.BadAnswer, "The response has an unexpected format."),
-            cancellationToken
-        );
+        return await readers
+            .For(cluster, CallerScope.Current)
+            .ReadAsync(
+                TimeSpan.Zero,
+                async client =>
+                    Normalize(cluster, subject, await GetConfigAsync(client, snapshot, subject))
+                    ?? throw new ProxmoxException(ProxmoxFailure.BadAnswer, "The response has an unexpected format."),
+                cancellationToken
+            );
     }
 
     /// <summary>Reads a configuration as part of an action, so outside the call budget. Null if it cannot be read.</summary>
@@ -107,14 +106,13 @@ internal sealed class ChangeSourceReader(LookupService lookups)
         CancellationToken cancellationToken
     )
     {
-        var result = await lookups.QueryAsync(
-            cluster,
-            "cluster log",
-            TimeSpan.Zero,
-            1,
-            client => client.GetClusterLogNowAsync(MaxLogRows, CancellationToken.None),
-            cancellationToken
-        );
+        var result = await readers
+            .For(cluster, CallerScope.Current)
+            .ReadAsync(
+                TimeSpan.Zero,
+                client => client.GetClusterLogNowAsync(MaxLogRows, cancellationToken),
+                cancellationToken
+            );
         return result.Value ?? [];
     }
 
@@ -135,14 +133,13 @@ internal sealed class ChangeSourceReader(LookupService lookups)
             Since = DateTimeOffset.FromUnixTimeSeconds(since),
             Until = DateTimeOffset.FromUnixTimeSeconds(until),
         };
-        return lookups.QueryAsync(
-            cluster,
-            $"timeline tasks {node} {query.Vmid} {since} {until}",
-            TaskCacheDuration,
-            1,
-            client => client.GetNodeTasksAsync(node, filter, CancellationToken.None),
-            cancellationToken
-        );
+        return readers
+            .For(cluster, CallerScope.Current)
+            .ReadAsync(
+                TaskCacheDuration,
+                client => client.GetNodeTasksAsync(node, filter, cancellationToken),
+                cancellationToken
+            );
     }
 
     /// <summary>These reads reach every guest in turn, so the ledger needs none of its own.</summary>

@@ -43,7 +43,7 @@ internal sealed class ConfigRecorder(
         // The wait for the call budget precedes the lock, which a user's edit needs too.
         if (BackgroundWork.IsActive && clients.Find(cluster)?.Budget is { } budget)
         {
-            await budget.AdmitAsync(1, cancellationToken);
+            await budget.AdmitAsync(cancellationToken);
             budget.MarkAsAdmitted();
         }
 

@@ -15,7 +15,7 @@ namespace Jarvis.Server.Investigation.Diagnosis;
 /// <summary>Collects the facts of a fault from a live cluster and passes them to <see cref="DiagnosisEngine"/>.</summary>
 internal sealed class DiagnosisService(
     LiveClusters clusters,
-    LookupService lookups,
+    ClusterReaders readers,
     JournalReader journals,
     MetricHistory history,
     ChangeTimeline timeline,
@@ -77,7 +77,7 @@ internal sealed class DiagnosisService(
         CancellationToken cancellationToken
     )
     {
-        var reader = new FactReader(cluster, lookups, time);
+        var reader = new FactReader(cluster, readers, time);
         var resource = ResourceRef.Parse(request.Target);
         var guest = resource.Vmid is { } vmid ? reader.Snapshot.Guest(vmid) : null;
         var target = guest is null ? request.Target : guest.Ref;

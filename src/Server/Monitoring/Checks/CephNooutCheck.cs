@@ -1,4 +1,4 @@
-using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Hardware;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
@@ -10,8 +10,7 @@ namespace Jarvis.Server.Monitoring.Checks;
 
 /// <summary>Reports Ceph's noout flag if Jarvis set it for a node reboot and did not clear it.</summary>
 [AlertKind(Kind, "still has Ceph's noout flag set")]
-internal sealed class CephNooutCheck(MaintenanceFlagLog flagLog, CephLocator ceph, BackgroundReader reader)
-    : IAlertCheck
+internal sealed class CephNooutCheck(MaintenanceFlagLog flagLog, CephLocator ceph, ClusterReaders readers) : IAlertCheck
 {
     public const string Kind = "ceph-noout";
 
@@ -48,31 +47,28 @@ internal sealed class CephNooutCheck(MaintenanceFlagLog flagLog, CephLocator cep
             return [];
         }
 
-        return await reader.CheckAsync<IReadOnlyList<AbandonedFlag>>(
-            cluster,
-            ResourceRef.Cluster,
-            "Ceph flags",
-            2,
-            async client =>
-            {
-                if (await ceph.FindAsync(cluster, client, CancellationToken.None) is { } located)
+        return await readers
+            .For(cluster, CallerScope.Jarvis)
+            .CheckAsync<IReadOnlyList<AbandonedFlag>>(
+                ResourceRef.Cluster,
+                "Ceph flags",
+                async client =>
                 {
-                    var osds = await client.GetCephOsdsNowAsync(
-                        located.Node ?? record.Use.Node,
-                        CancellationToken.None
-                    );
-                    if (osds.Flags?.Split(',').Contains("noout") is true)
+                    if (await ceph.FindAsync(cluster, client, cancellationToken) is { } located)
                     {
-                        return [record];
+                        var osds = await client.GetCephOsdsNowAsync(located.Node ?? record.Use.Node, cancellationToken);
+                        if (osds.Flags?.Split(',').Contains("noout") is true)
+                        {
+                            return [record];
+                        }
+
+                        await flagLog.CloseAsync(record.Use);
                     }
 
-                    await flagLog.CloseAsync(record.Use);
-                }
-
-                return [];
-            },
-            cancellationToken
-        );
+                    return [];
+                },
+                cancellationToken
+            );
     }
 
     /// <summary>The reboot's approval ended with its run, and an administrator may rely on the flag by now, so a user clears it.</summary>

@@ -1,5 +1,5 @@
 using Jarvis.Server.Clusters.Privileges;
-using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
@@ -9,7 +9,7 @@ namespace Jarvis.Server.Monitoring.Checks;
 
 /// <summary>Reports that HA has resources but is disarmed, unless a shutdown by Jarvis needs that right now.</summary>
 [AlertKind(Kind, "has HA disarmed")]
-internal sealed class HaDisarmedCheck(BackgroundReader reader, TimeProvider time) : IAlertCheck
+internal sealed class HaDisarmedCheck(ClusterReaders readers, TimeProvider time) : IAlertCheck
 {
     public const string Kind = "ha-disarmed";
 
@@ -32,14 +32,14 @@ internal sealed class HaDisarmedCheck(BackgroundReader reader, TimeProvider time
             return null;
         }
 
-        var status = await reader.CheckAsync(
-            cluster,
-            ResourceRef.Cluster,
-            "HA status",
-            1,
-            client => client.GetHaStatusAsync(CancellationToken.None),
-            cancellationToken
-        );
+        var status = await readers
+            .For(cluster, CallerScope.Jarvis)
+            .CheckAsync(
+                ResourceRef.Cluster,
+                "HA status",
+                client => client.GetHaStatusAsync(cancellationToken),
+                cancellationToken
+            );
         if (status is null)
         {
             return null;

@@ -42,9 +42,8 @@ internal sealed record FailingReplication(
 /// Reads health data from nodes, within the polling budget. A null result always means that the data could not be read.
 /// </summary>
 internal sealed partial class HealthDataReader(
-    LookupService lookupService,
+    ClusterReaders readers,
     ClusterClients clients,
-    BackgroundReader reader,
     CephLocator ceph,
     UncheckedItems uncheckedItems,
     TimeProvider clock
@@ -60,21 +59,21 @@ internal sealed partial class HealthDataReader(
         string node,
         CancellationToken cancellationToken
     ) =>
-        reader.CheckAsync<IReadOnlyList<ComponentHealth>>(
-            cluster,
-            ResourceRef.Node(node),
-            "services",
-            1,
-            async client =>
-                [
-                    .. (await client.GetServicesAsync(node, CancellationToken.None)).Select(s => new ComponentHealth(
-                        s.Service,
-                        s.ActiveState ?? s.State ?? "unknown",
-                        s is { ActiveState: "failed" } or { State: "failed" }
-                    )),
-                ],
-            cancellationToken
-        );
+        readers
+            .For(cluster, CallerScope.Jarvis)
+            .CheckAsync<IReadOnlyList<ComponentHealth>>(
+                ResourceRef.Node(node),
+                "services",
+                async client =>
+                    [
+                        .. (await client.GetServicesAsync(node, cancellationToken)).Select(s => new ComponentHealth(
+                            s.Service,
+                            s.ActiveState ?? s.State ?? "unknown",
+                            s is { ActiveState: "failed" } or { State: "failed" }
+                        )),
+                    ],
+                cancellationToken
+            );
 
     public async Task<IReadOnlyList<ComponentHealth>?> GetZfsPoolsAsync(
         LiveCluster cluster,
@@ -83,14 +82,14 @@ internal sealed partial class HealthDataReader(
     )
     {
         var target = ResourceRef.Node(node);
-        var pools = await reader.CheckAsync(
-            cluster,
-            target,
-            "ZFS pools",
-            1,
-            client => ZfsHealth.ListPoolsAsync(client, node, CancellationToken.None),
-            cancellationToken
-        );
+        var pools = await readers
+            .For(cluster, CallerScope.Jarvis)
+            .CheckAsync(
+                target,
+                "ZFS pools",
+                client => ZfsHealth.ListPoolsAsync(client, node, cancellationToken),
+                cancellationToken
+            );
         if (pools is null)
         {
             return null;
@@ -105,14 +104,14 @@ internal sealed partial class HealthDataReader(
         {
             var detail =
                 results.Count < MaxPools
-                    ? await reader.CheckAsync(
-                        cluster,
-                        target,
-                        CheckName.ForZfsPool(pool.Name),
-                        1,
-                        client => client.GetZfsPoolAsync(node, pool.Name, CancellationToken.None),
-                        cancellationToken
-                    )
+                    ? await readers
+                        .For(cluster, CallerScope.Jarvis)
+                        .CheckAsync(
+                            target,
+                            CheckName.ForZfsPool(pool.Name),
+                            client => client.GetZfsPoolAsync(node, pool.Name, cancellationToken),
+                            cancellationToken
+                        )
                     : null;
             if (detail is not null)
             {
@@ -122,13 +121,12 @@ internal sealed partial class HealthDataReader(
             var health = ZfsHealth.Evaluate(pool, detail);
             if (health.HasProblem && detail is not null)
             {
-                var disks = await reader.QueryAsync(
-                    cluster,
-                    $"disk names of {node}",
-                    1,
-                    client => client.GetDisksAsync(node, withSmart: false, CancellationToken.None),
-                    cancellationToken
-                );
+                var disks = await readers
+                    .For(cluster, CallerScope.Jarvis)
+                    .TryReadInBackgroundAsync(
+                        client => client.GetDisksAsync(node, withSmart: false, cancellationToken),
+                        cancellationToken
+                    );
                 health = ZfsHealth.Evaluate(pool, detail, disks);
             }
 
@@ -152,15 +150,15 @@ internal sealed partial class HealthDataReader(
     )
     {
         var target = ResourceRef.Node(node);
-        var disks = await reader.CheckAsync(
-            cluster,
-            target,
-            "disks",
-            1,
-            // With SMART, the list waits for one disk after another to spin up, which can outlast its timeout.
-            client => client.GetDisksAsync(node, withSmart: false, CancellationToken.None),
-            cancellationToken
-        );
+        var disks = await readers
+            .For(cluster, CallerScope.Jarvis)
+            .CheckAsync(
+                target,
+                "disks",
+                // With SMART, the list waits for one disk after another to spin up, which can outlast its timeout.
+                client => client.GetDisksAsync(node, withSmart: false, cancellationToken),
+                cancellationToken
+            );
         if (disks is null)
         {
             return null;
@@ -177,14 +175,14 @@ internal sealed partial class HealthDataReader(
             var isSolidState = disk.Type is "ssd" or "nvme";
             if (isSolidState || sleepingDisks is SleepingDisks.Wake || IsInUse(cluster, node, disk))
             {
-                smart = await reader.CheckAsync(
-                    cluster,
-                    target,
-                    check,
-                    1,
-                    client => client.GetSmartAsync(node, disk.DevPath, CancellationToken.None),
-                    cancellationToken
-                );
+                smart = await readers
+                    .For(cluster, CallerScope.Jarvis)
+                    .CheckAsync(
+                        target,
+                        check,
+                        client => client.GetSmartAsync(node, disk.DevPath, cancellationToken),
+                        cancellationToken
+                    );
                 if (!isSolidState)
                 {
                     // The request always fails for a USB stick or a RAID volume.
@@ -199,13 +197,12 @@ internal sealed partial class HealthDataReader(
 
             var health = DiskHealth.Evaluate(disk, smart?.Health, smart is null ? null : DiskHealth.GetLifeLeft(smart));
             var layout = health.HasProblem
-                ? await reader.QueryAsync(
-                    cluster,
-                    $"storage layout of {node}",
-                    StorageLayout.TypicalCalls,
-                    client => StorageLayout.ReadAsync(client, node, CancellationToken.None),
-                    cancellationToken
-                )
+                ? await readers
+                    .For(cluster, CallerScope.Jarvis)
+                    .TryReadInBackgroundAsync(
+                        client => StorageLayout.ReadAsync(client, node, cancellationToken),
+                        cancellationToken
+                    )
                 : null;
             results.Add(layout is null ? health : DiskHealth.Explain(health, disk, layout));
             if (smart is null)
@@ -237,52 +234,52 @@ internal sealed partial class HealthDataReader(
         string node,
         CancellationToken cancellationToken
     ) =>
-        reader.CheckAsync<IReadOnlyList<FailingReplication>>(
-            cluster,
-            ResourceRef.Node(node),
-            "replication",
-            1,
-            async client =>
-                [
-                    .. (await client.GetNodeReplicationAsync(node, CancellationToken.None))
-                        .Where(j => j.IsFailing())
-                        .Select(j => new FailingReplication(
-                            j.Id,
-                            j.Guest,
-                            j.Target,
-                            j.FailCount ?? 1,
-                            j.Error?.Trim(),
-                            UnixTime.FromSeconds(j.LastTry)
-                        )),
-                ],
-            cancellationToken
-        );
+        readers
+            .For(cluster, CallerScope.Jarvis)
+            .CheckAsync<IReadOnlyList<FailingReplication>>(
+                ResourceRef.Node(node),
+                "replication",
+                async client =>
+                    [
+                        .. (await client.GetNodeReplicationAsync(node, cancellationToken))
+                            .Where(j => j.IsFailing())
+                            .Select(j => new FailingReplication(
+                                j.Id,
+                                j.Guest,
+                                j.Target,
+                                j.FailCount ?? 1,
+                                j.Error?.Trim(),
+                                UnixTime.FromSeconds(j.LastTry)
+                            )),
+                    ],
+                cancellationToken
+            );
 
     /// <summary>Reads Ceph's health. A cluster without Ceph is reported as healthy, with the state "none".</summary>
     public Task<ComponentHealth?> GetCephHealthAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
-        reader.CheckAsync(
-            cluster,
-            ResourceRef.Cluster,
-            "Ceph health",
-            1,
-            async client =>
-                await ceph.FindAsync(cluster, client, CancellationToken.None)
-                    is { Status.Health: { Status: { } status } health }
-                    ? CephHealthChecks.Evaluate(status, health.Checks)
-                    : new ComponentHealth("", "none", false),
-            cancellationToken
-        );
+        readers
+            .For(cluster, CallerScope.Jarvis)
+            .CheckAsync(
+                ResourceRef.Cluster,
+                "Ceph health",
+                async client =>
+                    await ceph.FindAsync(cluster, client, cancellationToken)
+                        is { Status.Health: { Status: { } status } health }
+                        ? CephHealthChecks.Evaluate(status, health.Checks)
+                        : new ComponentHealth("", "none", false),
+                cancellationToken
+            );
 
     /// <summary>The QDevice's state, or null if it could not be read.</summary>
     public Task<QDeviceView?> GetQDeviceAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
-        reader.CheckAsync(
-            cluster,
-            ResourceRef.Cluster,
-            "QDevice",
-            1,
-            async client => QDeviceView.From(await client.GetQDeviceAsync(CancellationToken.None)),
-            cancellationToken
-        );
+        readers
+            .For(cluster, CallerScope.Jarvis)
+            .CheckAsync(
+                ResourceRef.Cluster,
+                "QDevice",
+                async client => QDeviceView.From(await client.GetQDeviceAsync(cancellationToken)),
+                cancellationToken
+            );
 
     /// <summary>The addresses at which nodes can be queried directly, starting with the address in use.</summary>
     public IReadOnlyList<Uri> GetAddresses(LiveCluster cluster) => clients.Find(cluster)?.Client.GetAddresses() ?? [];
@@ -293,13 +290,12 @@ internal sealed partial class HealthDataReader(
         Uri address,
         CancellationToken cancellationToken
     ) =>
-        reader.QueryAsync(
-            cluster,
-            $"QDevice at {address}",
-            2,
-            async client => QDeviceView.From(await client.GetQDeviceAtAsync(address, CancellationToken.None)),
-            cancellationToken
-        );
+        readers
+            .For(cluster, CallerScope.Jarvis)
+            .TryReadInBackgroundAsync(
+                async client => QDeviceView.From(await client.GetQDeviceAtAsync(address, cancellationToken)),
+                cancellationToken
+            );
 
     /// <summary>Lists exactly these nodes as not checked. The cause is usually the network layout, so it is no error.</summary>
     public void SetUncheckedQDevices(LiveCluster cluster, IReadOnlyCollection<string> nodes)
@@ -329,30 +325,30 @@ internal sealed partial class HealthDataReader(
         string node,
         CancellationToken cancellationToken
     ) =>
-        reader.CheckAsync<IReadOnlyList<NodeCertificate>>(
-            cluster,
-            ResourceRef.Node(node),
-            "certificates",
-            1,
-            async client =>
-            {
-                var certificates = await client.GetCertificatesAsync(node, CancellationToken.None);
+        readers
+            .For(cluster, CallerScope.Jarvis)
+            .CheckAsync<IReadOnlyList<NodeCertificate>>(
+                ResourceRef.Node(node),
+                "certificates",
+                async client =>
+                {
+                    var certificates = await client.GetCertificatesAsync(node, cancellationToken);
 
-                // The answer is cached, so this makes no second call. The poller stores the CA with the nodes' addresses.
-                await client.LearnAuthorityAsync(node, CancellationToken.None);
-                return
-                [
-                    .. certificates
-                        .Where(c => c.NotAfter is > 0 and <= TimestampLimits.MaxUnixSeconds)
-                        .Select(c => new NodeCertificate(
-                            c.FileName ?? "certificate",
-                            DateTimeOffset.FromUnixTimeSeconds(c.NotAfter!.Value),
-                            GetRenewalDays(c)
-                        )),
-                ];
-            },
-            cancellationToken
-        );
+                    // The answer is cached, so this makes no second call. The poller stores the CA with the nodes' addresses.
+                    await client.LearnAuthorityAsync(node, cancellationToken);
+                    return
+                    [
+                        .. certificates
+                            .Where(c => c.NotAfter is > 0 and <= TimestampLimits.MaxUnixSeconds)
+                            .Select(c => new NodeCertificate(
+                                c.FileName ?? "certificate",
+                                DateTimeOffset.FromUnixTimeSeconds(c.NotAfter!.Value),
+                                GetRenewalDays(c)
+                            )),
+                    ];
+                },
+                cancellationToken
+            );
 
     /// <summary>Returns the available package updates, as of the node's last package index refresh.</summary>
     public async Task<IReadOnlyList<string>?> GetUpdatesAsync(
@@ -361,19 +357,9 @@ internal sealed partial class HealthDataReader(
         CancellationToken cancellationToken
     )
     {
-        var result = await lookupService.RunInBackgroundAsync(
-            cluster,
-            () =>
-                lookupService.QueryAsync<IReadOnlyList<string>>(
-                    cluster,
-                    $"updates of {node}",
-                    CacheDuration,
-                    1,
-                    ReadAsync,
-                    cancellationToken
-                ),
-            cancellationToken
-        );
+        var result = await readers
+            .For(cluster, CallerScope.Jarvis)
+            .ReadInBackgroundAsync<IReadOnlyList<string>>(CacheDuration, ReadAsync, cancellationToken);
         if (result.Error is { } failure)
         {
             // Never an error: only the next health check retries, so one failure would lower the health level until then.
@@ -394,21 +380,21 @@ internal sealed partial class HealthDataReader(
     }
 
     /// <summary>Returns the offset of a node's clock from this machine's clock.</summary>
-    public Task<ClockDrift?> GetClockDriftAsync(
+    public async Task<ClockDrift?> GetClockDriftAsync(
         LiveCluster cluster,
         string node,
         CancellationToken cancellationToken
-    ) =>
-        reader.QueryAsync(
-            cluster,
-            $"clock of {node}",
-            1,
-            async client => new ClockDrift(
-                DateTimeOffset.FromUnixTimeSeconds((await client.GetNodeTimeAsync(node, CancellationToken.None)).Time)
-                    - clock.GetUtcNow()
-            ),
-            cancellationToken
-        );
+    )
+    {
+        var (time, _) = await readers
+            .For(cluster, CallerScope.Jarvis)
+            .ReadInBackgroundAsync(
+                ReadPolicy.Uncached,
+                client => client.GetNodeTimeAsync(node, cancellationToken),
+                cancellationToken
+            );
+        return time is null ? null : new(DateTimeOffset.FromUnixTimeSeconds(time.Time) - clock.GetUtcNow());
+    }
 
     /// <summary>
     /// Finds the disks on a storage whose guest does not exist. Also returns null if the token cannot see all guests,
@@ -422,13 +408,9 @@ internal sealed partial class HealthDataReader(
     {
         if (
             storage.QueryNode is not { } node
-            || await reader.QueryAsync(
-                cluster,
-                "permissions",
-                1,
-                client => client.GetPermissionsAsync(CancellationToken.None),
-                cancellationToken
-            )
+            || await readers
+                .For(cluster, CallerScope.Jarvis)
+                .TryReadInBackgroundAsync(client => client.GetPermissionsAsync(cancellationToken), cancellationToken)
                 is not { } permissions
         )
         {
@@ -441,12 +423,7 @@ internal sealed partial class HealthDataReader(
             var missing = PermissionEvaluator.HasPrivilege(permissions, "/vms", "VM.Audit")
                 ? "VM.Config.Disk"
                 : "VM.Audit";
-            var denial = PermissionDenial.ForPrivileges(
-                lookupService.GetTokenId(cluster),
-                "/vms",
-                [missing],
-                isRead: true
-            );
+            var denial = PermissionDenial.ForPrivileges(readers.GetTokenId(cluster), "/vms", [missing], isRead: true);
             uncheckedItems.Add(
                 cluster,
                 target,
@@ -459,13 +436,12 @@ internal sealed partial class HealthDataReader(
         }
 
         uncheckedItems.Record(cluster, target, CheckName.OrphanedDisks, null);
-        var volumes = await reader.QueryAsync(
-            cluster,
-            $"content {storage.Id}",
-            1,
-            client => client.GetStorageContentAsync(node, storage.Name, null, null, CancellationToken.None),
-            cancellationToken
-        );
+        var volumes = await readers
+            .For(cluster, CallerScope.Jarvis)
+            .TryReadInBackgroundAsync(
+                client => client.GetStorageContentAsync(node, storage.Name, null, null, cancellationToken),
+                cancellationToken
+            );
         return volumes is null
             ? null
             : OrphanedDisks.Select(
@@ -476,7 +452,7 @@ internal sealed partial class HealthDataReader(
 
     /// <summary>Reads the configuration of the cluster, its nodes and its guests for the audit.</summary>
     public Task<AuditFacts> GetAuditFactsAsync(LiveCluster cluster, CancellationToken cancellationToken) =>
-        new AuditReader(cluster, lookupService).ReadAsync(clock.GetUtcNow(), cancellationToken);
+        new AuditReader(cluster, readers).ReadAsync(clock.GetUtcNow(), cancellationToken);
 
     /// <summary>Returns a guest's snapshots, oldest first.</summary>
     public Task<IReadOnlyList<ExistingSnapshot>?> GetSnapshotsAsync(
@@ -484,29 +460,17 @@ internal sealed partial class HealthDataReader(
         GuestView guest,
         CancellationToken cancellationToken
     ) =>
-        reader.QueryAsync<IReadOnlyList<ExistingSnapshot>>(
-            cluster,
-            $"snapshots {guest.Vmid}",
-            1,
-            async client =>
-                [
-                    .. (
-                        await client.GetSnapshotsAsync(
-                            guest.Node,
-                            LookupService.GetApiGuestType(guest),
-                            guest.Vmid,
-                            CancellationToken.None
-                        )
-                    )
-                        .Where(s => s is { SnapTime: > 0 and <= TimestampLimits.MaxUnixSeconds } && s.Name != "current")
-                        .Select(s => new ExistingSnapshot(
-                            s.Name,
-                            DateTimeOffset.FromUnixTimeSeconds(s.SnapTime!.Value)
-                        ))
-                        .OrderBy(s => s.At),
-                ],
-            cancellationToken
-        );
+        readers
+            .For(cluster, CallerScope.Jarvis)
+            .TryReadInBackgroundAsync<IReadOnlyList<ExistingSnapshot>>(
+                async client =>
+                    [
+                        .. (await SnapshotQuery.ReadAsync(client, guest, cancellationToken))
+                            .Where(snapshot => snapshot is { Current: false, At: not null })
+                            .Select(snapshot => new ExistingSnapshot(snapshot.Name, snapshot.At!.Value)),
+                    ],
+                cancellationToken
+            );
 
     /// <summary>The sensors query a hard disk only just after it has read or written.</summary>
     private bool IsInUse(LiveCluster cluster, string node, DiskRow disk) =>

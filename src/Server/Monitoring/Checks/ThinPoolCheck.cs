@@ -1,5 +1,5 @@
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Hardware;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
@@ -9,7 +9,7 @@ namespace Jarvis.Server.Monitoring.Checks;
 
 /// <summary>Reports LVM thin pools whose metadata is nearly full, which a storage's usage does not show.</summary>
 [AlertKind(AlertKinds.ThinMetadata, "has a thin pool whose metadata is nearly full")]
-internal sealed class ThinPoolCheck(BackgroundReader reader, TimeProvider time) : NodeAlertCheck(time)
+internal sealed class ThinPoolCheck(ClusterReaders readers, TimeProvider time) : NodeAlertCheck(time)
 {
     [Limit("Usage of a thin pool's metadata that raises a warning")]
     private const double WarningPercent = 85;
@@ -31,14 +31,14 @@ internal sealed class ThinPoolCheck(BackgroundReader reader, TimeProvider time) 
             return [];
         }
 
-        var pools = await reader.CheckAsync(
-            context.Cluster,
-            ResourceRef.Node(node),
-            "thin pools",
-            1,
-            client => client.GetThinPoolsAsync(node, CancellationToken.None),
-            cancellationToken
-        );
+        var pools = await readers
+            .For(context.Cluster, CallerScope.Jarvis)
+            .CheckAsync(
+                ResourceRef.Node(node),
+                "thin pools",
+                client => client.GetThinPoolsAsync(node, cancellationToken),
+                cancellationToken
+            );
         return pools is null
             ? null
             : ComponentConditions.Create(

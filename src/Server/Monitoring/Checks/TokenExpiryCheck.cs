@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text.Json;
 using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Clusters.Tools;
 using Jarvis.Server.Monitoring.Alerts;
@@ -13,7 +12,7 @@ namespace Jarvis.Server.Monitoring.Checks;
 
 /// <summary>Warns before Jarvis's own API token or its user expires. Afterwards, Proxmox only says that authentication failed.</summary>
 [AlertKind(Kind, "has an API token that expires soon", Cleared = "The API token of {name} no longer expires soon.")]
-internal sealed class TokenExpiryCheck(BackgroundReader reader, LookupService lookups, TimeProvider time) : IAlertCheck
+internal sealed class TokenExpiryCheck(ClusterReaders readers, TimeProvider time) : IAlertCheck
 {
     public const string Kind = "token-expiring";
 
@@ -30,31 +29,30 @@ internal sealed class TokenExpiryCheck(BackgroundReader reader, LookupService lo
         CancellationToken cancellationToken
     )
     {
-        if (lookups.GetTokenId(context.Cluster).Split('!') is not [var user, var token])
+        if (readers.GetTokenId(context.Cluster).Split('!') is not [var user, var token])
         {
             return [];
         }
 
         // An auditor may read the user, but not the token's own path.
-        var expiries = await reader.QueryAsync<(string Subject, string Command, DateTimeOffset? At)[]>(
-            context.Cluster,
-            "own token",
-            1,
-            async client =>
-            {
-                var account = await client.GetJsonAsync("/access/users/{userid}", [user], [], CancellationToken.None);
-                return
-                [
-                    (
-                        $"API token {user}!{token}",
-                        $"pveum user token modify {user} {token}",
-                        ReadExpiry(account, "tokens", token)
-                    ),
-                    ($"user {user} of Jarvis's API token", $"pveum user modify {user}", ReadExpiry(account)),
-                ];
-            },
-            cancellationToken
-        );
+        var expiries = await readers
+            .For(context.Cluster, CallerScope.Jarvis)
+            .TryReadInBackgroundAsync<(string Subject, string Command, DateTimeOffset? At)[]>(
+                async client =>
+                {
+                    var account = await client.GetJsonAsync("/access/users/{userid}", [user], [], cancellationToken);
+                    return
+                    [
+                        (
+                            $"API token {user}!{token}",
+                            $"pveum user token modify {user} {token}",
+                            ReadExpiry(account, "tokens", token)
+                        ),
+                        ($"user {user} of Jarvis's API token", $"pveum user modify {user}", ReadExpiry(account)),
+                    ];
+                },
+                cancellationToken
+            );
         if (expiries is null)
         {
             return [.. context.Previous.Select(condition => condition with { Measurement = Measurement.Missing })];

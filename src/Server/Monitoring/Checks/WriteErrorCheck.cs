@@ -1,4 +1,4 @@
-using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
@@ -18,7 +18,7 @@ internal sealed record WriteErrorFacts(DateTimeOffset FullAt, IReadOnlyList<int>
     "may have had write errors",
     Cleared = "{name} no longer needs a check for write errors."
 )]
-internal sealed class WriteErrorCheck(BackgroundReader reader, AlertStore alerts, TimeProvider time) : IAlertCheck
+internal sealed class WriteErrorCheck(ClusterReaders readers, AlertStore alerts, TimeProvider time) : IAlertCheck
 {
     private const double Full = 0.9995;
     private const int MaxNames = 5;
@@ -65,14 +65,13 @@ internal sealed class WriteErrorCheck(BackgroundReader reader, AlertStore alerts
     )
     {
         var now = time.GetUtcNow();
-        var volumes = await reader.QueryAsync(
-            cluster,
-            $"content {storage.Id}",
-            1,
-            client =>
-                client.GetStorageContentAsync(storage.QueryNode!, storage.Name, null, null, CancellationToken.None),
-            cancellationToken
-        );
+        var volumes = await readers
+            .For(cluster, CallerScope.Jarvis)
+            .TryReadInBackgroundAsync(
+                client =>
+                    client.GetStorageContentAsync(storage.QueryNode!, storage.Name, null, null, cancellationToken),
+                cancellationToken
+            );
         var owners = volumes?.Select(volume => volume.VmId ?? 0) ?? earlier?.Guests;
         var running = owners
             ?.Distinct()

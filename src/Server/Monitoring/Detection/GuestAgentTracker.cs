@@ -3,7 +3,6 @@ using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Privileges;
 using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Http;
 using GuestType = Jarvis.Server.Clusters.State.GuestType;
@@ -25,13 +24,12 @@ internal enum GuestAgentState
 /// <summary>Pings the QEMU guest agents of VMs and remembers which ones responded.</summary>
 internal sealed class GuestAgentTracker(
     LiveClusters clusters,
-    LookupService lookupService,
+    ClusterReaders readers,
     WriteAccess writeAccess,
     TimeProvider time
 )
 {
     private const int MinBatchSize = 5;
-    private static readonly TimeSpan CacheDuration = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan PingInterval = TimeSpan.FromDays(1);
 
     /// <summary>The agent of a VM that has just booted may not be running yet.</summary>
@@ -84,17 +82,17 @@ internal sealed class GuestAgentTracker(
             .ToList();
         foreach (var guest in due)
         {
-            if ((await lookupService.GetOptionsAsync(cluster, guest, cancellationToken)).Value is { HasAgent: false })
+            if (
+                (await readers.For(cluster, CallerScope.Jarvis).GetOptionsAsync(guest, cancellationToken)).Value is
+                { HasAgent: false }
+            )
             {
                 _lastPings[(cluster.Key, guest.Vmid)] = new(Answered: false, IsDenied: false, now);
                 continue;
             }
 
-            var result = await lookupService.RunInBackgroundAsync(
-                cluster,
-                () => PingAsync(cluster, guest, cancellationToken),
-                cancellationToken
-            );
+            readers.For(cluster, CallerScope.Jarvis).BeginBackgroundReads();
+            var result = await PingAsync(cluster, guest, cancellationToken);
             var state = ToState(result);
             if (state is not GuestAgentState.Unknown)
             {
@@ -118,30 +116,29 @@ internal sealed class GuestAgentTracker(
         GuestView guest,
         CancellationToken cancellationToken
     ) =>
-        lookupService.QueryAsync(
-            cluster,
-            $"agent of {guest.Vmid}",
-            CacheDuration,
-            1,
-            async client =>
-            {
-                try
+        readers
+            .For(cluster, CallerScope.Jarvis)
+            .ReadAsync(
+                ReadPolicy.Uncached,
+                async client =>
                 {
-                    await client.PingAgentAsync(guest.Node, guest.Vmid, CancellationToken.None);
-                    return new PingResult(GuestAgentState.Responding);
-                }
-                catch (ProxmoxException failure)
-                    when (failure.Reason?.Contains("guest agent", StringComparison.OrdinalIgnoreCase) is true)
-                {
-                    return new(
-                        failure.Reason.Contains("configured", StringComparison.OrdinalIgnoreCase)
-                            ? GuestAgentState.None
-                            : GuestAgentState.NotResponding
-                    );
-                }
-            },
-            cancellationToken
-        );
+                    try
+                    {
+                        await client.PingAgentAsync(guest.Node, guest.Vmid, cancellationToken);
+                        return new PingResult(GuestAgentState.Responding);
+                    }
+                    catch (ProxmoxException failure)
+                        when (failure.Reason?.Contains("guest agent", StringComparison.OrdinalIgnoreCase) is true)
+                    {
+                        return new(
+                            failure.Reason.Contains("configured", StringComparison.OrdinalIgnoreCase)
+                                ? GuestAgentState.None
+                                : GuestAgentState.NotResponding
+                        );
+                    }
+                },
+                cancellationToken
+            );
 
     private static GuestAgentState ToState(Result<PingResult, ApiError> result) =>
         result.Value?.State

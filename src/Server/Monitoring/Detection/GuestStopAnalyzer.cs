@@ -43,7 +43,7 @@ internal sealed record GuestSighting(string Node, DateTimeOffset At, DateTimeOff
 /// journal is used to distinguish them.
 /// </summary>
 internal sealed class GuestStopAnalyzer(
-    LookupService lookupService,
+    ClusterReaders readers,
     CheckPacing pacing,
     JournalReader journals,
     TimeProvider time
@@ -157,20 +157,13 @@ internal sealed class GuestStopAnalyzer(
         CancellationToken cancellationToken
     )
     {
-        var config = await lookupService.QueryAsync(
-            cluster,
-            $"end of {guest.Vmid}",
-            CacheDuration,
-            1,
-            client =>
-                client.GetGuestConfigAsync(
-                    guest.Node,
-                    LookupService.GetApiGuestType(guest),
-                    guest.Vmid,
-                    CancellationToken.None
-                ),
-            cancellationToken
-        );
+        var config = await readers
+            .For(cluster, CallerScope.Jarvis)
+            .ReadAsync(
+                CacheDuration,
+                client => client.GetGuestConfigAsync(guest.Node, guest.GetApiType(), guest.Vmid, cancellationToken),
+                cancellationToken
+            );
         return config.Value?.OnBoot;
     }
 
@@ -281,14 +274,13 @@ internal sealed class GuestStopAnalyzer(
         return await ReadTasksAsync(cluster, node, vmid, cancellationToken);
 
         Task<Result<IReadOnlyList<ClusterTask>, ApiError>> ReadAllAsync() =>
-            lookupService.QueryAsync(
-                cluster,
-                $"latest tasks on {node}",
-                TimeSpan.Zero,
-                1,
-                client => client.GetNodeTasksNowAsync(node, new() { Limit = NodeTaskCount }, CancellationToken.None),
-                cancellationToken
-            );
+            readers
+                .For(cluster, CallerScope.Jarvis)
+                .ReadAsync(
+                    TimeSpan.Zero,
+                    client => client.GetNodeTasksNowAsync(node, new() { Limit = NodeTaskCount }, cancellationToken),
+                    cancellationToken
+                );
     }
 
     /// <summary>Returns the guest's tasks on a node, newest first. Empty if they cannot be read.</summary>
@@ -299,24 +291,23 @@ internal sealed class GuestStopAnalyzer(
         CancellationToken cancellationToken
     )
     {
-        var tasks = await lookupService.QueryAsync(
-            cluster,
-            $"tasks of {vmid} on {node}",
-            CacheDuration,
-            1,
-            client =>
-                client.GetNodeTasksAsync(
-                    node,
-                    new()
-                    {
-                        VmId = vmid,
-                        Limit = RecentTaskCount,
-                        IncludeRunning = true,
-                    },
-                    CancellationToken.None
-                ),
-            cancellationToken
-        );
+        var tasks = await readers
+            .For(cluster, CallerScope.Jarvis)
+            .ReadAsync(
+                CacheDuration,
+                client =>
+                    client.GetNodeTasksAsync(
+                        node,
+                        new()
+                        {
+                            VmId = vmid,
+                            Limit = RecentTaskCount,
+                            IncludeRunning = true,
+                        },
+                        cancellationToken
+                    ),
+                cancellationToken
+            );
         return tasks.Value ?? [];
     }
 
@@ -346,21 +337,20 @@ internal sealed class GuestStopAnalyzer(
             }
 
             Task<Result<List<JournalEntry>, ApiError>> ReadOlderAsync() =>
-                lookupService.QueryAsync(
-                    cluster,
-                    $"guest stops on {guest.Node} within {period}",
-                    CacheDuration,
-                    1,
-                    async client =>
-                    {
-                        var part = await JournalReader.ReadPeriodAsync(
-                            client,
-                            new(guest.Node, now - period, now + MaxObservationGap)
-                        );
-                        return GuestStopJournal.KeepNearStartsAndStops(part.Entries);
-                    },
-                    cancellationToken
-                );
+                readers
+                    .For(cluster, CallerScope.Jarvis)
+                    .ReadAsync(
+                        CacheDuration,
+                        async client =>
+                        {
+                            var part = await JournalReader.ReadPeriodAsync(
+                                client,
+                                new(guest.Node, now - period, now + MaxObservationGap)
+                            );
+                            return GuestStopJournal.KeepNearStartsAndStops(part.Entries);
+                        },
+                        cancellationToken
+                    );
 
             var older = await (
                 shared?.ShareAsync(guest.Node, $"journal of {period}", ReadOlderAsync) ?? ReadOlderAsync()
@@ -383,21 +373,20 @@ internal sealed class GuestStopAnalyzer(
 
     private async Task<bool> IsRunningAsync(LiveCluster cluster, GuestView guest, CancellationToken cancellationToken)
     {
-        var status = await lookupService.QueryAsync(
-            cluster,
-            $"live status of {guest.Vmid}",
-            TimeSpan.Zero,
-            1,
-            client =>
-                client.GetGuestStatusAsync(
-                    guest.Node,
-                    LookupService.GetApiGuestType(guest),
-                    guest.Vmid,
-                    TimeSpan.Zero,
-                    CancellationToken.None
-                ),
-            cancellationToken
-        );
+        var status = await readers
+            .For(cluster, CallerScope.Jarvis)
+            .ReadAsync(
+                TimeSpan.Zero,
+                client =>
+                    client.GetGuestStatusAsync(
+                        guest.Node,
+                        guest.GetApiType(),
+                        guest.Vmid,
+                        TimeSpan.Zero,
+                        cancellationToken
+                    ),
+                cancellationToken
+            );
         return status.Value is { Status: "running" };
     }
 

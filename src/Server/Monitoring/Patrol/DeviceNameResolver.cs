@@ -1,5 +1,5 @@
 using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Hardware;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Tools;
@@ -7,7 +7,7 @@ using Jarvis.Server.Hosts.Tools;
 namespace Jarvis.Server.Monitoring.Patrol;
 
 /// <summary>Adds to the cause of a journal error which disk or guest is behind a kernel name such as sdb or dm-7.</summary>
-internal sealed class DeviceNameResolver(BackgroundReader reader, NodeStorageProbe probe)
+internal sealed class DeviceNameResolver(ClusterReaders readers, NodeStorageProbe probe)
 {
     public async Task<ErrorExplanation> ResolveAsync(
         LiveCluster cluster,
@@ -22,13 +22,12 @@ internal sealed class DeviceNameResolver(BackgroundReader reader, NodeStoragePro
         }
 
         var disks = DeviceNames.NamesDisk(cause)
-            ? await reader.QueryAsync(
-                cluster,
-                $"disk names of {node}",
-                1,
-                client => client.GetDisksAsync(node, withSmart: false, CancellationToken.None),
-                cancellationToken
-            )
+            ? await readers
+                .For(cluster, CallerScope.Jarvis)
+                .TryReadInBackgroundAsync(
+                    client => client.GetDisksAsync(node, withSmart: false, cancellationToken),
+                    cancellationToken
+                )
             : null;
         var volumes = DeviceNames.NamesVolume(cause)
             ? await probe.ReadVolumeNamesAsync(cluster, node, cancellationToken)

@@ -1,5 +1,5 @@
 using Jarvis.Server.Clusters.KnownErrors;
-using Jarvis.Server.Clusters.Queries.Checks;
+using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Checks;
@@ -11,7 +11,7 @@ namespace Jarvis.Server.Monitoring.Patrol;
 /// <summary>Reports the known errors that appear in the journals of nodes.</summary>
 [AlertKind(Kind, "has errors in its journal", Cleared = "The journal of {name} has no further errors to report.")]
 internal sealed class JournalPatrol(
-    BackgroundReader reader,
+    ClusterReaders readers,
     ErrorCatalog catalog,
     ErrorExplainer explainer,
     DuplicateFilter duplicates,
@@ -47,33 +47,29 @@ internal sealed class JournalPatrol(
         _nodes.TryAdd(node, new(stored, Time.GetUtcNow()));
         var state = _nodes[node];
         var previous = state.Digest;
-        var digest = await reader.CheckAsync(
-            context.Cluster,
-            ResourceRef.Node(node),
-            "journal",
-            1,
-            client => JournalDigest.ReadAsync(client, catalog, node, previous, Time.GetUtcNow()),
-            cancellationToken
-        );
+        var digest = await readers
+            .For(context.Cluster, CallerScope.Jarvis)
+            .CheckAsync(
+                ResourceRef.Node(node),
+                "journal",
+                client => JournalDigest.ReadAsync(client, catalog, node, previous, Time.GetUtcNow()),
+                cancellationToken
+            );
         if (digest is null)
         {
             return null;
         }
 
-        // A cached result has been counted.
-        if (!ReferenceEquals(digest, previous))
+        // Device names change at a boot, so they are resolved when a line is new, and only if it is from this boot.
+        var hasBooted =
+            context.Cluster.Current.Node(node)?.StartedAt > (previous?.ReadAt ?? digest.ReadAt - QuietPeriod);
+        foreach (var (key, sighting) in state.Add(digest).Where(_ => !hasBooted))
         {
-            // Device names change at a boot, so they are resolved when a line is new, and only if it is from this boot.
-            var hasBooted =
-                context.Cluster.Current.Node(node)?.StartedAt > (previous?.ReadAt ?? digest.ReadAt - QuietPeriod);
-            foreach (var (key, sighting) in state.Add(digest).Where(_ => !hasBooted))
-            {
-                var resolved = await deviceNames.ResolveAsync(context.Cluster, node, sighting.Error, cancellationToken);
-                state.Sightings[key] = sighting with { Error = resolved };
-            }
-
-            unknownErrors.Add(context.Cluster, node, digest.Unknown);
+            var resolved = await deviceNames.ResolveAsync(context.Cluster, node, sighting.Error, cancellationToken);
+            state.Sightings[key] = sighting with { Error = resolved };
         }
+
+        unknownErrors.Add(context.Cluster, node, digest.Unknown);
 
         var errors = await SelectReportedAsync(context.Cluster, node, state, cancellationToken);
         if (errors.Count > 0)

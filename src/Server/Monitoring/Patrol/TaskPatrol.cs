@@ -1,7 +1,6 @@
 using Jarvis.Proxmox;
 using Jarvis.Server.Clusters.KnownErrors;
 using Jarvis.Server.Clusters.Queries;
-using Jarvis.Server.Clusters.Queries.Checks;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Checks;
@@ -13,8 +12,7 @@ namespace Jarvis.Server.Monitoring.Patrol;
 /// <summary>Reports tasks that failed with a known error, unless Jarvis started them or another alert reports them.</summary>
 [AlertKind(Kind, "has a failed task", Cleared = "{name} has no recent failed task.")]
 internal sealed class TaskPatrol(
-    BackgroundReader reader,
-    LookupService lookupService,
+    ClusterReaders readers,
     ErrorExplainer explainer,
     DuplicateFilter duplicates,
     AlertStore alerts,
@@ -87,7 +85,7 @@ internal sealed class TaskPatrol(
             }
         }
 
-        var tokenId = lookupService.GetTokenId(cluster);
+        var tokenId = readers.GetTokenId(cluster);
         foreach (var task in cluster.Current.View.Tasks)
         {
             var wasCancelled = task.ExitStatus is "interrupted by signal" or "received interrupt";
@@ -124,13 +122,12 @@ internal sealed class TaskPatrol(
     {
         var task = failure.Task;
         var upid = Upid.Parse(task.Upid);
-        var log = await reader.QueryAsync(
-            cluster,
-            $"patrol log of {task.Upid}",
-            2,
-            client => client.GetTaskLogTailAsync(upid, MaxLogLines, CancellationToken.None),
-            cancellationToken
-        );
+        var log = await readers
+            .For(cluster, CallerScope.Jarvis)
+            .TryReadInBackgroundAsync(
+                client => client.GetTaskLogTailAsync(upid, MaxLogLines, cancellationToken),
+                cancellationToken
+            );
         var error = explainer.Explain(upid, task.ExitStatus ?? "", (log ?? []).Select(line => line.T ?? ""));
         if (error?.Id is null)
         {

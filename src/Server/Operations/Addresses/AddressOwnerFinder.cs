@@ -1,7 +1,6 @@
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.Rules;
@@ -167,13 +166,7 @@ internal sealed class AddressOwnerFinder(LiveClusters clusters, ClusterClients c
         }
 
         var (status, _) = await OptionalPlanRead.TryAsync(
-            token =>
-                handle.Client.GetGuestStatusNowAsync(
-                    guest.Node,
-                    LookupService.GetApiGuestType(guest),
-                    guest.Vmid,
-                    token
-                ),
+            token => handle.Client.GetGuestStatusNowAsync(guest.Node, guest.GetApiType(), guest.Vmid, token),
             OptionalPlanRead.Timeout,
             handle.Client.TimeoutClock,
             cancellationToken

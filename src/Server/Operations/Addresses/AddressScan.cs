@@ -3,7 +3,6 @@ using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
@@ -49,7 +48,7 @@ internal sealed class AddressScan(LiveCluster cluster, ProxmoxClient client, Gue
         CancellationToken cancellationToken
     )
     {
-        var type = LookupService.GetApiGuestType(guest);
+        var type = guest.GetApiType();
         var (interfaces, _) = await OptionalPlanRead.TryAsync(
             token => client.GetGuestInterfacesAsync(guest.Node, type, guest.Vmid, token),
             Timeout,

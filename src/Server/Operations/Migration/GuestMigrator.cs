@@ -1,8 +1,8 @@
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Placement;
 using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Formatting;
@@ -156,7 +156,7 @@ internal sealed class GuestMigrator(
         {
             var status = await handle.Client.GetGuestStatusNowAsync(
                 guest.Node,
-                LookupService.GetApiGuestType(guest),
+                guest.GetApiType(),
                 guest.Vmid,
                 cancellationToken
             );

@@ -6,7 +6,6 @@ using System.Text.Json.Serialization;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
@@ -308,12 +307,7 @@ internal sealed class RebootTools(
         try
         {
             return (
-                await client.GetGuestConfigAsync(
-                    guest.Node,
-                    LookupService.GetApiGuestType(guest),
-                    guest.Vmid,
-                    cancellationToken
-                )
+                await client.GetGuestConfigAsync(guest.Node, guest.GetApiType(), guest.Vmid, cancellationToken)
             ).OnBoot
                 ? BootBehavior.StartsAtBoot
                 : BootBehavior.StaysOff;

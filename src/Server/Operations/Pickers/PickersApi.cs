@@ -52,7 +52,7 @@ internal static class PickersApi
         string key,
         int vmid,
         LiveClusters clusters,
-        LookupService lookupService,
+        ClusterReaders readers,
         ManagedSnapshotService snapshots,
         CancellationToken cancellationToken
     )
@@ -65,15 +65,14 @@ internal static class PickersApi
 
         var (cluster, guest) = found.Value;
         return ToHttpResult(
-            await lookupService.QueryAsync(
-                cluster,
-                $"migration targets {vmid}",
-                CacheDuration,
-                1,
-                client =>
-                    MigrationTargetReader.ReadAsync(new(cluster, guest, client), snapshots, CancellationToken.None),
-                cancellationToken
-            )
+            await readers
+                .For(cluster, CallerScope.Current)
+                .ReadAsync(
+                    CacheDuration,
+                    client =>
+                        MigrationTargetReader.ReadAsync(new(cluster, guest, client), snapshots, cancellationToken),
+                    cancellationToken
+                )
         );
     }
 
@@ -81,7 +80,7 @@ internal static class PickersApi
         string key,
         int vmid,
         LiveClusters clusters,
-        LookupService lookupService,
+        ClusterReaders readers,
         CancellationToken cancellationToken
     )
     {
@@ -94,14 +93,14 @@ internal static class PickersApi
         var (cluster, guest) = found.Value;
         var major = GetMajorVersion(cluster.Current.Node(guest.Node));
         var actions = ActionPrivileges.ForGuest(vmid, guest.Type is GuestType.Vm, major);
-        return await FindDeniedAsync(cluster, actions, lookupService, cancellationToken);
+        return await FindDeniedAsync(cluster, actions, readers, cancellationToken);
     }
 
     private static async Task<Results<Ok<DeniedActions>, ProblemHttpResult>> GetNodeDeniedActionsAsync(
         string key,
         string node,
         LiveClusters clusters,
-        LookupService lookupService,
+        ClusterReaders readers,
         CancellationToken cancellationToken
     )
     {
@@ -112,7 +111,7 @@ internal static class PickersApi
         }
 
         var actions = ActionPrivileges.ForNode(node, GetMajorVersion(cluster.Current.Node(node)));
-        return await FindDeniedAsync(cluster, actions, lookupService, cancellationToken);
+        return await FindDeniedAsync(cluster, actions, readers, cancellationToken);
     }
 
     private static async Task<Results<Ok<EvacuatedGuests>, ProblemHttpResult>> GetEvacuatedGuestsAsync(
@@ -154,7 +153,7 @@ internal static class PickersApi
         string key,
         string node,
         LiveClusters clusters,
-        LookupService lookupService,
+        ClusterReaders readers,
         CancellationToken cancellationToken
     )
     {
@@ -165,14 +164,13 @@ internal static class PickersApi
         }
 
         return ToHttpResult(
-            await lookupService.QueryAsync(
-                cluster,
-                $"hardware options {node}",
-                CacheDuration,
-                3,
-                client => HardwareChoicesReader.ReadAsync(client, node, CancellationToken.None),
-                cancellationToken
-            )
+            await readers
+                .For(cluster, CallerScope.Current)
+                .ReadAsync(
+                    CacheDuration,
+                    client => HardwareChoicesReader.ReadAsync(client, node, cancellationToken),
+                    cancellationToken
+                )
         );
     }
 
@@ -180,7 +178,7 @@ internal static class PickersApi
         string key,
         string node,
         LiveClusters clusters,
-        LookupService lookupService,
+        ClusterReaders readers,
         CancellationToken cancellationToken
     )
     {
@@ -191,40 +189,40 @@ internal static class PickersApi
         }
 
         return ToHttpResult(
-            await lookupService.QueryAsync(
-                cluster,
-                $"template index {node}",
-                CacheDuration,
-                1,
-                async client => new DownloadableTemplates([
-                    .. (await client.GetApplianceTemplatesAsync(node, CancellationToken.None))
-                        .OrderBy(t => t.Section != "system")
-                        .ThenBy(t => t.Template, StringComparer.Ordinal)
-                        .Take(MaxTemplates)
-                        .Select(t => new DownloadableTemplate(t.Template, t.Package, t.Version, t.Section, t.Headline)),
-                ]),
-                cancellationToken
-            )
+            await readers
+                .For(cluster, CallerScope.Current)
+                .ReadAsync(
+                    CacheDuration,
+                    async client => new DownloadableTemplates([
+                        .. (await client.GetApplianceTemplatesAsync(node, cancellationToken))
+                            .OrderBy(t => t.Section != "system")
+                            .ThenBy(t => t.Template, StringComparer.Ordinal)
+                            .Take(MaxTemplates)
+                            .Select(t => new DownloadableTemplate(
+                                t.Template,
+                                t.Package,
+                                t.Version,
+                                t.Section,
+                                t.Headline
+                            )),
+                    ]),
+                    cancellationToken
+                )
         );
     }
 
     private static async Task<Results<Ok<DeniedActions>, ProblemHttpResult>> FindDeniedAsync(
         LiveCluster cluster,
         IReadOnlyList<ActionRequirements> actions,
-        LookupService lookupService,
+        ClusterReaders readers,
         CancellationToken cancellationToken
     )
     {
-        var result = await lookupService.QueryAsync(
-            cluster,
-            "action permissions",
-            CacheDuration,
-            1,
-            client => client.GetPermissionsAsync(CancellationToken.None),
-            cancellationToken
-        );
+        var result = await readers
+            .For(cluster, CallerScope.Current)
+            .ReadAsync(CacheDuration, client => client.GetPermissionsAsync(cancellationToken), cancellationToken);
         return result.Value is { } permissions
-            ? TypedResults.Ok(DeniedActionFinder.Find(actions, permissions, lookupService.GetTokenId(cluster)))
+            ? TypedResults.Ok(DeniedActionFinder.Find(actions, permissions, readers.GetTokenId(cluster)))
             : result.Error!.ToProblem();
     }
 

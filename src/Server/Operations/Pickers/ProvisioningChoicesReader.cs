@@ -11,7 +11,7 @@ using StorageVolume = Jarvis.Proxmox.Wire.StorageVolume;
 namespace Jarvis.Server.Operations.Pickers;
 
 /// <summary>Collects the choices for a guest on a node. A list that fails or hangs does not hold up the others.</summary>
-internal sealed class ProvisioningChoicesReader(LookupService lookupService, TimeProvider time)
+internal sealed class ProvisioningChoicesReader(ClusterReaders readers, TimeProvider time)
 {
     [Limit("Templates or images that a dialog lists per storage and type")]
     private const int MaxFilesPerListing = 1_000;
@@ -35,27 +35,19 @@ internal sealed class ProvisioningChoicesReader(LookupService lookupService, Tim
             .Select(s => ToOption(s, node))
             .ToList();
         var nextIdRead = WithTimeoutAsync(
-            lookupService.QueryAsync(
-                cluster,
-                "next vmid",
-                CacheDuration,
-                1,
-                async client => new StrongBox<int>(
-                    await GuestIds.SuggestAsync(cluster, client, CancellationToken.None)
+            readers
+                .For(cluster, CallerScope.Current)
+                .ReadAsync(
+                    CacheDuration,
+                    async client => new StrongBox<int>(await GuestIds.SuggestAsync(cluster, client, cancellationToken)),
+                    cancellationToken
                 ),
-                cancellationToken
-            ),
             cancellationToken
         );
         var bridgesRead = WithTimeoutAsync(
-            lookupService.QueryAsync(
-                cluster,
-                $"bridges {node}",
-                CacheDuration,
-                1,
-                client => client.GetBridgesAsync(node, CancellationToken.None),
-                cancellationToken
-            ),
+            readers
+                .For(cluster, CallerScope.Current)
+                .ReadAsync(CacheDuration, client => client.GetBridgesAsync(node, cancellationToken), cancellationToken),
             cancellationToken
         );
         var listings = await Task.WhenAll(
@@ -119,14 +111,13 @@ internal sealed class ProvisioningChoicesReader(LookupService lookupService, Tim
 
         // Listing by content type skips the backups and disks, which can take minutes to list.
         var result = await WithTimeoutAsync(
-            lookupService.ListStorageAsync(
-                cluster,
-                $"media {node} {storage.Name} {content}",
-                CacheDuration,
-                1,
-                client => client.GetStorageContentNowAsync(node, storage.Name, content, CancellationToken.None),
-                cancellationToken
-            ),
+            readers
+                .For(cluster, CallerScope.Current)
+                .ReadAsync(
+                    CacheDuration,
+                    client => client.GetStorageContentNowAsync(node, storage.Name, content, cancellationToken),
+                    cancellationToken
+                ),
             cancellationToken
         );
         var volumes = result.Value ?? [];

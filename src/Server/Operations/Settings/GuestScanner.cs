@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
-using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using GuestConfig = Jarvis.Proxmox.GuestConfig;
 
@@ -53,7 +52,7 @@ internal static class GuestScanner
             {
                 var isOffline = edit.Cluster.Unfiltered.Node(guest.Node) is { Status: NodeStatus.Offline };
                 var config = isOffline ? edit.Cluster.Configs.FindLast(guest.Vmid) : null;
-                var type = LookupService.GetApiGuestType(guest);
+                var type = guest.GetApiType();
                 return uses(
                     guest,
                     config ?? await edit.Client.GetGuestConfigNowAsync(guest.Node, type, guest.Vmid, token)

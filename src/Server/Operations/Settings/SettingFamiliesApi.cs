@@ -41,7 +41,7 @@ internal static class SettingFamiliesApi
         string key,
         LiveClusters clusters,
         SettingFamilies families,
-        LookupService lookups,
+        ClusterReaders readers,
         CancellationToken cancellationToken
     )
     {
@@ -52,20 +52,15 @@ internal static class SettingFamiliesApi
         }
 
         // Not cached, because a user may just have run the commands.
-        var permissions = await lookups.QueryAsync(
-            cluster,
-            "permissions for settings",
-            TimeSpan.Zero,
-            1,
-            client => client.GetPermissionsAsync(CancellationToken.None),
-            cancellationToken
-        );
+        var permissions = await readers
+            .For(cluster, CallerScope.Current)
+            .ReadAsync(TimeSpan.Zero, client => client.GetPermissionsAsync(cancellationToken), cancellationToken);
         var version = PrivilegeCatalog.ParseMajorVersion(cluster.Current.View.Header.Version);
         List<SettingFamilyView> views = [];
         foreach (var family in Enum.GetValues<SettingFamily>())
         {
             var isEnabled = await families.IsEnabledAsync(cluster, family, cancellationToken);
-            views.Add(CreateView(family, isEnabled, version, permissions.Value, lookups.GetTokenId(cluster)));
+            views.Add(CreateView(family, isEnabled, version, permissions.Value, readers.GetTokenId(cluster)));
         }
 
         return TypedResults.Ok(new SettingFamilyList(views, permissions.Error?.Detail));

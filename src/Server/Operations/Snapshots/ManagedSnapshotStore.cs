@@ -1,6 +1,5 @@
 using System.Data.Common;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
@@ -22,7 +21,7 @@ internal sealed class ManagedSnapshotStore(AppDb db, TimeProvider time) : IGuest
         CancellationToken cancellationToken
     )
     {
-        var type = LookupService.GetApiGuestType(guest);
+        var type = guest.GetApiType();
         var snapshots = await client.GetSnapshotsAsync(guest.Node, type, guest.Vmid, cancellationToken);
         if (snapshots.FirstOrDefault(s => s.Name == name)?.SnapTime is not { } snapTime)
         {

@@ -1,6 +1,5 @@
 using System.Data.Common;
 using Jarvis.Proxmox;
-using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.State;
 
@@ -35,7 +34,7 @@ internal sealed partial class SafetySnapshotService(
         {
             var upid = await client.CreateSnapshotAsync(
                 guest.Node,
-                LookupService.GetApiGuestType(guest),
+                guest.GetApiType(),
                 guest.Vmid,
                 name,
                 "made before a change",

@@ -38,8 +38,7 @@ internal sealed class SpaceBreakdownReader(TargetResolver resolver, NodeStorageP
         {
             var configs = await resolver.QueryAsync(
                 cluster,
-                "storage configuration",
-                client => client.GetStorageConfigAsync(CancellationToken.None),
+                client => client.GetStorageConfigAsync(cancellationToken),
                 cancellationToken
             );
             var dataset = configs.FirstOrDefault(config => config.Storage == storage.Name)?.Pool ?? storage.Name;
@@ -61,9 +60,7 @@ internal sealed class SpaceBreakdownReader(TargetResolver resolver, NodeStorageP
 
             var layout = await resolver.QueryAsync(
                 cluster,
-                $"storage layout of {node}",
-                client => StorageLayout.ReadAsync(client, node, CancellationToken.None),
-                StorageLayout.TypicalCalls,
+                client => StorageLayout.ReadAsync(client, node, cancellationToken),
                 cancellationToken
             );
             return layout.FindPool(dataset.Split('/')[0], isZfs: true)?.WrittenBytes is { } poolData

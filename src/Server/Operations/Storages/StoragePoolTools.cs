@@ -86,8 +86,7 @@ internal sealed class StoragePoolTools(TargetResolver resolver)
         var host = view.QueryNode!;
         var configs = await resolver.QueryAsync(
             live,
-            "storage configuration",
-            client => client.GetStorageConfigAsync(CancellationToken.None),
+            client => client.GetStorageConfigAsync(cancellationToken),
             cancellationToken
         );
         var config = configs.FirstOrDefault(c => c.Storage == view.Name);
@@ -98,9 +97,7 @@ internal sealed class StoragePoolTools(TargetResolver resolver)
             );
         var layout = await resolver.QueryAsync(
             live,
-            $"storage layout of {host}",
-            client => StorageLayout.ReadAsync(client, host, CancellationToken.None),
-            StorageLayout.TypicalCalls,
+            client => StorageLayout.ReadAsync(client, host, cancellationToken),
             cancellationToken
         );
         var pool = layout.FindPool(name, isZfs) ?? new(name, []);
@@ -149,8 +146,7 @@ internal sealed class StoragePoolTools(TargetResolver resolver)
     {
         var pools = await resolver.QueryAsync(
             cluster,
-            $"thin pools of {group.Node}",
-            client => client.GetThinPoolsAsync(group.Node, CancellationToken.None),
+            client => client.GetThinPoolsAsync(group.Node, cancellationToken),
             cancellationToken
         );
         var pool = pools.FirstOrDefault(p => p.Vg == group.Name && p.Lv == thinPool);

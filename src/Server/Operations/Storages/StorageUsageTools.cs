@@ -91,14 +91,12 @@ internal sealed class StorageUsageTools(
         var (live, view) = StorageTools.FindStorage(resolver, storage, node, cluster);
         var permissions = await resolver.QueryAsync(
             live,
-            "permissions",
-            client => client.GetPermissionsAsync(CancellationToken.None),
+            client => client.GetPermissionsAsync(cancellationToken),
             cancellationToken
         );
         var listed = await resolver.QueryAsync(
             live,
-            $"content {view.Id} ",
-            client => client.GetStorageContentAsync(view.QueryNode!, view.Name, null, null, CancellationToken.None),
+            client => client.GetStorageContentAsync(view.QueryNode!, view.Name, null, null, cancellationToken),
             cancellationToken
         );
         var volumes = listed.Where(volume => BackupOwner.IsVisible(volume, live)).ToList();
@@ -232,19 +230,17 @@ internal sealed class StorageUsageTools(
         Dictionary<int, VolumeOwner> owners = [];
         foreach (var guest in readable.Take(MaxOwners).Concat(smaller.Take(MaxOwners)))
         {
-            var type = LookupService.GetApiGuestType(guest);
+            var type = guest.GetApiType();
             try
             {
                 owners[guest.Vmid] = await resolver.QueryAsync(
                     cluster,
-                    $"volume owner {guest.Vmid}",
                     async client => new VolumeOwner(
                         GuestVolume.From(
-                            await client.GetGuestConfigAsync(guest.Node, type, guest.Vmid, CancellationToken.None)
+                            await client.GetGuestConfigAsync(guest.Node, type, guest.Vmid, cancellationToken)
                         ),
-                        await client.GetSnapshotsAsync(guest.Node, type, guest.Vmid, CancellationToken.None)
+                        await client.GetSnapshotsAsync(guest.Node, type, guest.Vmid, cancellationToken)
                     ),
-                    2,
                     cancellationToken
                 );
             }

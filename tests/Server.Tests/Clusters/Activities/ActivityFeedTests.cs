@@ -359,7 +359,7 @@ public sealed class ActivityFeedTests
     }
 
     private static string GetTokenId(ToolRig rig) =>
-        rig.Cluster.Server.Services.GetRequiredService<LookupService>().GetTokenId(rig.Cluster.Clusters.Only!);
+        rig.Cluster.Server.Services.GetRequiredService<ClusterReaders>().GetTokenId(rig.Cluster.Clusters.Only!);
 
     private static ActionRecord CreateRunningAction(string tool) =>
         new()

@@ -98,9 +98,7 @@ public sealed class CallBudgetTests : IDisposable
         foreach (var mark in (Action[])[_budget.MarkAsPoll, _budget.MarkAsAction, _budget.MarkAsBurst])
         {
             mark();
-            Assert.All(Enumerable.Range(0, 500), _ =>
-                Assert.True(_budget.AdmitAsync(1, _cancellation.Token).IsCompleted)
-            );
+            Assert.All(Enumerable.Range(0, 500), _ => Assert.True(_budget.AdmitAsync(_cancellation.Token).IsCompleted));
         }
     }
 
@@ -117,7 +115,7 @@ public sealed class CallBudgetTests : IDisposable
             mark();
             while (true)
             {
-                await _budget.AdmitAsync(1, cancellationToken);
+                await _budget.AdmitAsync(cancellationToken);
                 caller.Calls++;
             }
         }

@@ -1,6 +1,5 @@
 using System.Net;
 using System.Text.Json;
-using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Checks;
@@ -12,31 +11,6 @@ namespace Jarvis.Server.Tests.Clusters.Queries;
 public sealed class LookupTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
-    [Fact]
-    public async Task Two_features_can_use_one_cache_key_for_different_results()
-    {
-        await using var rig = await ClusterRig.StartAsync(1);
-        var lookups = rig.Server.Services.GetRequiredService<LookupService>();
-
-        Assert.Equal("text", await QueryAsync("text"));
-        Assert.Equal(new Version(8, 4), await QueryAsync(new Version(8, 4)));
-        Assert.Equal("text", await QueryAsync("not cached"));
-
-        async Task<T?> QueryAsync<T>(T value)
-            where T : class
-        {
-            var result = await lookups.QueryAsync(
-                rig.Clusters.Only!,
-                "key",
-                TimeSpan.FromMinutes(1),
-                0,
-                _ => Task.FromResult(value),
-                Cancellation
-            );
-            return result.Value;
-        }
-    }
 
     [Fact]
     public async Task Guest_config_masks_secrets_and_snapshots_are_cached()
@@ -323,50 +297,6 @@ public sealed class LookupTests(SharedServers shared) : IClassFixture<SharedServ
         }
 
         Assert.Equal(Enumerable.Repeat(HttpStatusCode.OK, 24), statuses);
-    }
-
-    [Fact]
-    public async Task User_requests_run_a_few_at_a_time_and_all_complete()
-    {
-        const int Limit = ClusterConnection.MaxConcurrentUserRequests;
-        await using var rig = await ClusterRig.StartAsync(1);
-        var lookupService = rig.Server.Services.GetRequiredService<LookupService>();
-        var release = new TaskCompletionSource();
-        var saturated = new TaskCompletionSource();
-        var started = 0;
-
-        var requests = Enumerable
-            .Range(0, 60)
-            .Select(i =>
-                lookupService.QueryAsync(
-                    rig.Clusters.Only!,
-                    $"tab {i}",
-                    TimeSpan.Zero,
-                    1,
-                    async _ =>
-                    {
-                        if (Interlocked.Increment(ref started) == Limit)
-                        {
-                            saturated.SetResult();
-                        }
-
-                        await release.Task;
-                        return $"result {i}";
-                    },
-                    Cancellation
-                )
-            )
-            .ToList();
-        await saturated.Task.WaitAsync(Cancellation);
-        var before = rig.Clusters.Only!.Current.View.Header.ObservedAt;
-        await rig.WaitForViewAsync(rig.Clusters.Only!, view => view.Header.ObservedAt > before);
-
-        Assert.Equal(Limit, Volatile.Read(ref started));
-        release.SetResult();
-        Assert.Equal(
-            Enumerable.Range(0, 60).Select(i => $"result {i}"),
-            (await Task.WhenAll(requests)).Select(r => r.Value)
-        );
     }
 
     [Fact]

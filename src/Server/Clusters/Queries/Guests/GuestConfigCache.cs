@@ -65,7 +65,7 @@ internal sealed class GuestConfigCache(LiveCluster cluster) : IGuestConfigObserv
         CancellationToken cancellationToken
     )
     {
-        var type = LookupService.GetApiGuestType(guest);
+        var type = guest.GetApiType();
         return Find(guest.Vmid, maxAge)
             ?? await client.GetGuestConfigNowAsync(guest.Node, type, guest.Vmid, cancellationToken);
     }

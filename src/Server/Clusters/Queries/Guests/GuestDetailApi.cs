@@ -86,7 +86,7 @@ internal static class GuestDetailApi
         string key,
         int vmid,
         LiveClusters clusters,
-        LookupService lookupService,
+        ClusterReaders readers,
         GuestSystemReader reader,
         CancellationToken cancellationToken
     )
@@ -99,14 +99,10 @@ internal static class GuestDetailApi
 
         var (cluster, guest) = found.Value;
         return LookupApi.ToHttpResult(
-            await lookupService.QueryAsync(
-                cluster,
-                $"system {vmid} {guest.Status}",
-                SystemCacheDuration,
-                2,
-                client => reader.ReadAsync(cluster, client, guest),
-                cancellationToken
-            )
+            await readers
+                .For(cluster, CallerScope.Current)
+                .ReusingFailures()
+                .ReadAsync(SystemCacheDuration, client => reader.ReadAsync(cluster, client, guest), cancellationToken)
         );
     }
 
@@ -114,7 +110,7 @@ internal static class GuestDetailApi
         string key,
         int vmid,
         LiveClusters clusters,
-        LookupService lookupService,
+        ClusterReaders readers,
         ClaimsPrincipal user,
         CancellationToken cancellationToken
     )
@@ -126,16 +122,15 @@ internal static class GuestDetailApi
         }
 
         var (cluster, guest) = found.Value;
-        var type = LookupService.GetApiGuestType(guest);
-        var result = await lookupService.QueryAsync(
-            cluster,
-            $"pending config {vmid}",
-            ConfigCacheDuration,
-            1,
-            async client =>
-                ToPendingConfig(await client.GetPendingAsync(guest.Node, type, vmid, CancellationToken.None)),
-            cancellationToken
-        );
+        var type = guest.GetApiType();
+        var result = await readers
+            .For(cluster, CallerScope.Current)
+            .ReadAsync(
+                ConfigCacheDuration,
+                async client =>
+                    ToPendingConfig(await client.GetPendingAsync(guest.Node, type, vmid, cancellationToken)),
+                cancellationToken
+            );
         return LookupApi.ToHttpResult(LookupRedaction.Apply(result, user));
     }
 

@@ -16,12 +16,12 @@ namespace Jarvis.Server.Clusters.Queries.Guests;
 /// Reads the file systems of running VMs through the guest agent, and the mount points of running containers through their
 /// node. Proxmox itself does not know how full they are.
 /// </summary>
-/// <param name="lookupService">Queries the guest agents.</param>
+/// <param name="readers">Queries the guest agents.</param>
 /// <param name="containerReaders">Empty in a watcher, which has no SSH.</param>
 /// <param name="uncheckedItems">Gets the guests that cannot be read.</param>
 /// <param name="clock">The clock.</param>
 internal sealed class GuestFileSystems(
-    LookupService lookupService,
+    ClusterReaders readers,
     IEnumerable<IContainerMountReader> containerReaders,
     UncheckedItems uncheckedItems,
     TimeProvider clock
@@ -154,7 +154,10 @@ internal sealed class GuestFileSystems(
         var unknown = running.Where(guest => cluster.Configs.FindOptions(guest.Vmid) is null);
         foreach (var guest in unknown.Take(Math.Max(minGuests, view.Nodes.Count * VmsPerPassAndNode)))
         {
-            if ((await lookupService.GetOptionsAsync(cluster, guest, cancellationToken)).Error is { } error)
+            if (
+                (await readers.For(cluster, CallerScope.Jarvis).GetOptionsAsync(guest, cancellationToken)).Error is
+                { } error
+            )
             {
                 _entries.GetOrCreateValue(cluster)[guest.Vmid] = CreateFailure(cluster, guest, error.Detail, error);
             }
@@ -240,22 +243,12 @@ internal sealed class GuestFileSystems(
 
     private async Task<Entry> ReadAsync(LiveCluster cluster, GuestView guest, CancellationToken cancellationToken)
     {
-        var (known, error) = await lookupService.GetOptionsAsync(cluster, guest, cancellationToken);
+        var (known, error) = await readers.For(cluster, CallerScope.Jarvis).GetOptionsAsync(guest, cancellationToken);
         if (known is { HasAgent: true })
         {
-            var result = await lookupService.RunInBackgroundAsync(
-                cluster,
-                () =>
-                    lookupService.QueryAsync(
-                        cluster,
-                        $"file systems of {guest.Vmid}",
-                        TimeSpan.Zero,
-                        1,
-                        client => QueryAsync(client, guest),
-                        cancellationToken
-                    ),
-                cancellationToken
-            );
+            var result = await readers
+                .For(cluster, CallerScope.Jarvis)
+                .ReadInBackgroundAsync(TimeSpan.Zero, client => QueryAsync(client, guest), cancellationToken);
             error = result.Error;
             if (result.Value is { FileSystems: { } fileSystems })
             {

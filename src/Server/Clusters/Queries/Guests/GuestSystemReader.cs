@@ -48,7 +48,7 @@ internal sealed class GuestSystemReader(GuestFileSystems monitored, TimeProvider
         GuestView guest
     ) => QueryAsync(cluster, guest, async token =>
         {
-            var type = LookupService.GetApiGuestType(guest);
+            var type = guest.GetApiType();
             return GuestAddressParser
                 .ParseReachable(await client.GetGuestInterfacesAsync(guest.Node, type, guest.Vmid, token))
                 .Select(row => new GuestInterfaceAddress(row.Interface, row.Address.ToString(), row.Prefix));

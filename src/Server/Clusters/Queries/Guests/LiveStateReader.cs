@@ -29,7 +29,7 @@ internal sealed class LiveStateReader(ClusterClients clients, GuestTracker guest
     {
         var client = GetClient(cluster);
         var known = cluster.Ledger.Find(guest.Vmid);
-        var type = LookupService.GetApiGuestType(guest);
+        var type = guest.GetApiType();
         var config = client.GetGuestConfigNowAsync(guest.Node, type, guest.Vmid, cancellationToken);
         var status = await client.GetGuestStatusNowAsync(guest.Node, type, guest.Vmid, cancellationToken);
         // The settings include vmgenid or the creation time, which identify a new guest that reuses the VMID. The
@@ -98,7 +98,7 @@ internal sealed class LiveStateReader(ClusterClients clients, GuestTracker guest
         CancellationToken cancellationToken
     )
     {
-        var type = LookupService.GetApiGuestType(guest);
+        var type = guest.GetApiType();
         var status = await GetClient(cluster).GetGuestStatusNowAsync(guest.Node, type, guest.Vmid, cancellationToken);
         return (status.Status, status.Ha?.State);
     }

@@ -24,8 +24,6 @@ internal sealed record PoolLayout(string Name, IReadOnlyList<PoolGroup> Groups)
 /// <summary>Which physical disks make up a node's ZFS pools and LVM volume groups.</summary>
 internal sealed record StorageLayout(IReadOnlyList<DiskRow> Disks, IReadOnlyList<PoolLayout> Pools)
 {
-    /// <summary>The number of requests for a node with one pool.</summary>
-    public const int TypicalCalls = 4;
     private const int MaxPools = 20;
 
     /// <summary>Wakes no disk.</summary>

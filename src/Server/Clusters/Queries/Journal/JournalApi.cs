@@ -39,7 +39,7 @@ internal static partial class JournalApi
         int? depth,
         string? after,
         LiveClusters clusters,
-        LookupService lookupService,
+        ClusterReaders readers,
         NodeJournalReader reader,
         JournalRateLimiter rateLimiter,
         ClaimsPrincipal user,
@@ -77,14 +77,9 @@ internal static partial class JournalApi
             ).ToProblem();
         }
 
-        var result = await lookupService.QueryAsync(
-            cluster,
-            $"journal {node} {filter}",
-            CacheDuration,
-            1,
-            client => reader.ReadAsync(client, node, filter),
-            cancellationToken
-        );
+        var result = await readers
+            .For(cluster, CallerScope.Current)
+            .ReadAsync(CacheDuration, client => reader.ReadAsync(client, node, filter), cancellationToken);
         return result.Value is { } page ? TypedResults.Ok(page) : result.Error!.ToProblem();
     }
 

@@ -8,7 +8,7 @@ using Jarvis.Server.Monitoring.HealthChecks.Audit;
 namespace Jarvis.Server.Investigation.Diagnosis.Facts;
 
 /// <summary>Runs the reads of one diagnosis, each with a timeout, and records which sources could be read.</summary>
-internal sealed class FactReader(LiveCluster cluster, LookupService lookups, TimeProvider time)
+internal sealed class FactReader(LiveCluster cluster, ClusterReaders readers, TimeProvider time)
 {
     [Limit("Time for each request of a diagnosis to Proxmox")]
     public static readonly TimeSpan SourceTimeout = TimeSpan.FromSeconds(8);
@@ -25,16 +25,15 @@ internal sealed class FactReader(LiveCluster cluster, LookupService lookups, Tim
 
     public void AddSource(DiagnosisSource source) => _sources.Enqueue(source);
 
-    /// <summary>Returns null if the query failed. <c>variant</c> tells queries of one source apart in the cache.</summary>
+    /// <summary>Returns null if the query failed.</summary>
     public async Task<T?> QueryAsync<T>(
         string source,
-        string variant,
         Func<ProxmoxClient, Task<T>> query,
         CancellationToken cancellationToken
     )
         where T : class
     {
-        var (value, error) = await TryQueryAsync($"{source} {variant}", query, cancellationToken);
+        var (value, error) = await TryQueryAsync(query, cancellationToken);
         AddSource(new(source, error));
         return value;
     }
@@ -49,8 +48,7 @@ internal sealed class FactReader(LiveCluster cluster, LookupService lookups, Tim
     {
         var json = await QueryAsync(
             source,
-            template,
-            async client => Tuple.Create(await client.GetJsonAsync(template, segments, [], CancellationToken.None)),
+            async client => Tuple.Create(await client.GetJsonAsync(template, segments, [], cancellationToken)),
             cancellationToken
         );
         return json is null ? null : new ApiValue(json.Item1);
@@ -58,7 +56,13 @@ internal sealed class FactReader(LiveCluster cluster, LookupService lookups, Tim
 
     /// <summary>Returns the value or the error, and leaves recording the source to the caller.</summary>
     public Task<Result<T, string>> TryQueryAsync<T>(
-        string cacheKey,
+        Func<ProxmoxClient, Task<T>> query,
+        CancellationToken cancellationToken
+    )
+        where T : class => TryQueryAsync(CacheDuration, query, cancellationToken);
+
+    public Task<Result<T, string>> TryQueryAsync<T>(
+        TimeSpan maxAge,
         Func<ProxmoxClient, Task<T>> query,
         CancellationToken cancellationToken
     )
@@ -66,8 +70,7 @@ internal sealed class FactReader(LiveCluster cluster, LookupService lookups, Tim
         TryReadAsync<T>(
             async token =>
             {
-                var key = $"fault facts: {cacheKey}";
-                var result = await lookups.QueryAsync(cluster, key, CacheDuration, 1, query, token);
+                var result = await readers.For(cluster, CallerScope.Current).ReadAsync(maxAge, query, token);
                 return result.Value is { } value ? value : result.Error?.Detail ?? "Proxmox returned no data.";
             },
             cancellationToken

@@ -1,6 +1,5 @@
 using Jarvis.Server.Clusters.Dependencies;
 using Jarvis.Server.Clusters.History;
-using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
@@ -73,8 +72,7 @@ internal sealed class FaultFactsQuery(
     {
         var configs = await reader.QueryAsync(
             "storage configuration",
-            "",
-            client => client.GetStorageConfigAsync(CancellationToken.None),
+            client => client.GetStorageConfigAsync(cancellationToken),
             cancellationToken
         );
         List<StorageFacts> storages =
@@ -166,11 +164,10 @@ internal sealed class FaultFactsQuery(
 
     private async Task<GuestFacts> ReadConfigAsync(GuestFacts guest, CancellationToken cancellationToken)
     {
-        var type = LookupService.GetApiGuestType(_snapshot.Guest(guest.Vmid)!);
+        var type = _snapshot.Guest(guest.Vmid)!.GetApiType();
         var config = await reader.QueryAsync(
             $"configuration of {guest}",
-            "",
-            client => client.GetGuestConfigAsync(guest.Node, type, guest.Vmid, CancellationToken.None),
+            client => client.GetGuestConfigAsync(guest.Node, type, guest.Vmid, cancellationToken),
             cancellationToken
         );
         if (config is null)
@@ -196,11 +193,10 @@ internal sealed class FaultFactsQuery(
 
     private async Task<GuestFacts> ReadStatusAsync(GuestFacts guest, CancellationToken cancellationToken)
     {
-        var type = LookupService.GetApiGuestType(_snapshot.Guest(guest.Vmid)!);
+        var type = _snapshot.Guest(guest.Vmid)!.GetApiType();
         var status = await reader.QueryAsync(
             $"status of {guest}",
-            "",
-            client => client.GetGuestStatusAsync(guest.Node, type, guest.Vmid, CancellationToken.None),
+            client => client.GetGuestStatusAsync(guest.Node, type, guest.Vmid, cancellationToken),
             cancellationToken
         );
         return guest with

@@ -1,10 +1,11 @@
 using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
-using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.Rules;
+using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.HealthChecks.Audit;
 using static Jarvis.Server.Investigation.Diagnosis.Facts.FaultFactsQuery;
+using GuestType = Jarvis.Proxmox.GuestType;
 
 namespace Jarvis.Server.Investigation.Diagnosis.Facts;
 
@@ -19,7 +20,7 @@ internal sealed class GuestInsideQuery(
     /// <summary>A guest needs this long to start its agent and to get an address.</summary>
     private static readonly TimeSpan BootDuration = TimeSpan.FromMinutes(3);
 
-    private readonly GuestType _type = LookupService.GetApiGuestType(reader.Snapshot.Guest(guest.Vmid)!);
+    private readonly GuestType _type = reader.Snapshot.Guest(guest.Vmid)!.GetApiType();
 
     public async Task<GuestFacts> ReadAsync(CancellationToken cancellationToken)
     {
@@ -54,9 +55,7 @@ internal sealed class GuestInsideQuery(
     private Task<IReadOnlyList<RrdPoint>?> ReadLoadAsync(RrdSpan span, CancellationToken cancellationToken) =>
         reader.QueryAsync(
             $"load history of {guest}",
-            $"{span}",
-            client =>
-                client.GetGuestRrdAsync(guest.Node, _type, guest.Vmid, span, RrdFold.Average, CancellationToken.None),
+            client => client.GetGuestRrdAsync(guest.Node, _type, guest.Vmid, span, RrdFold.Average, cancellationToken),
             cancellationToken
         );
 
@@ -81,7 +80,7 @@ internal sealed class GuestInsideQuery(
             return WithMounts(guest, mounts);
         }
 
-        var (answer, error) = await reader.TryQueryAsync(source, QueryInterfacesAsync, cancellationToken);
+        var (answer, error) = await reader.TryQueryAsync(QueryInterfacesAsync, cancellationToken);
         if (answer?.Interfaces is not { } interfaces)
         {
             reader.AddSource(new(source, error ?? "The guest agent does not respond."));
@@ -93,8 +92,7 @@ internal sealed class GuestInsideQuery(
         {
             var listed = await reader.QueryAsync(
                 source,
-                "file systems",
-                client => client.GetGuestFileSystemsAsync(guest.Node, guest.Vmid, CancellationToken.None),
+                client => client.GetGuestFileSystemsAsync(guest.Node, guest.Vmid, cancellationToken),
                 cancellationToken
             );
             mounts =

@@ -65,8 +65,7 @@ internal sealed class GuestVolumeQuery(FactReader reader, NodeStorageProbe probe
     {
         var volumes = await reader.QueryAsync(
             $"volumes on {storage.Id}",
-            $"{vmid}",
-            client => client.GetStorageContentAsync(storage.Node!, storage.Name, null, vmid, CancellationToken.None),
+            client => client.GetStorageContentAsync(storage.Node!, storage.Name, null, vmid, cancellationToken),
             cancellationToken
         );
         return (volumes ?? []).Select(volume => (volume.VolId, storage.Node!));

@@ -42,8 +42,7 @@ internal sealed class JournalQuery(FactReader reader, JournalReader journals)
     {
         var node = request.Node;
         var (clock, clockError) = await reader.TryQueryAsync(
-            $"time zone of {node}",
-            client => client.GetNodeTimeAsync(node, CancellationToken.None),
+            client => client.GetNodeTimeAsync(node, cancellationToken),
             cancellationToken
         );
         if (clockError is not null)
@@ -117,7 +116,6 @@ internal sealed class JournalQuery(FactReader reader, JournalReader journals)
         CancellationToken cancellationToken
     ) =>
         reader.TryQueryAsync(
-            $"journal of {request.Node} {request.Vmid} {from:O} {until:O} {reference.Offset}",
             client =>
                 JournalReader.ReadPeriodAsync(
                     client,

@@ -93,19 +93,15 @@ internal sealed class NodeFactsQuery(
             .Select(n => n.Name)
             .Take(TaskFactsQuery.MaxNodes);
 
-    /// <summary>The offset is cached instead of the time, which would be old by its next use.</summary>
+    /// <summary>Never cached, because the time would be old by its next use.</summary>
     private async Task<TimeSpan?> ReadClockAsync(string node, CancellationToken cancellationToken)
     {
-        var (offset, _) = await reader.TryQueryAsync(
-            $"clock of {node}",
-            async client =>
-            {
-                var clock = await client.GetNodeTimeAsync(node, CancellationToken.None);
-                return Tuple.Create(DateTimeOffset.FromUnixTimeSeconds(clock.Time) - time.GetUtcNow());
-            },
+        var (clock, _) = await reader.TryQueryAsync(
+            ReadPolicy.Uncached,
+            client => client.GetNodeTimeAsync(node, cancellationToken),
             cancellationToken
         );
-        return offset?.Item1;
+        return clock is null ? null : DateTimeOffset.FromUnixTimeSeconds(clock.Time) - time.GetUtcNow();
     }
 
     private async Task<NodeFacts> ReadStorageAsync(
@@ -116,26 +112,22 @@ internal sealed class NodeFactsQuery(
     {
         var disks = reader.QueryAsync(
             $"disk health of {name}",
-            "",
-            client => client.GetDisksAsync(name, withSmart: true, CancellationToken.None),
+            client => client.GetDisksAsync(name, withSmart: true, cancellationToken),
             cancellationToken
         );
         var zfsPools = reader.QueryAsync(
             $"ZFS pools of {name}",
-            "",
-            client => ZfsHealth.ListPoolsAsync(client, name, CancellationToken.None),
+            client => ZfsHealth.ListPoolsAsync(client, name, cancellationToken),
             cancellationToken
         );
         var layout = reader.QueryAsync(
             $"pool layout of {name}",
-            "",
-            client => StorageLayout.ReadAsync(client, name, CancellationToken.None),
+            client => StorageLayout.ReadAsync(client, name, cancellationToken),
             cancellationToken
         );
         var thinPools = await reader.QueryAsync(
             $"thin pools of {name}",
-            "",
-            client => client.GetThinPoolsAsync(name, CancellationToken.None),
+            client => client.GetThinPoolsAsync(name, cancellationToken),
             cancellationToken
         );
         return await load with
@@ -167,8 +159,7 @@ internal sealed class NodeFactsQuery(
         };
         var history = reader.QueryAsync(
             $"load history of {node.Name}",
-            $"{span}",
-            client => client.GetNodeRrdAsync(node.Name, span, RrdFold.Average, CancellationToken.None),
+            client => client.GetNodeRrdAsync(node.Name, span, RrdFold.Average, cancellationToken),
             cancellationToken
         );
         if (age > AveragingPeriod)
@@ -178,8 +169,7 @@ internal sealed class NodeFactsQuery(
 
         var status = await reader.QueryAsync(
             $"status of {node.Name}",
-            "",
-            client => client.GetNodeStatusAsync(node.Name, CancellationToken.None),
+            client => client.GetNodeStatusAsync(node.Name, cancellationToken),
             cancellationToken
         );
         var latest = (await history)?.LastOrDefault(p =>

@@ -17,8 +17,7 @@ internal sealed class StorageContentQuery(FactReader reader)
 
         var volumes = await reader.QueryAsync(
             $"content of storage {view.Id}",
-            "",
-            client => client.GetStorageContentAsync(node, view.Name, null, null, CancellationToken.None),
+            client => client.GetStorageContentAsync(node, view.Name, null, null, cancellationToken),
             cancellationToken
         );
         return volumes is null ? storage : storage with { LargestUse = DescribeLargestUse(volumes, storage.UsedBytes) };

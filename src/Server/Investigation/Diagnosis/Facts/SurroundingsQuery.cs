@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using Jarvis.Proxmox;
 using Jarvis.Server.Clusters.Actions;
-using Jarvis.Server.Clusters.Queries;
 using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
@@ -35,27 +34,23 @@ internal sealed class SurroundingsQuery(FactReader reader, GuestAddressCache add
         var inodes = probe.ReadInodePercentAsync(reader.Cluster, name, cancellationToken);
         var past = reader.QueryAsync(
             $"load history of {name}",
-            $"{RrdSpan.Week}",
-            client => client.GetNodeRrdAsync(name, RrdSpan.Week, RrdFold.Average, CancellationToken.None),
+            client => client.GetNodeRrdAsync(name, RrdSpan.Week, RrdFold.Average, cancellationToken),
             cancellationToken
         );
         var interfaces = reader.QueryAsync(
             $"network of {name}",
-            "",
-            client => client.GetNetworkAsync(name, CancellationToken.None),
+            client => client.GetNetworkAsync(name, cancellationToken),
             cancellationToken
         );
         var dns = reader.QueryJsonAsync($"DNS settings of {name}", AuditSource.Dns.Template, [name], cancellationToken);
         var certificates = reader.QueryAsync(
             $"certificates of {name}",
-            "",
-            client => client.GetCertificatesAsync(name, CancellationToken.None),
+            client => client.GetCertificatesAsync(name, cancellationToken),
             cancellationToken
         );
         var services = await reader.QueryAsync(
             $"services of {name}",
-            "",
-            client => client.GetServicesAsync(name, CancellationToken.None),
+            client => client.GetServicesAsync(name, cancellationToken),
             cancellationToken
         );
         return node with
@@ -105,7 +100,6 @@ internal sealed class SurroundingsQuery(FactReader reader, GuestAddressCache add
             cancellationToken
         );
         var (configs, error) = await reader.TryQueryAsync(
-            $"{source} {node}",
             client => ReadConfigsAsync(client, guests),
             cancellationToken
         );
@@ -139,7 +133,7 @@ internal sealed class SurroundingsQuery(FactReader reader, GuestAddressCache add
         {
             try
             {
-                var type = LookupService.GetApiGuestType(guest);
+                var type = guest.GetApiType();
                 configs[guest.Vmid] = await client.GetGuestConfigAsync(guest.Node, type, guest.Vmid, timeout.Token);
             }
             catch (Exception e) when (e is ProxmoxException or OperationCanceledException)

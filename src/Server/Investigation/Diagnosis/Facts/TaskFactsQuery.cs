@@ -124,8 +124,7 @@ internal sealed class TaskFactsQuery(FactReader reader, Symptom symptom, string?
         };
         var tasks = await reader.QueryAsync(
             $"tasks of {nodeName}",
-            $"{errorsOnly} {filter.Since:O}",
-            client => client.GetNodeTasksAsync(nodeName, filter, CancellationToken.None),
+            client => client.GetNodeTasksAsync(nodeName, filter, cancellationToken),
             cancellationToken
         );
         return tasks?.Select(task => new TaskFacts(
@@ -155,8 +154,7 @@ internal sealed class TaskFactsQuery(FactReader reader, Symptom symptom, string?
 
         var jobs = await reader.QueryAsync(
             $"replication jobs of {nodeName}",
-            "",
-            client => client.GetNodeReplicationNowAsync(nodeName, CancellationToken.None),
+            client => client.GetNodeReplicationNowAsync(nodeName, cancellationToken),
             cancellationToken
         );
         if (jobs is null)
@@ -172,11 +170,10 @@ internal sealed class TaskFactsQuery(FactReader reader, Symptom symptom, string?
     {
         var lines = await reader.QueryAsync(
             task.IsReplication ? $"replication logs of {task.Node}" : $"task logs of {task.Node}",
-            task.Id!,
             async client =>
                 Upid.TryParse(task.Id!, out var upid)
-                    ? await client.GetTaskLogTailAsync(upid, MaxLogLines, CancellationToken.None)
-                    : await client.GetReplicationLogAsync(task.Node, task.Id!, MaxLogLines, CancellationToken.None),
+                    ? await client.GetTaskLogTailAsync(upid, MaxLogLines, cancellationToken)
+                    : await client.GetReplicationLogAsync(task.Node, task.Id!, MaxLogLines, cancellationToken),
             cancellationToken
         );
         var texts = (lines ?? []).Select(line => line.T ?? "");

@@ -7,7 +7,7 @@ namespace Jarvis.Server.Investigation.Diagnosis.Reboots;
 
 /// <summary>Reads only as much as <see cref="RebootClassifier"/> needs for one boot.</summary>
 internal sealed class RebootReader(
-    LookupService lookups,
+    ClusterReaders readers,
     JournalReader journals,
     OwnRecordsReader ownRecords,
     TimeProvider time
@@ -24,7 +24,7 @@ internal sealed class RebootReader(
         CancellationToken cancellationToken
     )
     {
-        var reader = new FactReader(cluster, lookups, time);
+        var reader = new FactReader(cluster, readers, time);
         var request = new JournalRequest(node, bootedAt, bootedAt - Before, bootedAt + After) { BootedAt = bootedAt };
         var journal = await new JournalQuery(reader, journals).ReadAsync(request, cancellationToken);
         var requests = await ownRecords.ReadRebootRequestsAsync(reader, node, request.Until, cancellationToken);

@@ -15,7 +15,7 @@ using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
 
 /// <summary>Reads the configuration of one cluster for one audit, one call at a time and within the call budget.</summary>
-internal sealed class AuditReader(LiveCluster cluster, LookupService lookups)
+internal sealed class AuditReader(LiveCluster cluster, ClusterReaders readers)
 {
     private const int MaxPools = 20;
     private const int MaxReasonLength = 200;
@@ -32,11 +32,7 @@ internal sealed class AuditReader(LiveCluster cluster, LookupService lookups)
     public async Task<AuditFacts> ReadAsync(DateTimeOffset now, CancellationToken cancellationToken)
     {
         var facts = new AuditFacts(_view, now, _responses);
-        var permissions = await QueryAsync(
-            "permissions",
-            client => client.GetPermissionsAsync(CancellationToken.None),
-            cancellationToken
-        );
+        var permissions = await QueryAsync(client => client.GetPermissionsAsync(cancellationToken), cancellationToken);
         _permissions = permissions.Value;
         foreach (var source in AuditSource.PerCluster)
         {
@@ -131,9 +127,8 @@ internal sealed class AuditReader(LiveCluster cluster, LookupService lookups)
         }
 
         var result = await QueryAsync(
-            key,
             async client => new StrongBox<JsonElement>(
-                await client.GetJsonAsync(source.Template, segments, source.Query, CancellationToken.None)
+                await client.GetJsonAsync(source.Template, segments, source.Query, cancellationToken)
             ),
             cancellationToken
         );
@@ -189,14 +184,9 @@ internal sealed class AuditReader(LiveCluster cluster, LookupService lookups)
             : new(source, 1, ShortText.Cut(reason, MaxReasonLength));
 
     private Task<Result<T, ApiError>> QueryAsync<T>(
-        string key,
         Func<ProxmoxClient, Task<T>> query,
         CancellationToken cancellationToken
     )
         where T : class =>
-        lookups.RunInBackgroundAsync(
-            cluster,
-            () => lookups.QueryAsync(cluster, $"audit {key}", TimeSpan.Zero, 1, query, cancellationToken),
-            cancellationToken
-        );
+        readers.For(cluster, CallerScope.Jarvis).ReadInBackgroundAsync(TimeSpan.Zero, query, cancellationToken);
 }

@@ -1,0 +1,9 @@
+using Jarvis.Server.Platform.Http;
+
+namespace Jarvis.Server.Clusters.Queries;
+
+/// <summary>Ends a query of a <see cref="ClusterReader"/>, which returns the error.</summary>
+internal sealed class ReadRefusedException(ApiError error) : Exception(error.Detail)
+{
+    public ApiError Error => error;
+}

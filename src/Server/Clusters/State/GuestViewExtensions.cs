@@ -1,0 +1,8 @@
+namespace Jarvis.Server.Clusters.State;
+
+internal static class GuestViewExtensions
+{
+    /// <summary>Returns the guest's type as the Proxmox client takes it.</summary>
+    public static Jarvis.Proxmox.GuestType GetApiType(this GuestView guest) =>
+        guest.Type is GuestType.Vm ? Jarvis.Proxmox.GuestType.Qemu : Jarvis.Proxmox.GuestType.Lxc;
+}
