@@ -282,11 +282,11 @@ internal sealed class BackupTools(
             settings["unique"] = "1";
         }
 
-        GuestCopies.AddRestoreSettings(copy.Changes, config, isVm: !isContainer, settings);
+        GuestCopies.AddRestoreSettings(copy.Edits, config, isVm: !isContainer, settings);
         var type = isContainer ? Jarvis.Proxmox.GuestType.Lxc : Jarvis.Proxmox.GuestType.Qemu;
         var guest = new NewGuest(liveCluster, client, node.Value, type, vmid) { Start = start };
         return new(plan, (run, cancellationToken) =>
-            RestoreAsync(guest, volume, settings, copy.Changes, run, cancellationToken)
+            RestoreAsync(guest, volume, settings, copy.Edits, run, cancellationToken)
         );
     }
 
@@ -359,13 +359,13 @@ internal sealed class BackupTools(
         NewGuest guest,
         VolumeId volume,
         Dictionary<string, string> settings,
-        IReadOnlyList<Change> changes,
+        CopyEdits edits,
         ToolRun run,
         CancellationToken cancellationToken
     )
     {
         var (cluster, client, node, type, vmid) = guest;
-        await separator.BeginAsync(guest, changes, run);
+        await separator.BeginAsync(guest, edits, run);
         var report = await taskRunner.RunAsync(
             cluster,
             client,
@@ -375,7 +375,7 @@ internal sealed class BackupTools(
             cancellationToken
         );
         var config = await run.RequireNewGuestAsync(client, node, vmid);
-        var nextStep = await separator.FinishAsync(guest, changes, run, cancellationToken);
+        var nextStep = await separator.FinishAsync(guest, edits, run, cancellationToken);
         return new(vmid, report) { NextStep = nextStep, Undo = UndoCall.ForNewGuest(cluster, vmid, config) };
     }
 

@@ -74,7 +74,7 @@ internal sealed class DeletedGuestTools(
     {
         var restore = await PrepareRestoreAsync(id, node, storage, cluster, cancellationToken);
         var guest = restore.Guest;
-        var restored = ResourceRef.FormatGuest(GuestCopies.FindNewName(restore.Changes) ?? guest.Name, restore.Vmid);
+        var restored = ResourceRef.FormatGuest(restore.Edits.NewName ?? guest.Name, restore.Vmid);
         var disks = restore.Settings.TryGetValue("storage", out var name) ? $", with its disks on {name}" : "";
         var plan = new Plan
         {
@@ -164,7 +164,7 @@ internal sealed class DeletedGuestTools(
         guest.RestoredVmid = vmid;
         await store.SaveAsync(guest);
         var restored = new NewGuest(restore.Cluster, client, restore.Node, type, vmid);
-        await separator.BeginAsync(restored, restore.Changes, run);
+        await separator.BeginAsync(restored, restore.Edits, run);
         var report = await taskRunner.RunAsync(
             restore.Cluster,
             client,
@@ -176,7 +176,7 @@ internal sealed class DeletedGuestTools(
         var config = await run.RequireNewGuestAsync(client, restore.Node, vmid);
         guest.RestoredAt = time.GetUtcNow();
         await store.SaveAsync(guest);
-        var nextStep = await separator.FinishAsync(restored, restore.Changes, run, cancellationToken);
+        var nextStep = await separator.FinishAsync(restored, restore.Edits, run, cancellationToken);
         return new(vmid, report) { NextStep = nextStep, Undo = UndoCall.ForNewGuest(restore.Cluster, vmid, config) };
     }
 
@@ -305,7 +305,8 @@ internal sealed class DeletedGuestTools(
             },
             cancellationToken
         );
-        GuestCopies.AddRestoreSettings(copy.Changes, config, isVm: !isContainer, restore.Settings);
+        GuestCopies.AddRestoreSettings(copy.Edits, config, isVm: !isContainer, restore.Settings);
+        restore.Edits = copy.Edits;
         restore.Changes.AddRange(copy.Changes);
         restore.Warnings.InsertRange(0, copy.Warnings);
         await ReturnToPoolAsync(restore, client, cancellationToken);
@@ -427,6 +428,8 @@ internal sealed class DeletedGuestTools(
         Dictionary<string, string> Settings
     )
     {
+        public CopyEdits Edits { get; set; } = new();
+
         public List<Change> Changes { get; } = [];
 
         public List<PlanWarning> Warnings { get; } = [];

@@ -6,14 +6,8 @@ using GuestType = Jarvis.Proxmox.GuestType;
 
 namespace Jarvis.Server.Operations.Provisioning;
 
-/// <summary>A copy that a run has requested, and the rows of its <see cref="CopyPlan"/>.</summary>
-internal sealed record PendingCopy(
-    string Cluster,
-    string Node,
-    GuestType Type,
-    int Vmid,
-    IReadOnlyList<Change> Changes
-);
+/// <summary>A copy that a run has requested, and its edits.</summary>
+internal sealed record PendingCopy(string Cluster, string Node, GuestType Type, int Vmid, CopyEdits Edits);
 
 /// <summary>
 /// Separates a copy from its original. The event log records the work that is left, so that
@@ -25,30 +19,30 @@ internal sealed class CopySeparator(NewGuestFinisher finisher, EventLog events)
     private const string SeparatedEvent = "copy.separated";
 
     /// <summary>Call it before the request that creates the copy.</summary>
-    public Task BeginAsync(NewGuest guest, IReadOnlyList<Change> changes, ToolRun run)
+    public Task BeginAsync(NewGuest guest, CopyEdits edits, ToolRun run)
     {
         var summary = $"Creating {guest.DisplayName} as a copy of another guest.";
-        return RecordAsync(RequestedEvent, ToPending(guest, changes), run.AuditId, summary);
+        return RecordAsync(RequestedEvent, ToPending(guest, edits), run.AuditId, summary);
     }
 
-    /// <summary>Applies the rows of a <see cref="CopyPlan"/>, and then starts the guest if that is requested.</summary>
+    /// <summary>Applies the edits, and then starts the guest if that is requested.</summary>
     /// <returns>How to connect the guest, or null if nothing was disconnected.</returns>
     /// <exception cref="Clusters.Actions.TaskFailedException">A step failed, and the guest was not started.</exception>
     public async Task<string?> FinishAsync(
         NewGuest guest,
-        IReadOnlyList<Change> changes,
+        CopyEdits edits,
         ToolRun run,
         CancellationToken cancellationToken
     )
     {
-        foreach (var request in GuestCopies.ListRequests(changes))
+        foreach (var request in GuestCopies.ListRequests(edits))
         {
             await finisher.FinishAsync(guest with { GetSettings = request, Start = false }, run, cancellationToken);
         }
 
-        await CloseAsync(ToPending(guest, changes), run.AuditId);
+        await CloseAsync(ToPending(guest, edits), run.AuditId);
         await finisher.FinishAsync(guest, run, cancellationToken);
-        return GuestCopies.DescribeNextStep(changes);
+        return GuestCopies.DescribeNextStep(edits);
     }
 
     /// <summary>Returns the copy that a run has requested and not separated, or null.</summary>
@@ -69,12 +63,12 @@ internal sealed class CopySeparator(NewGuestFinisher finisher, EventLog events)
     public Task CloseAsync(PendingCopy copy, string runId) =>
         RecordAsync(SeparatedEvent, copy, runId, $"Separated the copy {copy.Vmid} from its original.");
 
-    private static PendingCopy ToPending(NewGuest guest, IReadOnlyList<Change> changes) =>
-        new(guest.Cluster.Key, guest.Node, guest.Type, guest.Vmid, changes);
+    private static PendingCopy ToPending(NewGuest guest, CopyEdits edits) =>
+        new(guest.Cluster.Key, guest.Node, guest.Type, guest.Vmid, edits);
 
     private async Task RecordAsync(string type, PendingCopy copy, string runId, string summary)
     {
-        if (GuestCopies.ListRequests(copy.Changes).Count == 0)
+        if (GuestCopies.ListRequests(copy.Edits).Count == 0)
         {
             return;
         }

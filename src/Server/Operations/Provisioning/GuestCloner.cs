@@ -67,7 +67,7 @@ internal static class GuestCloner
             : clone.Request.NewId;
         var request = clone.Request with { NewId = vmid };
         var guest = new NewGuest(handle.Cluster, handle.Client, clone.Node, handle.Type, vmid);
-        await separator.BeginAsync(guest, clone.Copy.Changes, run);
+        await separator.BeginAsync(guest, clone.Copy.Edits, run);
         var report = await taskRunner.RunAsync(
             handle,
             $"Cloning {handle.DisplayName}",
@@ -77,7 +77,7 @@ internal static class GuestCloner
         );
         var config = await run.RequireNewGuestAsync(handle.Client, clone.Node, vmid);
         // A clone request takes no settings.
-        var nextStep = await separator.FinishAsync(guest, clone.Copy.Changes, run, cancellationToken);
+        var nextStep = await separator.FinishAsync(guest, clone.Copy.Edits, run, cancellationToken);
         return new(vmid, report) { NextStep = nextStep, Undo = UndoCall.ForNewGuest(handle.Cluster, vmid, config) };
     }
 
@@ -279,12 +279,7 @@ internal static class GuestCloner
         new AddressConflicts([.. conflicts.Items.Where(IsRequested)], []).RequireFree(options.Starts, "ip_address");
         var plan = GuestCopies.PlanAroundOwners(conflicts, conflict => !IsRequested(conflict));
         var isStatic = networks.Exists(network => network.Addresses.Count > 0);
-        return config.OnBoot && isStatic && !options.KeepsStartAtBoot
-            ? plan with
-            {
-                Changes = [.. plan.Changes, GuestCopies.StartAtBootChange],
-            }
-            : plan;
+        return config.OnBoot && isStatic && !options.KeepsStartAtBoot ? GuestCopies.TurnOffStartAtBoot(plan) : plan;
 
         bool IsRequested(AddressConflict conflict) => conflict.Wanted.Address == options.IpAddress?.Split('/')[0];
     }

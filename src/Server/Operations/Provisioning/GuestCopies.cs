@@ -6,8 +6,8 @@ using Jarvis.Server.Operations.Addresses;
 
 namespace Jarvis.Server.Operations.Provisioning;
 
-/// <summary>How a clone or a restored guest will differ from its source. The run applies exactly these rows.</summary>
-internal sealed record CopyPlan(IReadOnlyList<Change> Changes, IReadOnlyList<PlanWarning> Warnings);
+/// <summary>The edits of a copy, and the rows and warnings that show them in a plan.</summary>
+internal sealed record CopyPlan(CopyEdits Edits, IReadOnlyList<Change> Changes, IReadOnlyList<PlanWarning> Warnings);
 
 /// <summary>
 /// Keeps a clone or a restored guest from taking the place of another machine: its addresses, its name, and the
@@ -15,16 +15,9 @@ internal sealed record CopyPlan(IReadOnlyList<Change> Changes, IReadOnlyList<Pla
 /// </summary>
 internal static class GuestCopies
 {
-    private const string NameLabel = "Name of the copy";
-    private const string TagsLabel = "Tags";
-
-    /// <summary>Stands for all interfaces of a backup whose configuration could not be read.</summary>
-    private const string NetworkLabel = "Network";
     private const int MaxNameLength = 63;
 
-    public static Change StartAtBootChange { get; } = new("Start at boot", "yes", "no");
-
-    private static Change MacAddressChange { get; } = new("MAC addresses", null, "new") { IsDetail = true };
+    private static Change StartAtBootChange { get; } = new("Start at boot", "yes", "no");
 
     /// <summary>Plans the copy of a guest that exists.</summary>
     /// <param name="original">The guest's display name.</param>
@@ -37,25 +30,33 @@ internal static class GuestCopies
         var networks = GuestNic
             .From(config?.Settings)
             .FindAll(network => network.IsConnected && (isVm || keepsMacAddresses || !network.IsAutomatic));
-        List<string> keys = config is null ? [NetworkLabel] : networks.ConvertAll(network => network.Key);
-        List<Change> changes = [.. keys.Select(Disconnect)];
-        if (config?.OnBoot is not false)
+        var edits = new CopyEdits
+        {
+            Disconnected = networks.ConvertAll(network => network.Key),
+            DisconnectsAll = config is null,
+            StopsOnBoot = config?.OnBoot is not false,
+            RemovesTags = config?.Tags is not [],
+        };
+        List<Change> changes = edits.DisconnectsAll
+            ? [Disconnect("Network")]
+            : [.. edits.Disconnected.Select(Disconnect)];
+        if (edits.StopsOnBoot)
         {
             changes.Add(StartAtBootChange);
         }
 
-        if (config?.Tags is not [])
+        if (edits.RemovesTags)
         {
-            changes.Add(new(TagsLabel, config is null ? null : PlanText.FormatList(config.Tags), "none"));
+            changes.Add(new("Tags", config is null ? null : PlanText.FormatList(config.Tags), "none"));
         }
 
         var addresses = networks.SelectMany(network => network.Addresses).Select(address => $"{address}").ToList();
         var shared = addresses.Count == 0 ? "the address" : $"the IP address {PlanText.FormatList(addresses)}";
         var warning = PlanWarning.Downtime(
             $"The copy will be disconnected from the network, so that it cannot take {shared} of {original}. "
-                + DescribeConnecting(keys)
+                + DescribeConnecting(edits)
         );
-        return new(changes, keys.Count == 0 ? [] : [warning]);
+        return new(edits, changes, edits.DisconnectsAny() ? [warning] : []);
     }
 
     /// <summary>Plans a guest whose source does not run: it is connected, unless another machine has its address.</summary>
@@ -68,19 +69,28 @@ internal static class GuestCopies
             .DistinctBy(item => item.Wanted.Device)
             .ToList();
         var others = conflicts.Items.Where(item => !taken.Exists(each => each.Wanted.Device == item.Wanted.Device));
+        var edits = new CopyEdits { Disconnected = taken.ConvertAll(item => item.Wanted.Device) };
         return new(
-            [.. taken.Select(item => Disconnect(item.Wanted.Device))],
+            edits,
+            [.. edits.Disconnected.Select(Disconnect)],
             [
                 .. taken.Select(item =>
                     PlanWarning.Downtime(
                         $"{item.Ownership}, so {item.Wanted.Device} of the new guest will be disconnected. "
-                            + DescribeConnecting([item.Wanted.Device])
+                            + DescribeConnecting(new() { Disconnected = [item.Wanted.Device] })
                     )
                 ),
                 .. (conflicts with { Items = [.. others] }).Warnings,
             ]
         );
     }
+
+    public static CopyPlan TurnOffStartAtBoot(CopyPlan plan) =>
+        plan with
+        {
+            Edits = plan.Edits with { StopsOnBoot = true },
+            Changes = [.. plan.Changes, StartAtBootChange],
+        };
 
     public static async Task<CopyPlan> PlanRestoreAsync(
         AddressOwnerFinder owners,
@@ -105,52 +115,51 @@ internal static class GuestCopies
             original is null || config is { Template: true }
                 ? PlanAroundOwners(conflicts, conflict => !conflict.Owner.IsStopped)
                 : PlanBesideOriginal(original, config, isVm, guest.KeepsMacAddresses);
+        var edits = plan.Edits;
         List<Change> changes = [.. plan.Changes];
         if (original is not null && !guest.KeepsMacAddresses)
         {
-            changes.Add(MacAddressChange);
+            edits = edits with { GetsNewMacAddresses = true };
+            changes.Add(new("MAC addresses", null, "new") { IsDetail = true });
         }
 
         if (FindFreeName(cluster, guest.Name, vmid) is { } name && (original is not null || guest.IsRenamed))
         {
-            changes.Insert(0, new(NameLabel, guest.Name, name));
+            edits = edits with { NewName = name };
+            changes.Insert(0, new("Name of the copy", guest.Name, name));
         }
 
-        return plan with
-        {
-            Changes = changes,
-        };
+        return new(edits, changes, plan.Warnings);
     }
 
     /// <summary>Adds what a restore request can set, so that it also holds if the run ends before the task.</summary>
-    /// <param name="changes">The rows of the plan.</param>
+    /// <param name="edits">The edits of the plan.</param>
     /// <param name="config">The configuration in the backup, or null if that could not be read.</param>
     /// <param name="isVm">Whether the copy is a VM.</param>
     /// <param name="settings">The parameters of the request.</param>
     public static void AddRestoreSettings(
-        IReadOnlyList<Change> changes,
+        CopyEdits edits,
         GuestConfig? config,
         bool isVm,
         Dictionary<string, string> settings
     )
     {
-        if (changes.Contains(MacAddressChange))
+        if (edits.GetsNewMacAddresses)
         {
             settings["unique"] = "1";
         }
 
-        if (changes.Contains(StartAtBootChange))
+        if (edits.StopsOnBoot)
         {
             settings["onboot"] = "0";
         }
 
-        if (FindNewName(changes) is { } name)
+        if (edits.NewName is { } name)
         {
             settings[isVm ? "name" : "hostname"] = name;
         }
 
-        var keys = ListDisconnected(changes);
-        if (config is null || keys.Count == 0)
+        if (config is null || !edits.DisconnectsAny())
         {
             return;
         }
@@ -158,7 +167,7 @@ internal static class GuestCopies
         // With "unique", Proxmox ignores a container's interfaces in the request. An interface without a MAC address
         // gets a new one too.
         var getsNewMacAddresses = isVm ? settings.ContainsKey("unique") : settings.Remove("unique");
-        var disconnected = Isolate(config, keys, stopsOnBoot: false);
+        var disconnected = Isolate(config, edits);
         foreach (var network in GuestNic.From(config.Settings))
         {
             var value = disconnected.GetValueOrDefault(network.Key) ?? config.Settings[network.Key];
@@ -166,24 +175,17 @@ internal static class GuestCopies
         }
     }
 
-    public static string? FindNewName(IReadOnlyList<Change> changes) =>
-        changes.FirstOrDefault(change => change.What is NameLabel)?.After;
-
-    /// <summary>Returns the requests that apply the rows of a <see cref="CopyPlan"/>, each from the copy's configuration.</summary>
-    public static List<Func<GuestConfig, IReadOnlyDictionary<string, string>>> ListRequests(
-        IReadOnlyList<Change> changes
-    )
+    /// <summary>Returns the requests that apply the edits, each from the copy's configuration.</summary>
+    public static List<Func<GuestConfig, IReadOnlyDictionary<string, string>>> ListRequests(CopyEdits edits)
     {
         List<Func<GuestConfig, IReadOnlyDictionary<string, string>>> requests = [];
-        var keys = ListDisconnected(changes);
-        var stopsOnBoot = changes.Contains(StartAtBootChange);
-        if (keys.Count > 0 || stopsOnBoot)
+        if (edits.DisconnectsAny() || edits.StopsOnBoot)
         {
-            requests.Add(config => Isolate(config, keys, stopsOnBoot));
+            requests.Add(config => Isolate(config, edits));
         }
 
         // In a request of its own, because a registered tag needs a further privilege.
-        if (changes.Any(change => change.What is TagsLabel))
+        if (edits.RemovesTags)
         {
             requests.Add(RemoveTags);
         }
@@ -191,21 +193,15 @@ internal static class GuestCopies
         return requests;
     }
 
-    /// <summary>Returns how to connect the guest, or null if the rows disconnect nothing.</summary>
-    public static string? DescribeNextStep(IReadOnlyList<Change> changes)
-    {
-        var keys = ListDisconnected(changes);
-        return keys.Count == 0 ? null : $"The new guest is disconnected from the network. {DescribeConnecting(keys)}";
-    }
+    /// <summary>Returns how to connect the guest, or null if nothing is disconnected.</summary>
+    public static string? DescribeNextStep(CopyEdits edits) =>
+        edits.DisconnectsAny() ? $"The new guest is disconnected from the network. {DescribeConnecting(edits)}" : null;
 
     /// <summary>Returns the settings that disconnect all interfaces of a guest, and turn off its Start at boot.</summary>
     public static Dictionary<string, string> IsolateFully(GuestConfig config) =>
-        Isolate(config, [NetworkLabel], stopsOnBoot: true);
+        Isolate(config, new() { DisconnectsAll = true, StopsOnBoot = true });
 
-    private static Change Disconnect(string key) => new(key, "connected", "disconnected");
-
-    private static List<string> ListDisconnected(IReadOnlyList<Change> changes) =>
-        [.. changes.Where(change => change == Disconnect(change.What)).Select(change => change.What)];
+    private static Change Disconnect(string label) => new(label, "connected", "disconnected");
 
     /// <summary>A VM's MAC address is usually the value of its model, which must stay.</summary>
     private static string RemoveMacAddress(string network, string? mac)
@@ -214,17 +210,17 @@ internal static class GuestCopies
         return mac is null ? text : text.Replace($"={mac}", "", StringComparison.OrdinalIgnoreCase);
     }
 
-    private static string DescribeConnecting(IReadOnlyList<string> keys) =>
+    private static string DescribeConnecting(CopyEdits edits) =>
         "To connect it, change its address or shut down the other machine, then edit "
-        + $"{(keys is [NetworkLabel] ? "its interfaces" : PlanText.FormatList(keys))} on its Hardware tab and select Connected.";
+        + $"{(edits.DisconnectsAll ? "its interfaces" : PlanText.FormatList(edits.Disconnected))} on its Hardware tab and select Connected.";
 
-    private static Dictionary<string, string> Isolate(GuestConfig config, List<string> keys, bool stopsOnBoot)
+    private static Dictionary<string, string> Isolate(GuestConfig config, CopyEdits edits)
     {
         var settings = GuestNic
             .From(config.Settings)
-            .Where(network => network.IsConnected && (keys is [NetworkLabel] || keys.Contains(network.Key)))
+            .Where(network => network.IsConnected && (edits.DisconnectsAll || edits.Disconnected.Contains(network.Key)))
             .ToDictionary(network => network.Key, network => PropertyText.With(config[network.Key], "link_down", "1"));
-        if (stopsOnBoot && config.OnBoot)
+        if (edits.StopsOnBoot && config.OnBoot)
         {
             settings["onboot"] = "0";
         }

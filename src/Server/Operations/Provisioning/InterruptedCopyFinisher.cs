@@ -53,7 +53,7 @@ internal sealed class InterruptedCopyFinisher(
         }
 
         var guest = new NewGuest(cluster, client, node, copy.Type, copy.Vmid);
-        foreach (var request in GuestCopies.ListRequests(copy.Changes))
+        foreach (var request in GuestCopies.ListRequests(copy.Edits))
         {
             if (!await TryApplyAsync(guest, request, cancellationToken))
             {
@@ -63,7 +63,7 @@ internal sealed class InterruptedCopyFinisher(
 
         await separator.CloseAsync(copy, run.AuditId);
         var text = $"Created {guest.DisplayName}, and separated it from its original.";
-        return new(RunState.Completed, $"{text} {GuestCopies.DescribeNextStep(copy.Changes)}".TrimEnd());
+        return new(RunState.Completed, $"{text} {GuestCopies.DescribeNextStep(copy.Edits)}".TrimEnd());
     }
 
     /// <summary>Compares by Proxmox's clock, because an earlier guest with the VMID can have been deleted just before.</summary>

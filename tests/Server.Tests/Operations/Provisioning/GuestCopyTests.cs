@@ -183,7 +183,7 @@ public sealed class GuestCopyTests
         }
 
         var plan = GuestCopies.PlanBesideOriginal("original", original, isVm, keepsMacAddresses);
-        GuestCopies.AddRestoreSettings(plan.Changes, original, isVm, settings);
+        GuestCopies.AddRestoreSettings(plan.Edits, original, isVm, settings);
         await rig.RunInProxmoxAsync(
             $"/nodes/pve1/{type}",
             [.. settings.Select(setting => (setting.Key, setting.Value))]
