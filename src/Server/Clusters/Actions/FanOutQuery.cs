@@ -126,7 +126,7 @@ internal sealed class FanOutQuery(TargetResolver resolver)
         CancellationToken cancellationToken
     )
     {
-        var results = new (IReadOnlyList<T>? Rows, ReadFailedException? Error)[targets.Count];
+        var results = new Result<IReadOnlyList<T>, ReadFailedException>[targets.Count];
         await ParallelReads.ForEachAsync(
             Enumerable.Range(0, targets.Count),
             maxParallel,
@@ -136,19 +136,19 @@ internal sealed class FanOutQuery(TargetResolver resolver)
                 try
                 {
                     results[i] = GetOfflineError(target) is { } reason
-                        ? (null, new ReadFailedException(reason))
-                        : (await resolver.QueryAsync(target.Cluster, client => query(client, target), token), null);
+                        ? new(error: new(reason))
+                        : new(value: await resolver.QueryAsync(target.Cluster, client => query(client, target), token));
                 }
                 catch (ReadFailedException e)
                 {
-                    results[i] = (null, e);
+                    results[i] = e;
                 }
             },
             cancellationToken
         );
         var unread = targets
             .Zip(results)
-            .Where(a => a.Second.Rows is null)
+            .Where(a => a.Second.Failed)
             .Select(a => new UnreadSource(getLabel(a.First), a.Second.Error!.Message))
             .ToList();
         if (unread.Count == targets.Count)
@@ -162,7 +162,7 @@ internal sealed class FanOutQuery(TargetResolver resolver)
             throw failure.WithFixCommands(results.SelectMany(result => result.Error!.GetFixCommands()));
         }
 
-        var rows = results.Where(a => a.Rows is not null).SelectMany(a => a.Rows!).OrderBy(sortKey).ToList();
+        var rows = results.SelectMany(result => result.Value ?? []).OrderBy(sortKey).ToList();
         return new([.. rows.Take(maxRows)], Math.Max(0, rows.Count - maxRows), unread);
     }
 
