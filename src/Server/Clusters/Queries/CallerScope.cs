@@ -12,7 +12,7 @@ internal sealed class CallerScope
     public static CallerScope Jarvis { get; } = new(null);
 
     /// <summary>The user or API key of the current request or tool call.</summary>
-    public static CallerScope Current => new(AmbientScope.Current);
+    public static CallerScope Current => AmbientScope.Current is { } access ? RestrictedTo(access) : Jarvis;
 
     /// <summary>Null if there is no restriction.</summary>
     public AccessScope? Access { get; }

@@ -65,9 +65,9 @@ internal sealed class ChangeSourceReader(ClusterReaders readers)
         }
 
         return await readers
-            .For(cluster, CallerScope.Current)
+            .For(cluster, CallerScope.Jarvis)
             .ReadAsync(
-                TimeSpan.Zero,
+                ReadPolicy.Uncached,
                 async client =>
                     Normalize(cluster, subject, await GetConfigAsync(client, snapshot, subject))
                     ?? throw new ProxmoxException(ProxmoxFailure.BadAnswer, "The response has an unexpected format."),

@@ -1,3 +1,4 @@
+using Jarvis.Proxmox;
 using Jarvis.Server.Auth;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Clusters.Privileges;
@@ -54,7 +55,7 @@ internal static class SettingFamiliesApi
         // Not cached, because a user may just have run the commands.
         var permissions = await readers
             .For(cluster, CallerScope.Current)
-            .ReadAsync(TimeSpan.Zero, client => client.GetPermissionsAsync(cancellationToken), cancellationToken);
+            .ReadAsync(ReadPolicy.Uncached, client => client.GetPermissionsAsync(cancellationToken), cancellationToken);
         var version = PrivilegeCatalog.ParseMajorVersion(cluster.Current.View.Header.Version);
         List<SettingFamilyView> views = [];
         foreach (var family in Enum.GetValues<SettingFamily>())

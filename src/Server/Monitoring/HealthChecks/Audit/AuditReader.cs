@@ -188,5 +188,5 @@ internal sealed class AuditReader(LiveCluster cluster, ClusterReaders readers)
         CancellationToken cancellationToken
     )
         where T : class =>
-        readers.For(cluster, CallerScope.Jarvis).ReadInBackgroundAsync(TimeSpan.Zero, query, cancellationToken);
+        readers.For(cluster, CallerScope.Jarvis).ReadInBackgroundAsync(ReadPolicy.Uncached, query, cancellationToken);
 }
