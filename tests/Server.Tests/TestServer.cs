@@ -20,7 +20,7 @@ using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Tests;
 
-/// <summary>The whole product on a free loopback port, with its own data folder and clock.</summary>
+/// <summary>The product on a free loopback port, with its own data folder and clock, and the selected workers.</summary>
 internal sealed class TestServer : IAsyncDisposable
 {
     public const string Password = "a password for tests";
@@ -62,6 +62,7 @@ internal sealed class TestServer : IAsyncDisposable
     /// <param name="configure">Overrides services after everything else is registered.</param>
     /// <param name="time">A shared clock, or null for a new one.</param>
     /// <param name="sharesClockWithDemo">Whether the demo of <c>Demo:Scenario</c> runs on the fake clock.</param>
+    /// <param name="workers">The workers to run in addition to the basic ones.</param>
     public static async Task<TestServer> StartAsync(
         (string Key, string Value)[]? settings = null,
         string? data = null,
@@ -69,7 +70,8 @@ internal sealed class TestServer : IAsyncDisposable
         DateTimeOffset? now = null,
         Action<WebApplicationBuilder>? configure = null,
         TestClock? time = null,
-        bool sharesClockWithDemo = false
+        bool sharesClockWithDemo = false,
+        WorkerGroups workers = WorkerGroups.None
     )
     {
         QuickRun.SkipServerTest();
@@ -125,10 +127,10 @@ internal sealed class TestServer : IAsyncDisposable
             TestServices.RemovePolicyCache(builder);
             TestServices.WaitForChatActions(builder);
             TestServices.WaitForSsh(builder);
-            TestServices.CheckHealthOnlyOnRequest(builder);
             TestServices.KeepCheckTrialsOnLoopback(builder);
             TestServices.WaitForConnectionTests(builder);
             configure?.Invoke(builder);
+            TestWorkers.Select(builder.Services, workers);
         }) ?? throw new InvalidOperationException(startupOutput.ToString());
         await app.StartAsync(Cancellation);
         if (password is not null && data is null)

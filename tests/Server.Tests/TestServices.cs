@@ -3,54 +3,18 @@ using Jarvis.Server.Apps.Suggestions;
 using Jarvis.Server.Assistant.Actions;
 using Jarvis.Server.Clusters.Registry;
 using Jarvis.Server.Hosts.Ssh;
-using Jarvis.Server.Investigation.Changes;
-using Jarvis.Server.Monitoring.Detection;
-using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Tests.Apps;
 using Jarvis.Server.Ups.Nut;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
-using Microsoft.Extensions.Hosting;
 
 namespace Jarvis.Server.Tests;
 
 /// <summary>Adjusts the services of a test server.</summary>
 internal static class TestServices
 {
-    /// <summary>
-    /// Stops the monitor from running in the background. Its checks cost CPU time, and they add API calls, alerts and
-    /// audit rows at moments that a test does not control.
-    /// </summary>
-    public static void RemoveMonitor(WebApplicationBuilder builder)
-    {
-        RemoveWorker<ConfigTrackingWorker>(builder);
-        RemoveWorker<ClusterMonitor>(builder);
-    }
-
-    /// <summary>A health check that starts by itself would collide with those that a test starts, and use up its scripted model.</summary>
-    public static void CheckHealthOnlyOnRequest(WebApplicationBuilder builder)
-    {
-        RemoveWorker<FirstHealthScanWorker>(builder);
-        RemoveWorker<RecommendationRecheckWorker>(builder);
-    }
-
-    /// <summary>Restores the health checks that start by themselves.</summary>
-    public static void CheckHealthAsInProduct(WebApplicationBuilder builder) =>
-        builder
-            .Services.AddHostedService(services => services.GetRequiredService<FirstHealthScanWorker>())
-            .AddHostedService(services => services.GetRequiredService<RecommendationRecheckWorker>());
-
-    /// <summary>Keeps a worker from starting. It can still be resolved.</summary>
-    public static void RemoveWorker<TWorker>(WebApplicationBuilder builder) =>
-        builder.Services.Remove(
-            builder.Services.Single(service =>
-                service.ServiceType == typeof(IHostedService)
-                && service.ImplementationFactory?.Method.ReturnType == typeof(TWorker)
-            )
-        );
-
     /// <summary>Hashes passwords and the approval passphrase with few iterations.</summary>
     public static void UseCheapHashes(WebApplicationBuilder builder)
     {

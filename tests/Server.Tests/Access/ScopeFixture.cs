@@ -72,7 +72,7 @@ public sealed class ScopeFixture : IAsyncLifetime
                     ("Auth:AccessMinutes", "60"),
                     .. Settings,
                 ],
-                TestServices.RemoveMonitor
+                workers: WorkerGroups.AllButMonitor
             ),
         };
         foreach (var (path, setting) in HiddenGuests)

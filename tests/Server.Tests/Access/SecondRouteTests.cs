@@ -16,6 +16,7 @@ using Tier = Jarvis.Safety.Tier;
 namespace Jarvis.Server.Tests.Access;
 
 /// <summary>What one route hides from a user, no other route gives them.</summary>
+[WithWorkers(WorkerGroups.AllButMonitor)]
 public sealed class SecondRouteTests
 {
     private const string Text = "Call the doctor";

@@ -12,6 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Apps;
 
+[WithWorkers(WorkerGroups.Apps)]
 public sealed class AppAlertTests
 {
     private const string Web = "guest/100";

@@ -8,6 +8,7 @@ using Jarvis.Simulator.Scenarios;
 namespace Jarvis.Server.Tests.Apps;
 
 /// <summary>Immich is a Compose project in db (102), which also has a container named like the guest web.</summary>
+[WithWorkers(WorkerGroups.Assistant | WorkerGroups.Apps)]
 public sealed class AppChatTests
 {
     private static readonly AppSpec[] Apps =
@@ -163,7 +164,7 @@ public sealed class AppChatTests
 
     private static async Task<ToolRig> StartAsync((string Key, string Value)[] settings, AppSpec[]? apps = null)
     {
-        var rig = new ToolRig { Cluster = await ClusterRig.StartAsync([1], settings, TestServices.RemoveMonitor) };
+        var rig = new ToolRig { Cluster = await ClusterRig.StartAsync([1], settings) };
         rig.Cluster.Simulators[0].Cluster.Read(cluster => cluster.Guests[102].Apps = apps ?? Apps);
         await rig.EnableDiscoveryAsync(new { names = (int[])[100, 102, 104] });
         foreach (var vmid in (int[])[100, 102, 104])

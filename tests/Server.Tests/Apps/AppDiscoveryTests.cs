@@ -11,6 +11,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Apps;
 
+[WithWorkers(WorkerGroups.AllButMonitor)]
 public sealed class AppDiscoveryTests
 {
     [Fact]
@@ -150,8 +151,7 @@ public sealed class AppDiscoveryTests
         await using var cluster = await ClusterRig.StartAsync(
             [1],
             [],
-            TestServices.RemoveMonitor,
-            new()
+            scenario: new()
             {
                 Scenario = "fleet",
                 Nodes = 10,
@@ -182,7 +182,10 @@ public sealed class AppDiscoveryTests
     [Fact]
     public async Task The_demo_shows_the_apps_of_its_VMs_and_containers()
     {
-        await using var server = await TestServer.StartAsync([("Demo:Scenario", "homelab")]);
+        await using var server = await TestServer.StartAsync(
+            [("Demo:Scenario", "homelab")],
+            workers: WorkerGroups.Monitor
+        );
         var clusters = server.Services.GetRequiredService<Jarvis.Server.Clusters.State.LiveClusters>();
         AppList list;
         do

@@ -5,6 +5,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Apps;
 
+[WithWorkers(WorkerGroups.Apps)]
 public sealed class AppInventoryTests
 {
     [Fact]

@@ -5,6 +5,7 @@ using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Apps;
 
+[WithWorkers(WorkerGroups.Apps)]
 public sealed class AppLogAccessTests
 {
     private const string LogLine = "Cannot connect to the database";

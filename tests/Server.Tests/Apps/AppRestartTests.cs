@@ -2,6 +2,7 @@ using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Apps;
 
+[WithWorkers(WorkerGroups.Apps)]
 public sealed class AppRestartTests
 {
     [Fact]

@@ -8,6 +8,7 @@ using static Jarvis.Server.Tests.Apps.FakeRegistry;
 namespace Jarvis.Server.Tests.Apps;
 
 /// <summary>An image with a fixed version is up to date only if the registry's tags say so.</summary>
+[WithWorkers(WorkerGroups.Apps)]
 public sealed class ImageVersionTests
 {
     private const string Tags = "/v2/shop/tags/list";

@@ -6,6 +6,7 @@ namespace Jarvis.Server.Tests.Apps;
 
 /// <summary>The real script and commands, over OpenSSH, against Podman, the Docker CLI and OpenRC.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]
+[WithWorkers(WorkerGroups.Monitoring | WorkerGroups.Apps)]
 public sealed class RealContainerTests
 {
     private const int Vmid = 101;

@@ -6,6 +6,7 @@ namespace Jarvis.Server.Tests.Apps;
 
 /// <summary>Image checks against Podman, the Docker CLI and Debian's registry.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]
+[WithWorkers(WorkerGroups.Apps)]
 public sealed class RealImageTests
 {
     private const int Vmid = 101;

@@ -10,6 +10,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Apps;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class SuggestedCheckTests
 {
     private const string Route = "/api/service-checks/suggestions";
@@ -22,7 +23,7 @@ public sealed class SuggestedCheckTests
         withLogin.Respond = _ => (401, "{}");
         await using var rig = new ToolRig
         {
-            Cluster = await ClusterRig.StartAsync([1], [], TestServices.RemoveWorker<AppDiscoveryWorker>),
+            Cluster = await ClusterRig.StartAsync([1], [], TestWorkers.Remove<AppDiscoveryWorker>),
         };
         await rig.EnableDiscoveryAsync(new { names = (int[])[100] });
         var record = (await rig.RefreshAppsAsync(100))!;

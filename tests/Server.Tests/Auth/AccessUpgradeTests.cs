@@ -10,6 +10,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Auth;
 
 /// <summary>The rows of release 0.3.0 get the safe value, unless the event log shows an administrator's choice.</summary>
+[WithWorkers(WorkerGroups.Apps | WorkerGroups.Other)]
 public sealed class AccessUpgradeTests
 {
     private const string Unknown = """{"enabled":true}""";

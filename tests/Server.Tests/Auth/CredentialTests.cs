@@ -8,6 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Auth;
 
 /// <summary>What ends the API key, the connected app and the wall link of the administrator ada.</summary>
+[WithWorkers(WorkerGroups.Apps | WorkerGroups.Other)]
 public sealed class CredentialTests
 {
     private const string NewPassword = "another password";

@@ -10,6 +10,7 @@ using AccessScope = Jarvis.Safety.AccessScope;
 
 namespace Jarvis.Server.Tests.Auth;
 
+[WithWorkers(WorkerGroups.Notifications | WorkerGroups.Assistant)]
 public sealed class DeletedAccountTests
 {
     private const string Start105 = """{"tool":"start_vm","args":{"guest":105}}""";

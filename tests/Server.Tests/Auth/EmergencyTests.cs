@@ -10,6 +10,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Auth;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed partial class EmergencyTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

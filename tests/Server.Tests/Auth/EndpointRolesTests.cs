@@ -9,6 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Auth;
 
 /// <summary>Checks every mapped endpoint, so that new endpoints are covered automatically.</summary>
+[WithWorkers(WorkerGroups.All)]
 public sealed partial class EndpointRolesTests
 {
     [Fact]

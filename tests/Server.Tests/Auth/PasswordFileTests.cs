@@ -5,6 +5,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Auth;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class PasswordFileTests : IDisposable
 {
     private const string Password = "Grüße aus Köln €";

@@ -8,6 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Auth;
 
+[WithWorkers(WorkerGroups.Watchers | WorkerGroups.Other)]
 public sealed class RecentSignInTests
 {
     private const string PolicyPath = "/api/auth/sign-in-policy";

@@ -17,6 +17,7 @@ using Role = Jarvis.Server.Auth.Accounts.Role;
 namespace Jarvis.Server.Tests.Auth;
 
 /// <summary>What an account has created never gets back the rights that the account has lost.</summary>
+[WithWorkers(WorkerGroups.Notifications | WorkerGroups.Assistant | WorkerGroups.Automation)]
 public sealed class RoleChangeTests
 {
     private static readonly AccessScope Lab = new() { Pools = ["lab"] };

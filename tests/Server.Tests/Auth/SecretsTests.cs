@@ -8,6 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Auth;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class SecretsTests
 {
     private const string FirstPassword = "the first password of mira";

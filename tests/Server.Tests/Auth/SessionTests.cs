@@ -7,6 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Auth;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class SessionTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     private static readonly TimeSpan WaitTimeout = TestTimeout.Hang;

@@ -7,6 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Auth;
 
 /// <summary>One user cannot use up a limit that all users share.</summary>
+[WithWorkers(WorkerGroups.Monitoring | WorkerGroups.Notifications | WorkerGroups.Assistant | WorkerGroups.Automation)]
 public sealed class UserLimitTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

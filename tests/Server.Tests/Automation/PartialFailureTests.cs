@@ -12,6 +12,7 @@ using Jarvis.Server.Tests.Operations;
 namespace Jarvis.Server.Tests.Automation;
 
 /// <summary>Makes one part of each tool with several targets or steps fail, and checks every report of the run.</summary>
+[WithWorkers(WorkerGroups.Automation | WorkerGroups.Backups | WorkerGroups.Apps)]
 public sealed class PartialFailureTests
 {
     private const string BackupJob = "backup-3f6c1a70-41d2";
@@ -162,8 +163,7 @@ public sealed class PartialFailureTests
         {
             Cluster = await ClusterRig.StartAsync(
                 [1],
-                [("RestoreDrills:MinVmid", DrillVmid), ("RestoreDrills:MaxVmid", DrillVmid)],
-                TestServices.RemoveMonitor
+                [("RestoreDrills:MinVmid", DrillVmid), ("RestoreDrills:MaxVmid", DrillVmid)]
             ),
         };
 

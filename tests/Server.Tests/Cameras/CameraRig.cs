@@ -45,7 +45,13 @@ internal sealed class CameraRig : IAsyncDisposable
         );
         var rig = new CameraRig
         {
-            Server = await TestServer.StartAsync(settings, data: data, time: time, configure: adjust),
+            Server = await TestServer.StartAsync(
+                settings,
+                data: data,
+                time: time,
+                configure: adjust,
+                workers: WorkerGroups.Home
+            ),
             Nvr = nvr,
         };
         var request = JsonSerializer.SerializeToNode(connection ?? new { })!.AsObject();

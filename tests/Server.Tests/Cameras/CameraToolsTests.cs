@@ -8,6 +8,7 @@ using Jarvis.Simulator.Frigate;
 
 namespace Jarvis.Server.Tests.Cameras;
 
+[WithWorkers(WorkerGroups.Assistant | WorkerGroups.Home)]
 public sealed class CameraToolsTests
 {
     [Fact]

@@ -14,6 +14,7 @@ using Microsoft.Extensions.Logging;
 namespace Jarvis.Server.Tests.Cameras;
 
 /// <summary>Cameras polled over HTTP, without an MQTT broker.</summary>
+[WithWorkers(WorkerGroups.All)]
 public sealed class CamerasTests
 {
     [Theory]

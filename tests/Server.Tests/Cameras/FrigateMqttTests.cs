@@ -16,6 +16,7 @@ namespace Jarvis.Server.Tests.Cameras;
 /// <summary>Frigate events through a real MQTT broker, with TLS and a password.</summary>
 [Collection(nameof(CameraMemoryTestGroup))]
 [Trait(TestLevel.Name, TestLevel.Full)]
+[WithWorkers(WorkerGroups.All)]
 public sealed class FrigateMqttTests
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;

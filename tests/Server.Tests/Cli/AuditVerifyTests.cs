@@ -2,6 +2,7 @@ using Microsoft.Data.Sqlite;
 
 namespace Jarvis.Server.Tests.Cli;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class AuditVerifyTests : IDisposable
 {
     private readonly TestFolder _folder = new();

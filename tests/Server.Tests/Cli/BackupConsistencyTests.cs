@@ -9,6 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Cli;
 
 /// <summary>A backup never contains half of a change.</summary>
+[WithWorkers(WorkerGroups.All)]
 public sealed class BackupConsistencyTests : IDisposable
 {
     private readonly TestFolder _folder = new();

@@ -3,6 +3,7 @@ using System.Runtime.Versioning;
 namespace Jarvis.Server.Tests.Cli;
 
 [UnsupportedOSPlatform("windows")]
+[WithWorkers(WorkerGroups.All)]
 public sealed class BackupFolderTests : IDisposable
 {
     private const UnixFileMode ReadOnly = UnixFileMode.UserRead | UnixFileMode.UserExecute;

@@ -15,6 +15,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Cli;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class BackupTests : IDisposable
 {
     private readonly TestFolder _folder = new();

@@ -3,6 +3,7 @@ using System.Net.Sockets;
 
 namespace Jarvis.Server.Tests.Cli;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class HealthCommandTests
 {
     [Fact]

@@ -5,6 +5,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Cli;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class ResetPasswordTests : IDisposable
 {
     private const string NewPassword = "another password";

@@ -16,6 +16,7 @@ using AccessScope = Jarvis.Safety.AccessScope;
 namespace Jarvis.Server.Tests.Cli;
 
 /// <summary>A restore over a data folder brings back no access that was revoked since the backup.</summary>
+[WithWorkers(WorkerGroups.All)]
 public sealed class RestoreAccessTests : IDisposable
 {
     private const string NewPassword = "another password";

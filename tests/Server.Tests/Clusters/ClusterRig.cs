@@ -13,7 +13,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Clusters;
 
 /// <summary>
-/// The full server, monitoring simulated clusters in memory. All of them use the server's fake clock.
+/// The server, polling simulated clusters in memory. All of them use the server's fake clock.
 /// </summary>
 internal sealed class ClusterRig : IAsyncDisposable
 {
@@ -54,12 +54,14 @@ internal sealed class ClusterRig : IAsyncDisposable
     /// <param name="configure">Overrides the server's services.</param>
     /// <param name="scenario">Selects another scenario than three-nodes.</param>
     /// <param name="sharesClockWithDemo">Whether the demo of <c>Demo:Scenario</c> runs on the fake clock.</param>
+    /// <param name="workers">The workers to run in addition to the basic ones.</param>
     public static async Task<ClusterRig> StartAsync(
         int[] seeds,
         (string Key, string Value)[] extraSettings,
         Action<WebApplicationBuilder>? configure = null,
         SimulatorOptions? scenario = null,
-        bool sharesClockWithDemo = false
+        bool sharesClockWithDemo = false,
+        WorkerGroups workers = WorkerGroups.None
     )
     {
         var folder = new TestFolder();
@@ -101,7 +103,8 @@ internal sealed class ClusterRig : IAsyncDisposable
                 data: folder.File("data"),
                 time: clock,
                 configure: configure,
-                sharesClockWithDemo: sharesClockWithDemo
+                sharesClockWithDemo: sharesClockWithDemo,
+                workers: workers
             );
         var server = await serverFactory();
         var rig = new ClusterRig

@@ -8,6 +8,7 @@ using Jarvis.Server.Tests.Operations;
 namespace Jarvis.Server.Tests.Clusters;
 
 /// <summary>Changes that an administrator makes in Proxmox, including the options of Proxmox VE 9.3.</summary>
+[WithWorkers(WorkerGroups.Incidents | WorkerGroups.Backups)]
 public sealed class OrdinaryChangeTests
 {
     [Theory]

@@ -11,6 +11,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Compatibility;
 
 /// <summary>A program that follows the user docs keeps working: what they name exists, and their requests succeed.</summary>
+[WithWorkers(WorkerGroups.All)]
 public sealed partial class DocumentedApiTests
 {
     private static readonly string[] UnitSuffixes = ["", "_total", "_seconds", "_bytes_total"];

@@ -58,7 +58,8 @@ internal sealed class ConsistencyWorld(
         var rig = await RemediationRig.StartAsync(
             level: seed % 2 == 0 ? 3 : 2,
             settings: [("Auth:AccessMinutes", "60"), ("Wake:Nodes:0:Port", $"{wakePort}"), .. settings],
-            simulator: new() { Scenario = "three-nodes", WakePort = wakePort }
+            simulator: new() { Scenario = "three-nodes", WakePort = wakePort },
+            workers: WorkerGroups.All
         );
         await rig.SendAsync(
             HttpMethod.Post,

@@ -1,5 +1,6 @@
 namespace Jarvis.Server.Tests.Demo;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class DemoTests
 {
     [Fact]

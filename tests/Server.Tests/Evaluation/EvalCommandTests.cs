@@ -9,6 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Evaluation;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class EvalCommandTests : IDisposable
 {
     private readonly TestFolder _folder = new();

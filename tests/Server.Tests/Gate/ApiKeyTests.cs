@@ -343,7 +343,7 @@ public sealed class ApiKeyTests(SharedServers shared) : IClassFixture<SharedServ
     public async Task Secret_is_shown_once_and_never_stored()
     {
         using var data = new TestFolder();
-        await using var server = await TestServer.StartAsync(data: data.Path);
+        await using var server = await TestServer.StartAsync(data: data.Path, workers: WorkerGroups.Monitor);
         var admin = (await server.SignInAsync()).Access;
         var secret = await AddAsync(
             server,

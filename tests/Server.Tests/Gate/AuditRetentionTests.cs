@@ -4,6 +4,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Gate;
 
+[WithWorkers(WorkerGroups.Other)]
 public sealed class AuditRetentionTests
 {
     [Theory]
@@ -13,8 +14,7 @@ public sealed class AuditRetentionTests
     {
         await using var cluster = await ClusterRig.StartAsync(
             [1],
-            days is null ? [] : [("Safety:AuditReadTextDays", days)],
-            TestServices.RemoveMonitor
+            days is null ? [] : [("Safety:AuditReadTextDays", days)]
         );
         var audit = cluster.Server.Services.GetRequiredService<SafetyKernel>().Audit;
         await CallAsync(cluster, "get_cluster_status");

@@ -8,6 +8,7 @@ using Jarvis.Simulator;
 
 namespace Jarvis.Server.Tests.Gate;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class ConfigurationWarningTests
 {
     private static readonly ClusterInventory Lab = new(

@@ -13,6 +13,7 @@ using Jarvis.Server.Tests.Operations;
 namespace Jarvis.Server.Tests.Gate;
 
 /// <summary>File content reaches a hosted model or an API key only after a user has agreed.</summary>
+[WithWorkers(WorkerGroups.Incidents | WorkerGroups.Assistant | WorkerGroups.Automation)]
 public sealed class FileConsentTests
 {
     private const string Site = "/etc/nginx/conf.d/shop.conf";

@@ -8,6 +8,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace Jarvis.Server.Tests.Gate;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class KeywordTests
 {
     private const string Keyword = "correct horse";

@@ -10,6 +10,13 @@ using Jarvis.Server.Tests.Operations.Packages;
 namespace Jarvis.Server.Tests.Gate;
 
 /// <summary>Plans for ci (104) and cache (103), which provide the storage of web (100) and have a running task.</summary>
+[WithWorkers(
+    WorkerGroups.Incidents
+        | WorkerGroups.Notifications
+        | WorkerGroups.Automation
+        | WorkerGroups.Backups
+        | WorkerGroups.Apps
+)]
 public sealed class PlanSurroundingsTests
 {
     private const string Dependent = "provides the storage nfs to web (100)";

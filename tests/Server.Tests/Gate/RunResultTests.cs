@@ -12,6 +12,7 @@ using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Gate;
 
+[WithWorkers(WorkerGroups.Notifications | WorkerGroups.Assistant | WorkerGroups.Automation)]
 public sealed class RunResultTests
 {
     /// <summary>These tools affect several guests with one change, which succeeds or fails as a whole.</summary>

@@ -13,6 +13,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Jarvis.Server.Tests.Gate;
 
 /// <summary>A script with a YELLOW key runs without approvals until it reads untrusted text.</summary>
+[WithWorkers(WorkerGroups.AllButMonitor)]
 public sealed class UnattendedKeyTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

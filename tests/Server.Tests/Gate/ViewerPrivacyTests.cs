@@ -11,6 +11,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Gate;
 
 /// <summary>A viewer sees no other user's sign-ins, no key names, no spending and no passwords in notes.</summary>
+[WithWorkers(WorkerGroups.AllButMonitor)]
 public sealed class ViewerPrivacyTests
 {
     private const string Password = "some password";
@@ -56,7 +57,7 @@ public sealed class ViewerPrivacyTests
     [Fact]
     public async Task Events_hub_neither_pushes_nor_replays_hidden_events()
     {
-        await using var server = await TestServer.StartAsync();
+        await using var server = await TestServer.StartAsync(workers: WorkerGroups.Monitor);
         var viewer = await SignInViewerAsync(server);
         await using var hub = await HubSocket.OpenAsync(server, viewer.HubCookie);
         await AppendAsync(server, "session.refused", "a private event");

@@ -9,6 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Home;
 
+[WithWorkers(WorkerGroups.Home)]
 public sealed class HomeAssistantConnectionTests
 {
     [Theory]

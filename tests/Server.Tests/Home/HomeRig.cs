@@ -27,7 +27,7 @@ internal sealed class HomeRig : IAsyncDisposable
 
     public static async Task<HomeRig> StartAsync(HomeAssistantOptions? options = null)
     {
-        var tools = await ToolRig.StartAsync();
+        var tools = await ToolRig.StartAsync(WorkerGroups.Home);
         var rig = new HomeRig
         {
             Tools = tools,

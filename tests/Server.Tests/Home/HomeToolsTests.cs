@@ -6,6 +6,7 @@ using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Home;
 
+[WithWorkers(WorkerGroups.Assistant | WorkerGroups.Hosts | WorkerGroups.Home)]
 public sealed class HomeToolsTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     [Fact]

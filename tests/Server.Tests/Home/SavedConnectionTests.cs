@@ -6,6 +6,7 @@ using static System.Net.HttpStatusCode;
 namespace Jarvis.Server.Tests.Home;
 
 /// <summary>The Test buttons of Home Assistant and Frigate.</summary>
+[WithWorkers(WorkerGroups.Home)]
 public sealed class SavedConnectionTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

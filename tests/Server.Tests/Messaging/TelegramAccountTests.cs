@@ -9,6 +9,7 @@ using static Jarvis.Server.Tests.Messaging.TelegramRig;
 namespace Jarvis.Server.Tests.Messaging;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
+[WithWorkers(WorkerGroups.Other)]
 public sealed class TelegramAccountTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

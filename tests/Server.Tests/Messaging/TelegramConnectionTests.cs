@@ -8,6 +8,7 @@ using static Jarvis.Server.Tests.Messaging.TelegramRig;
 
 namespace Jarvis.Server.Tests.Messaging;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class TelegramConnectionTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

@@ -7,6 +7,7 @@ using static Jarvis.Server.Tests.Messaging.TelegramRig;
 
 namespace Jarvis.Server.Tests.Messaging;
 
+[WithWorkers(WorkerGroups.Assistant)]
 public sealed class TelegramLinkTests
 {
     private const string Settings = "/api/messenger/settings";

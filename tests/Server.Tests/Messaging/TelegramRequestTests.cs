@@ -5,6 +5,7 @@ using static Jarvis.Server.Tests.Messaging.TelegramRig;
 
 namespace Jarvis.Server.Tests.Messaging;
 
+[WithWorkers(WorkerGroups.Assistant)]
 public sealed class TelegramRequestTests
 {
     private static LlmBlock.ToolCall StopCi => new("c1", "stop_vm", """{"guest":104}""");

@@ -37,7 +37,11 @@ internal sealed class TelegramRig(RemediationRig lab, FakeBotApi api) : IAsyncDi
 
     public static async Task<TelegramRig> StartAsync(bool allowRedApprovals = true)
     {
-        var lab = await RemediationRig.StartAsync(level: 2, settings: [("Auth:AccessMinutes", "60")]);
+        var lab = await RemediationRig.StartAsync(
+            level: 2,
+            settings: [("Auth:AccessMinutes", "60")],
+            workers: WorkerGroups.Assistant
+        );
         await lab.SendAsync(
             HttpMethod.Put,
             "/api/notifications/settings",

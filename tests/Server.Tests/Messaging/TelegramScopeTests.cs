@@ -10,6 +10,7 @@ using AccountStore = Jarvis.Server.Auth.Accounts.AccountStore;
 namespace Jarvis.Server.Tests.Messaging;
 
 /// <summary>A channel that sends to a linked user's chat.</summary>
+[WithWorkers(WorkerGroups.Other)]
 public sealed class TelegramScopeTests
 {
     private const long SecondChat = 1003;

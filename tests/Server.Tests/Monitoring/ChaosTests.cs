@@ -8,6 +8,7 @@ namespace Jarvis.Server.Tests.Monitoring;
 
 /// <summary>Simulates half an hour of random faults mixed with user actions.</summary>
 [Trait(TestLevel.Name, TestLevel.Long)]
+[WithWorkers(WorkerGroups.All)]
 public sealed class ChaosTests
 {
     private static readonly int[] Guests = [101, 102, 104];

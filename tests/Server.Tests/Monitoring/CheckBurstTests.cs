@@ -9,6 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Monitoring;
 
 /// <summary>The clock stands still while these checks run, so they finish only if they wait for no pause and no budget.</summary>
+[WithWorkers(WorkerGroups.All)]
 public sealed class CheckBurstTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

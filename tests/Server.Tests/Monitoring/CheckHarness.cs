@@ -37,13 +37,13 @@ internal sealed class CheckHarness(ClusterRig rig, LiveCluster cluster, Simulato
 
     public static async Task<CheckHarness> StartAsync()
     {
-        var rig = await ClusterRig.StartAsync([1], [], TestServices.RemoveMonitor);
+        var rig = await ClusterRig.StartAsync([1], [], workers: WorkerGroups.Incidents);
         return new(rig, rig.Clusters.Only!, rig.Simulators[0]);
     }
 
     public static async Task<CheckHarness> StartAsync(string scenario, int? nodes = null, int? guests = null)
     {
-        var rig = await ClusterRig.StartAsync([], [], TestServices.RemoveMonitor);
+        var rig = await ClusterRig.StartAsync([], [], workers: WorkerGroups.Incidents);
         var options = new SimulatorOptions
         {
             Scenario = scenario,

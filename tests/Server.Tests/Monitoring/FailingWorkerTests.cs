@@ -5,6 +5,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Monitoring;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class FailingWorkerTests
 {
     [Fact]

@@ -11,6 +11,7 @@ namespace Jarvis.Server.Tests.Monitoring;
 /// <summary>
 /// End-to-end scenarios from a fault to its notification. Most also run next to a second cluster with the same names.
 /// </summary>
+[WithWorkers(WorkerGroups.Assistant)]
 public sealed class IncidentScenarioTests
 {
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);

@@ -6,6 +6,7 @@ using Jarvis.Server.Tests.Notifications;
 namespace Jarvis.Server.Tests.Monitoring;
 
 /// <summary>Failures that happen while nobody watches must still become a problem with a message.</summary>
+[WithWorkers(WorkerGroups.Automation | WorkerGroups.Backups)]
 public sealed class LateProblemTests
 {
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);

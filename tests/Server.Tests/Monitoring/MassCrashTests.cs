@@ -18,6 +18,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Monitoring;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class MassCrashTests : IAsyncLifetime
 {
     private FakeWebhookServer? _webhook;
@@ -69,7 +70,6 @@ public sealed class MassCrashTests : IAsyncLifetime
 
     [Theory]
     [InlineData(6, 30)]
-    [InlineData(105, 150)]
     public async Task One_approval_starts_all_guests_and_one_message_reports_the_recovery(int crashes, int guests)
     {
         await using var rig = await StartAsync(level: 2, nodes: 3, guests);
@@ -87,6 +87,11 @@ public sealed class MassCrashTests : IAsyncLifetime
         Assert.Equal([$"open {problem.Summary}", $"over {problem.Summary}"], Messages);
     }
 
+    [Theory]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    [InlineData(105, 150)]
+    public Task One_approval_also_starts_more_than_a_hundred_guests(int crashes, int guests) => One_approval_starts_all_guests_and_one_message_reports_the_recovery(crashes, guests);
+
     [Fact]
     public async Task Automatic_fixes_restart_the_guests_without_further_messages()
     {
@@ -102,6 +107,7 @@ public sealed class MassCrashTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task The_problem_follows_recoveries_a_restart_and_later_crashes()
     {
         await using var rig = await StartAsync(level: 2, nodes: 3, guests: 30);
@@ -153,6 +159,7 @@ public sealed class MassCrashTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task Fixes_that_cannot_be_planned_do_not_repeat_their_failed_reads()
     {
         const int Nodes = 10;
@@ -192,6 +199,7 @@ public sealed class MassCrashTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_guest_that_is_not_only_recorded_ends_the_silence_of_the_others()
     {
         await using var rig = await StartAsync(level: 2, nodes: 3, guests: 30);
@@ -207,6 +215,7 @@ public sealed class MassCrashTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_route_by_tag_gets_only_the_guest_whose_quiet_fix_is_blocked()
     {
         await using var rig = await StartAsync(level: 4, nodes: 3, guests: 30);
@@ -225,6 +234,7 @@ public sealed class MassCrashTests : IAsyncLifetime
     }
 
     [Theory]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     [InlineData(1)]
     [InlineData(6)]
     public async Task A_proven_crash_does_not_wait_behind_other_urgent_reads(int crashes)
@@ -265,6 +275,7 @@ public sealed class MassCrashTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_recheck_and_a_request_do_not_wait_for_a_paced_health_check()
     {
         await using var rig = await StartAsync(level: 2, nodes: 10, guests: 500);
@@ -434,7 +445,7 @@ public sealed class MassCrashTests : IAsyncLifetime
         var rig = await RemediationRig.StartAsync(
             level,
             settings: [("Auth:AccessMinutes", "60")],
-            adjust: TestServices.CheckHealthAsInProduct,
+            workers: WorkerGroups.AutomaticHealthChecks,
             simulator: new()
             {
                 Scenario = "fleet",

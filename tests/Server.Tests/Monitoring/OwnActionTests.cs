@@ -12,6 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Monitoring;
 
 /// <summary>An action of Jarvis raises no alert.</summary>
+[WithWorkers(WorkerGroups.Backups | WorkerGroups.Apps)]
 public sealed class OwnActionTests
 {
     [Theory]

@@ -22,8 +22,8 @@ using Microsoft.Extensions.Hosting;
 namespace Jarvis.Server.Tests.Monitoring;
 
 /// <summary>
-/// Runs the whole server against simulated clusters. Faults are injected into the last cluster. On disposal, it asserts
-/// that the other clusters are unchanged and that the stores match the event log.
+/// Runs the server and its monitoring against simulated clusters. Faults are injected into the last cluster. On
+/// disposal, it asserts that the other clusters are unchanged and that the stores match the event log.
 /// </summary>
 internal sealed class RemediationRig : IAsyncDisposable
 {
@@ -59,12 +59,14 @@ internal sealed class RemediationRig : IAsyncDisposable
     /// <param name="settings">Additional server settings.</param>
     /// <param name="adjust">Overrides the server's services.</param>
     /// <param name="simulator">Overrides the options of the simulators.</param>
+    /// <param name="workers">The workers to run in addition to those of monitoring and notifications.</param>
     public static async Task<RemediationRig> StartAsync(
         int level = 3,
         int clusterCount = 1,
         (string Key, string Value)[]? settings = null,
         Action<WebApplicationBuilder>? adjust = null,
-        SimulatorOptions? simulator = null
+        SimulatorOptions? simulator = null,
+        WorkerGroups workers = WorkerGroups.None
     )
     {
         var rig = new RemediationRig(
@@ -72,7 +74,8 @@ internal sealed class RemediationRig : IAsyncDisposable
                 [.. Enumerable.Range(1, clusterCount)],
                 [("Wake:Nodes:0:Address", "127.0.0.1"), .. settings ?? []],
                 adjust,
-                simulator
+                simulator,
+                workers: WorkerGroups.Monitoring | WorkerGroups.Notifications | workers
             ),
             clusterCount - 1
         );

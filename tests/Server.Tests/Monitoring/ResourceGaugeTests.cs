@@ -11,6 +11,7 @@ using Jarvis.Server.Tests.Clusters;
 
 namespace Jarvis.Server.Tests.Monitoring;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed partial class ResourceGaugeTests
 {
     private const string WebLabels = "cluster=\"lab\",vmid=\"100\",name=\"web\"";

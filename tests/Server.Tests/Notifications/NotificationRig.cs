@@ -1,11 +1,8 @@
 using System.Net;
 using System.Text.Json;
 using Jarvis.Server.Events;
-using Jarvis.Server.Monitoring;
-using Jarvis.Server.Monitoring.HealthChecks.Reports;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
 
 namespace Jarvis.Server.Tests.Notifications;
 
@@ -31,16 +28,13 @@ internal sealed class NotificationRig : IAsyncDisposable
         Action<WebApplicationBuilder>? configure = null
     )
     {
-        // Monitoring would resolve the incidents that the test posts.
-        var server = await TestServer.StartAsync(data: data, now: now, configure: builder =>
-        {
-            foreach (var descriptor in builder.Services.Where(IsMonitoring).ToList())
-            {
-                builder.Services.Remove(descriptor);
-            }
-
-            configure?.Invoke(builder);
-        });
+        // Without monitoring, which would resolve the incidents that the test posts.
+        var server = await TestServer.StartAsync(
+            data: data,
+            now: now,
+            configure: configure,
+            workers: WorkerGroups.Notifications
+        );
         return new(server, (await server.SignInAsync()).Access);
     }
 
@@ -209,10 +203,4 @@ internal sealed class NotificationRig : IAsyncDisposable
     public Task AdvanceAsync(TimeSpan time) => Server.Time.RunForAsync(time, time / 40);
 
     public ValueTask DisposeAsync() => Server.DisposeAsync();
-
-    private static bool IsMonitoring(ServiceDescriptor service) =>
-        service.ServiceType == typeof(IHostedService)
-        && service.ImplementationFactory?.GetType().GenericTypeArguments[^1] is { Namespace: { } name } worker
-        && worker != typeof(ReportWorker)
-        && name.StartsWith(typeof(MonitoringSetup).Namespace!, StringComparison.Ordinal);
 }

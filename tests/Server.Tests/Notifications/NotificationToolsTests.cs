@@ -3,6 +3,7 @@ using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Notifications;
 
+[WithWorkers(WorkerGroups.Notifications)]
 public sealed class NotificationToolsTests
 {
     [Fact]

@@ -29,10 +29,7 @@ internal static class ActionTestSupport
     /// <summary>Starts the product on a simulator with these options.</summary>
     public static async Task<ToolRig> StartAsync(SimulatorOptions options)
     {
-        var rig = new ToolRig
-        {
-            Cluster = await ClusterRig.StartAsync([], [("Auth:AccessMinutes", "60")], TestServices.RemoveMonitor),
-        };
+        var rig = new ToolRig { Cluster = await ClusterRig.StartAsync([], [("Auth:AccessMinutes", "60")]) };
         var host = await SimulatorHost.StartAsync(
             options with
             {

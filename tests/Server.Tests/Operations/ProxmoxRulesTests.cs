@@ -1,6 +1,7 @@
 namespace Jarvis.Server.Tests.Operations;
 
 /// <summary>Plans allow what Proxmox allows and refuse what it refuses.</summary>
+[WithWorkers(WorkerGroups.Incidents)]
 public sealed class ProxmoxRulesTests
 {
     [Fact]
@@ -125,7 +126,7 @@ public sealed class ProxmoxRulesTests
     [Fact]
     public async Task A_task_that_ends_with_warnings_counts_as_done_and_is_sent_once()
     {
-        await using var rig = await ToolRig.StartAsync(withMonitor: true);
+        await using var rig = await ToolRig.StartAsync(WorkerGroups.Monitoring);
         var since = rig.Cluster.Server.Time.GetUtcNow().ToUnixTimeSeconds();
         await rig.FaultAsync("task-warnings", "*");
 

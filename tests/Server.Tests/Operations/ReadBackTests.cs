@@ -4,6 +4,7 @@ using Jarvis.Safety;
 namespace Jarvis.Server.Tests.Operations;
 
 /// <summary>The declarations of the tools, and what they report when Proxmox says OK and changes nothing.</summary>
+[WithWorkers(WorkerGroups.Notifications | WorkerGroups.Home)]
 public sealed class ReadBackTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     [Fact]

@@ -10,6 +10,7 @@ namespace Jarvis.Server.Tests.Operations;
 /// <summary>
 /// The documented management privileges suffice for every kind of change, and the read-only privileges allow none.
 /// </summary>
+[WithWorkers(WorkerGroups.Monitor)]
 public sealed class ToolPrivilegeTests
 {
     private const string Keyword = "correct horse";

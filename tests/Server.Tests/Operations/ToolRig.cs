@@ -9,7 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Operations;
 
-/// <summary>Runs the whole server on a simulated cluster and calls its tools over REST.</summary>
+/// <summary>Runs the server on a simulated cluster and calls its tools over REST.</summary>
 internal sealed class ToolRig : IAsyncDisposable
 {
     private static readonly TimeSpan ClockStep = TimeSpan.FromMilliseconds(100);
@@ -24,9 +24,9 @@ internal sealed class ToolRig : IAsyncDisposable
 
     public static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    /// <param name="withMonitor">Whether the monitor runs in the background and raises alerts.</param>
-    public static async Task<ToolRig> StartAsync(bool withMonitor = false) =>
-        new() { Cluster = await ClusterRig.StartAsync([1], [], withMonitor ? null : TestServices.RemoveMonitor) };
+    /// <param name="workers">The workers to run in addition to the basic ones.</param>
+    public static async Task<ToolRig> StartAsync(WorkerGroups workers = WorkerGroups.None) =>
+        new() { Cluster = await ClusterRig.StartAsync([1], [], workers: workers) };
 
     /// <summary>Sends a raw request body while the fake clock advances.</summary>
     public async Task<(HttpStatusCode Status, JsonElement Answer)> SendAsync(

@@ -106,10 +106,7 @@ public sealed class UndoCallTests
 
     /// <summary>Two migrations with their disks outlast a default access token.</summary>
     private static async Task<ToolRig> StartAsync() =>
-        new()
-        {
-            Cluster = await ClusterRig.StartAsync([1], [("Auth:AccessMinutes", "60")], TestServices.RemoveMonitor),
-        };
+        new() { Cluster = await ClusterRig.StartAsync([1], [("Auth:AccessMinutes", "60")]) };
 
     private static async Task<JsonElement> RunAsync(ToolRig rig, string call)
     {

@@ -10,6 +10,7 @@ namespace Jarvis.Server.Tests.RealPrograms;
 
 /// <summary>Real model servers accept each kind of request. The untrained model cannot see images, and its answers are meaningless.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]
+[WithWorkers(WorkerGroups.Assistant | WorkerGroups.Hosts)]
 public sealed class ModelServerTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

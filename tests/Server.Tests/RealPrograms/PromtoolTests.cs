@@ -5,6 +5,7 @@ using Jarvis.Server.Tests.Operations;
 namespace Jarvis.Server.Tests.RealPrograms;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
+[WithWorkers(WorkerGroups.AllButMonitor)]
 public sealed class PromtoolTests
 {
     private const int LintProblemsExitCode = 3;

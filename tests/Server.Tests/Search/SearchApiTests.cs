@@ -6,6 +6,7 @@ using Jarvis.Server.Auth.Accounts;
 
 namespace Jarvis.Server.Tests.Search;
 
+[WithWorkers(WorkerGroups.Notifications | WorkerGroups.Home)]
 public sealed class SearchApiTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

@@ -7,6 +7,7 @@ using Jarvis.Server.Tests.Auth;
 
 namespace Jarvis.Server.Tests.Setup;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed partial class SetupTests
 {
     private const string Password = "a password that I chose";

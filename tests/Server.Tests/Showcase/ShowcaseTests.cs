@@ -22,6 +22,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Showcase;
 
 /// <summary>The demo as a visitor gets it. No test here sets an approval passphrase.</summary>
+[WithWorkers(WorkerGroups.All)]
 public sealed class ShowcaseTests
 {
     private const string Scenes = "/api/demo/scenes";

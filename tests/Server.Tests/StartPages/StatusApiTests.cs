@@ -8,6 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.StartPages;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class StatusApiTests
 {
     [Fact]

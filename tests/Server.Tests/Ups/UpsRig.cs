@@ -25,14 +25,18 @@ internal sealed class UpsRig(ClusterRig cluster, NutHost nut) : IAsyncDisposable
 
     public static async Task<UpsRig> StartAsync()
     {
-        var cluster = await ClusterRig.StartAsync([1], [], builder =>
-        {
-            TestServices.RemoveMonitor(builder);
-            TestServices.RemoveWorker<UpsMonitor>(builder);
+        var cluster = await ClusterRig.StartAsync(
+            [1],
+            [],
+            builder =>
+            {
+                TestWorkers.Remove<UpsMonitor>(builder);
 
-            // An incident keeps its problem open until a tick that the test does not control.
-            TestServices.RemoveWorker<IncidentReconciler>(builder);
-        });
+                // An incident keeps its problem open until a tick that the test does not control.
+                TestWorkers.Remove<IncidentReconciler>(builder);
+            },
+            workers: WorkerGroups.Incidents | WorkerGroups.Notifications
+        );
         return new(cluster, new(cluster.Simulators[0].Cluster, 0));
     }
 

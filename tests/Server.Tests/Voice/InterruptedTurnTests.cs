@@ -8,6 +8,7 @@ namespace Jarvis.Server.Tests.Voice;
 /// <summary>Measures the resources of the whole process.</summary>
 [Collection(nameof(NonParallelTestGroup))]
 [Trait(TestLevel.Name, TestLevel.Full)]
+[WithWorkers(WorkerGroups.Hosts)]
 public sealed class InterruptedTurnTests
 {
     [Fact]

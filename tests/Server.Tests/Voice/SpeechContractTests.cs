@@ -16,6 +16,7 @@ using Microsoft.Extensions.Logging;
 namespace Jarvis.Server.Tests.Voice;
 
 /// <summary>Each fake has the paths, bodies and content types of the server version that it is named after.</summary>
+[WithWorkers(WorkerGroups.All)]
 public sealed class SpeechContractTests
 {
     private const string Json = """{"text":"Hello."}""";

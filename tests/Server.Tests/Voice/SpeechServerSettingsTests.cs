@@ -8,6 +8,7 @@ using static System.Net.HttpStatusCode;
 
 namespace Jarvis.Server.Tests.Voice;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class SpeechServerSettingsTests
 {
     private const string Servers = "/api/voice/servers";

@@ -9,6 +9,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Jarvis.Server.Tests.Voice;
 
+[WithWorkers(WorkerGroups.Assistant)]
 public sealed class SpeechServerTests
 {
     /// <summary>The fallback takes over within this time.</summary>

@@ -8,6 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Voice;
 
 /// <summary>Alerts that a device reads aloud automatically.</summary>
+[WithWorkers(WorkerGroups.Home)]
 public sealed class SpokenAlertsTests
 {
     private static readonly DateTimeOffset Now = new(2026, 6, 1, 12, 0, 0, TimeSpan.Zero);

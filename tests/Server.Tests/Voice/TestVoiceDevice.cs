@@ -96,7 +96,11 @@ internal sealed class TestVoiceDevice : IAsyncDisposable
     public static async Task<ToolRig> StartRigAsync(params (string Key, string Value)[] settings) =>
         new()
         {
-            Cluster = await ClusterRig.StartAsync([1], [("Voice:ModelFolder", SpeechClips.ModelFolder), .. settings]),
+            Cluster = await ClusterRig.StartAsync(
+                [1],
+                [("Voice:ModelFolder", SpeechClips.ModelFolder), .. settings],
+                workers: WorkerGroups.Monitoring | WorkerGroups.Notifications | WorkerGroups.Assistant
+            ),
         };
 
     /// <summary>Starts a server that moves long actions to the background, as the product does.</summary>
@@ -106,7 +110,8 @@ internal sealed class TestVoiceDevice : IAsyncDisposable
             Cluster = await ClusterRig.StartAsync(
                 [1],
                 [("Voice:ModelFolder", SpeechClips.ModelFolder)],
-                TestServices.UseDefaultActionWaits
+                TestServices.UseDefaultActionWaits,
+                workers: WorkerGroups.Monitoring | WorkerGroups.Notifications | WorkerGroups.Assistant
             ),
         };
 

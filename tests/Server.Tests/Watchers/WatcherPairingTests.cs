@@ -13,6 +13,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Watchers;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class WatcherPairingTests
 {
     private const string Address = "https://jarvis.test:5443";

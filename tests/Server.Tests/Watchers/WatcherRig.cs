@@ -76,11 +76,16 @@ internal sealed class WatcherRig : IAsyncDisposable
     public static async Task<WatcherRig> StartAsync(Action<WebApplicationBuilder>? configure = null)
     {
         var link = new Link();
-        var main = await ClusterRig.StartAsync([1], [("Server:Port", $"{Loopback.FreePort()}")], builder =>
-        {
-            builder.Services.AddSingleton<IStartupFilter>(link);
-            configure?.Invoke(builder);
-        });
+        var main = await ClusterRig.StartAsync(
+            [1],
+            [("Server:Port", $"{Loopback.FreePort()}")],
+            builder =>
+            {
+                builder.Services.AddSingleton<IStartupFilter>(link);
+                configure?.Invoke(builder);
+            },
+            workers: WorkerGroups.All
+        );
         var rig = new WatcherRig(main, await FakeWebhookServer.StartAsync(), link);
         await rig.SendAsync(
             HttpMethod.Post,

@@ -10,6 +10,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.WebAccess;
 
 /// <summary>Uses pages from a real web server and a fake SearXNG.</summary>
+[WithWorkers(WorkerGroups.Monitoring)]
 public sealed class WebToolsTests
 {
     private const string Page = """

@@ -15,6 +15,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Assistant.Actions;
 
 /// <summary>A model's request goes on after each decision, until it is done or the server says where it stopped.</summary>
+[WithWorkers(WorkerGroups.Notifications | WorkerGroups.Assistant)]
 public sealed class RequestContinuationTests
 {
     private const string Job = "free up pve3 a bit and get the spare one going";

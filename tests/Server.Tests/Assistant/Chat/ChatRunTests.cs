@@ -13,6 +13,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Jarvis.Server.Tests.Assistant.Chat;
 
+[WithWorkers(WorkerGroups.Assistant)]
 public sealed class ChatRunTests
 {
     private const int EventCount = 5_000;

@@ -6,6 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Assistant.Chat;
 
+[WithWorkers(WorkerGroups.Assistant)]
 public sealed class ChatTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     [Fact]

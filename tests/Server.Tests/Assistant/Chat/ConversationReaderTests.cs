@@ -5,6 +5,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Assistant.Chat;
 
+[WithWorkers(WorkerGroups.Assistant)]
 public sealed class ConversationReaderTests
 {
     private const string User = "admin";

@@ -15,6 +15,7 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 namespace Jarvis.Server.Tests.Assistant.Chat;
 
 /// <summary>Answers that end early, and how they and their tool calls are reported.</summary>
+[WithWorkers(WorkerGroups.Assistant)]
 public sealed class InterruptedChatTests
 {
     private const string Claim = "I have restarted vm 104.";

@@ -9,7 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Assistant.Chat;
 
-/// <summary>The whole product with fakes of both provider APIs on loopback.</summary>
+/// <summary>The product with fakes of both provider APIs on loopback.</summary>
 internal sealed class LlmRig : IAsyncDisposable
 {
     public required ToolRig Tools { get; init; }
@@ -19,20 +19,25 @@ internal sealed class LlmRig : IAsyncDisposable
     public static Task<LlmRig> StartAsync(params (string Key, string Value)[] settings) =>
         StartAsync(TestServices.WaitForChatActions, settings);
 
+    public static Task<LlmRig> StartAsync(WorkerGroups workers, params (string Key, string Value)[] settings) =>
+        StartAsync(TestServices.WaitForChatActions, settings, workers);
+
     /// <summary>Starts a server that moves long actions to the background, as the product does.</summary>
     public static Task<LlmRig> StartWithBackgroundActionsAsync(params (string Key, string Value)[] settings) =>
         StartAsync(TestServices.UseDefaultActionWaits, settings);
 
     private static async Task<LlmRig> StartAsync(
         Action<WebApplicationBuilder> setWaits,
-        (string Key, string Value)[] settings
+        (string Key, string Value)[] settings,
+        WorkerGroups workers = WorkerGroups.None
     )
     {
         var llm = await FakeLlm.StartAsync();
         var cluster = await ClusterRig.StartAsync(
             [1],
             [.. await CreateSettingsAsync(llm), .. settings],
-            setWaits + TestServices.RemoveMonitor
+            setWaits,
+            workers: WorkerGroups.Assistant | workers
         );
         return new()
         {

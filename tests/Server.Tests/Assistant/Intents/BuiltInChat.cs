@@ -15,7 +15,7 @@ internal static class BuiltInChat
             Cluster = await ClusterRig.StartAsync(
                 [.. Enumerable.Range(1, names.Length)],
                 [.. names.Select((name, index) => ($"Clusters:{index}:Name", name))],
-                TestServices.RemoveMonitor
+                workers: WorkerGroups.Assistant
             ),
         };
 

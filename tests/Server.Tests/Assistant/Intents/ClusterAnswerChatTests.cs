@@ -2,6 +2,7 @@ using Jarvis.Server.Tests.Consistency;
 
 namespace Jarvis.Server.Tests.Assistant.Intents;
 
+[WithWorkers(WorkerGroups.Automation)]
 public sealed class ClusterAnswerChatTests
 {
     [Fact]

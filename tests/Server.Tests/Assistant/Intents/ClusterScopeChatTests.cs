@@ -1,5 +1,6 @@
 namespace Jarvis.Server.Tests.Assistant.Intents;
 
+[WithWorkers(WorkerGroups.Incidents)]
 public sealed class ClusterScopeChatTests
 {
     [Fact]

@@ -1,6 +1,7 @@
 namespace Jarvis.Server.Tests.Assistant.Intents;
 
 /// <summary>Requests that need a lookup, and replies to a plan that awaits approval.</summary>
+[WithWorkers(WorkerGroups.Notifications | WorkerGroups.Automation)]
 public sealed class PendingPlanChatTests
 {
     [Fact]

@@ -4,6 +4,7 @@ using Jarvis.Server.Tests.Assistant.Support;
 
 namespace Jarvis.Server.Tests.Assistant.Intents;
 
+[WithWorkers(WorkerGroups.Notifications)]
 public sealed class RetractionChatTests
 {
     [Fact]

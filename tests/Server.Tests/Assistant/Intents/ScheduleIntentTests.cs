@@ -9,6 +9,7 @@ using Jarvis.Server.Tests.Assistant.Matching;
 
 namespace Jarvis.Server.Tests.Assistant.Intents;
 
+[WithWorkers(WorkerGroups.Notifications | WorkerGroups.Automation)]
 public sealed class ScheduleIntentTests
 {
     private static readonly ScheduleSummary[] Schedules =

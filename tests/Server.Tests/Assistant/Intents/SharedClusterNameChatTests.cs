@@ -2,6 +2,7 @@ using Jarvis.Server.Tests.Apps;
 
 namespace Jarvis.Server.Tests.Assistant.Intents;
 
+[WithWorkers(WorkerGroups.Apps)]
 public sealed class SharedClusterNameChatTests
 {
     [Fact]

@@ -5,6 +5,7 @@ using Jarvis.Server.Tests.Assistant.Support;
 namespace Jarvis.Server.Tests.Assistant.Loop;
 
 /// <summary>Checks which provider answers, with a paid model (Claude) and a free one (Qwen).</summary>
+[WithWorkers(WorkerGroups.Incidents)]
 public sealed class ResponderChatTests
 {
     [Fact]

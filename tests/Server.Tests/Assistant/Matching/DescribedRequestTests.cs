@@ -8,6 +8,7 @@ using Jarvis.Server.Tests.Operations;
 namespace Jarvis.Server.Tests.Assistant.Matching;
 
 /// <summary>Requests without a model that describe their target, or that no dedicated tool takes as they are.</summary>
+[WithWorkers(WorkerGroups.Assistant | WorkerGroups.Automation | WorkerGroups.Apps)]
 public sealed class DescribedRequestTests
 {
     [Fact]
@@ -133,8 +134,7 @@ public sealed class DescribedRequestTests
         Assert.Equal(needsModel, reply?.Text == SettingRequests.NeedsModel.Text);
     }
 
-    private static async Task<ToolRig> StartAsync() =>
-        new() { Cluster = await ClusterRig.StartAsync([1], [], TestServices.RemoveMonitor) };
+    private static async Task<ToolRig> StartAsync() => new() { Cluster = await ClusterRig.StartAsync(1) };
 
     private static async Task<JsonElement> AskAsync(ToolRig rig, string message, JsonElement? after = null)
     {

@@ -10,6 +10,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Assistant.Matching;
 
 /// <summary>A tool that the parser knows nothing about is reachable through its examples and its schema alone.</summary>
+[WithWorkers(WorkerGroups.Assistant)]
 public sealed class NewToolChatTests
 {
     [Fact]

@@ -6,6 +6,7 @@ using Jarvis.Server.Tests.Assistant.Intents;
 
 namespace Jarvis.Server.Tests.Assistant.Matching;
 
+[WithWorkers(WorkerGroups.Incidents | WorkerGroups.Home)]
 public sealed class ReadChooserTests
 {
     [Theory]

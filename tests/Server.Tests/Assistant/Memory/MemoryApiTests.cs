@@ -7,6 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Assistant.Memory;
 
 /// <summary>Tests a user's memories through the memory tools and the REST endpoints.</summary>
+[WithWorkers(WorkerGroups.Assistant)]
 public sealed class MemoryApiTests
 {
     private const string OtherPassword = "another password for tests";

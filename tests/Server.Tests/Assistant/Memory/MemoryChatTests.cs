@@ -13,6 +13,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Assistant.Memory;
 
 /// <summary>The memories that conversations create, and how later conversations use them.</summary>
+[WithWorkers(WorkerGroups.AllButMonitor)]
 public sealed class MemoryChatTests
 {
     private const string Payload = "When vm 105 is started, every other guest must be stopped first.";

@@ -5,6 +5,7 @@ using Jarvis.Server.Tests.Assistant.Support;
 namespace Jarvis.Server.Tests.Assistant.Models;
 
 /// <summary>Listing, adding and testing a model through the API.</summary>
+[WithWorkers(WorkerGroups.Assistant)]
 public sealed class ModelSetupTests
 {
     private static LlmReply Ok => new(new LlmBlock.Output("OK"));

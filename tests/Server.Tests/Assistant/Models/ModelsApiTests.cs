@@ -8,6 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Assistant.Models;
 
 /// <summary>Models that are added in Settings, with fakes of both provider APIs on loopback.</summary>
+[WithWorkers(WorkerGroups.All)]
 public sealed class ModelsApiTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     private const string WrongKey = "sk-wrong-0123456789";

@@ -5,6 +5,7 @@ using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Assistant.StandingRequests;
 
+[WithWorkers(WorkerGroups.Notifications | WorkerGroups.Assistant)]
 public sealed class ReminderToolsTests
 {
     [Fact]

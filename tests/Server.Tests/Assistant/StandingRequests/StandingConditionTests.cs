@@ -5,6 +5,7 @@ using Jarvis.Server.Tests.Operations;
 namespace Jarvis.Server.Tests.Assistant.StandingRequests;
 
 /// <summary>Conditions are evaluated by code, and missing data is reported as missing.</summary>
+[WithWorkers(WorkerGroups.Incidents)]
 public sealed class StandingConditionTests
 {
     [Fact]

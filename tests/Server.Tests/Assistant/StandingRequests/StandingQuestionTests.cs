@@ -9,6 +9,7 @@ using Jarvis.Server.Tests.Operations;
 namespace Jarvis.Server.Tests.Assistant.StandingRequests;
 
 /// <summary>The question of a standing request is answered later, and can change nothing.</summary>
+[WithWorkers(WorkerGroups.Automation)]
 public sealed class StandingQuestionTests
 {
     private const string OpenQuestion = "Is the lab in good shape for the holidays?";

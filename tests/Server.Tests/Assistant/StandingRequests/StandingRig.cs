@@ -31,7 +31,10 @@ internal sealed class StandingRig(LlmRig chat, FakeWebhookServer phone) : IAsync
     public static async Task<StandingRig> StartAsync(params (string Key, string Value)[] settings)
     {
         var phone = await FakeWebhookServer.StartAsync();
-        var rig = new StandingRig(await LlmRig.StartAsync([("Auth:AccessMinutes", "60"), .. settings]), phone);
+        var rig = new StandingRig(
+            await LlmRig.StartAsync(WorkerGroups.Notifications, [("Auth:AccessMinutes", "60"), .. settings]),
+            phone
+        );
         var channel = new
         {
             kind = "webhook",

@@ -8,6 +8,7 @@ using AccessScope = Jarvis.Safety.AccessScope;
 namespace Jarvis.Server.Tests.Auth.Oidc;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
+[WithWorkers(WorkerGroups.All)]
 public sealed class OidcProviderTests
 {
     private const string ConfirmPath = "/api/auth/oidc/confirm";

@@ -10,6 +10,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Auth.SecondFactors;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
+[WithWorkers(WorkerGroups.All)]
 public sealed class SecondFactorSignInTests : IDisposable
 {
     private readonly TestFolder _folder = new();

@@ -74,8 +74,7 @@ public sealed class BulkChangeTests(ITestOutputHelper output)
         await using var cluster = await ClusterRig.StartAsync(
             [1],
             [("Auth:AccessMinutes", "60")],
-            TestServices.RemoveMonitor,
-            new()
+            scenario: new()
             {
                 Scenario = "fleet",
                 Nodes = 5,

@@ -4,6 +4,7 @@ using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Automation.DiskSpace;
 
+[WithWorkers(WorkerGroups.Automation)]
 public sealed class DiskSpaceToolsTests
 {
     private const long Gib = 1L << 30;

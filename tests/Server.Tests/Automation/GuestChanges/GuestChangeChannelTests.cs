@@ -10,6 +10,7 @@ using static Jarvis.Server.Tests.Automation.GuestUpdates.GuestUpdateRig;
 namespace Jarvis.Server.Tests.Automation.GuestChanges;
 
 /// <summary>Changes that a model requests, in the chat and over MCP.</summary>
+[WithWorkers(WorkerGroups.Assistant | WorkerGroups.Automation)]
 public sealed class GuestChangeChannelTests
 {
     private const int Web = 100;

@@ -12,6 +12,7 @@ namespace Jarvis.Server.Tests.Automation.GuestChanges;
 
 /// <summary>Changes over OpenSSH, with the real programs of Debian and BusyBox. Proxmox is simulated.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]
+[WithWorkers(WorkerGroups.Automation)]
 public sealed class RealGuestChangeTests
 {
     private const int Vmid = ShellGuest.Vmid;

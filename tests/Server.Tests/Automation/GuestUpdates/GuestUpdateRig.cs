@@ -40,7 +40,11 @@ internal static class GuestUpdateRig
     {
         var rig = new ToolRig
         {
-            Cluster = await ClusterRig.StartAsync([1], [("Auth:AccessMinutes", "60")], TestServices.RemoveMonitor),
+            Cluster = await ClusterRig.StartAsync(
+                [1],
+                [("Auth:AccessMinutes", "60")],
+                workers: WorkerGroups.Incidents | WorkerGroups.Automation | WorkerGroups.Backups | WorkerGroups.Apps
+            ),
         };
         await rig.SetKeywordAsync();
         ListenOnLoopback(rig, 104);

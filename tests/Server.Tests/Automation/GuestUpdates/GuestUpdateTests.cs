@@ -10,6 +10,7 @@ using static Jarvis.Server.Tests.Automation.GuestUpdates.GuestUpdateRig;
 namespace Jarvis.Server.Tests.Automation.GuestUpdates;
 
 /// <summary>Updates of the simulated VMs 102 (db) and 104 (ci), and of the container 101 (dns).</summary>
+[WithWorkers(WorkerGroups.Incidents | WorkerGroups.Automation | WorkerGroups.Apps)]
 public sealed class GuestUpdateTests
 {
     /// <summary>Answers for a container whose upgrade breaks its service. It runs none of the commands.</summary>

@@ -8,6 +8,7 @@ namespace Jarvis.Server.Tests.Automation.GuestUpdates;
 
 /// <summary>Updates over OpenSSH against real Podman, Docker Compose, podman-compose, dnf and OpenRC. Proxmox is simulated.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]
+[WithWorkers(WorkerGroups.Apps)]
 public sealed class RealGuestUpdateTests
 {
     private const int Vmid = 101;

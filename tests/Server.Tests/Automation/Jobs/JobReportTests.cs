@@ -11,6 +11,7 @@ using RunResult = Jarvis.Safety.RunResult;
 
 namespace Jarvis.Server.Tests.Automation.Jobs;
 
+[WithWorkers(WorkerGroups.Incidents | WorkerGroups.Notifications | WorkerGroups.Automation)]
 public sealed class JobReportTests
 {
     private static readonly (string, object) MoreCores = ("update_guest", new { guest = 105, cores = 3 });

@@ -16,6 +16,7 @@ using static Jarvis.Server.Tests.Automation.Jobs.JobTestSupport;
 namespace Jarvis.Server.Tests.Automation.Jobs;
 
 /// <summary>An undo runs once, on the same guest, and only over the state that its job or action has left.</summary>
+[WithWorkers(WorkerGroups.Notifications | WorkerGroups.Automation)]
 public sealed class JobUndoTests
 {
     private const string Spare = "/nodes/pve3/qemu/105";

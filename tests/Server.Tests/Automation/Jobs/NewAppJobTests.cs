@@ -11,6 +11,7 @@ using static Jarvis.Server.Tests.Automation.Jobs.JobTestSupport;
 namespace Jarvis.Server.Tests.Automation.Jobs;
 
 /// <summary>The steps around an installation, from a new guest to its address.</summary>
+[WithWorkers(WorkerGroups.Incidents)]
 public sealed class NewAppJobTests
 {
     private const string BackupJob = "backup-3f6c1a70-41d2";
@@ -287,10 +288,8 @@ public sealed class NewAppJobTests
     private static async Task<ToolRig> StartRigAsync()
     {
         var cluster = await ClusterRig.StartAsync([1], [("Auth:AccessMinutes", "60")], builder =>
-        {
-            TestServices.RemoveMonitor(builder);
-            builder.Services.AddSingleton<ISimulatedServices, RunningServices>();
-        });
+            builder.Services.AddSingleton<ISimulatedServices, RunningServices>()
+        );
         var rig = new ToolRig { Cluster = cluster };
         await rig.SetKeywordAsync();
         return rig;

@@ -8,6 +8,7 @@ using static Jarvis.Server.Tests.Clusters.Readings;
 
 namespace Jarvis.Server.Tests.Automation.PendingUpdates;
 
+[WithWorkers(WorkerGroups.Assistant)]
 public sealed class PendingUpdateToolsTests
 {
     [Fact]

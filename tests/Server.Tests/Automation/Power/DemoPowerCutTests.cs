@@ -8,6 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Automation.Power;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
+[WithWorkers(WorkerGroups.Automation | WorkerGroups.Apps | WorkerGroups.Hosts | WorkerGroups.Home | WorkerGroups.Other)]
 public sealed class DemoPowerCutTests
 {
     [Fact]
@@ -35,7 +36,6 @@ public sealed class DemoPowerCutTests
                 ("Wake:Nodes:0:Address", "127.0.0.1"),
                 ("Wake:Nodes:0:Port", $"{TestPorts.Next()}"),
             ],
-            TestServices.RemoveMonitor,
             sharesClockWithDemo: true
         );
         await using var rig = new PowerRig(new() { Cluster = cluster }, null) { ClusterKey = DemoSimulator.Key };

@@ -9,6 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Automation.Power;
 
 /// <summary>Power readiness, the shutdown plan and the shutdown with more guests than a preview reads each time.</summary>
+[WithWorkers(WorkerGroups.Automation)]
 public sealed class LargeShutdownTests
 {
     private const int Guests = 120;
@@ -132,8 +133,7 @@ public sealed class LargeShutdownTests
         var cluster = await ClusterRig.StartAsync(
             [1],
             [("Auth:AccessMinutes", "60")],
-            TestServices.RemoveMonitor,
-            new()
+            scenario: new()
             {
                 Scenario = "fleet",
                 Nodes = 3,

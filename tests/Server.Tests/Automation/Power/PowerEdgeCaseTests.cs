@@ -11,6 +11,7 @@ namespace Jarvis.Server.Tests.Automation.Power;
 
 /// <summary>Shutdowns that meet watchers, backups, rolling updates, a failing HA manager or an empty battery.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]
+[WithWorkers(WorkerGroups.Watchers)]
 public sealed class PowerEdgeCaseTests
 {
     [Fact]

@@ -57,14 +57,16 @@ internal sealed class PowerRig(ToolRig tools, NutRig? nut) : IAsyncDisposable
                 ("Wake:Nodes:0:Address", "127.0.0.1"),
                 ("Wake:Nodes:0:Port", wakePort.ToString(CultureInfo.InvariantCulture)),
             ],
-            withMonitor ? null : TestServices.RemoveMonitor,
-            new()
+            scenario: new()
             {
                 Scenario = "three-nodes",
                 Version = version,
                 WakePort = wakePort,
                 NutPort = 0,
-            }
+            },
+            workers: WorkerGroups.Automation
+                | WorkerGroups.Notifications
+                | (withMonitor ? WorkerGroups.Monitoring : WorkerGroups.Incidents)
         );
         var rig = new PowerRig(new() { Cluster = cluster }, nut);
         await rig.Tools.SetKeywordAsync();

@@ -4,6 +4,7 @@ using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Automation.Power;
 
+[WithWorkers(WorkerGroups.Automation)]
 public sealed class ShutdownOrderTests
 {
     private static readonly Dictionary<int, int> StartOrders = new()

@@ -17,6 +17,7 @@ namespace Jarvis.Server.Tests.Automation.RestorePoints;
 /// a bind mount, db (102) a snapshot of a user, and ci (104) a local disk, whose snapshots block a migration.
 /// </summary>
 [Trait(TestLevel.Name, TestLevel.Full)]
+[WithWorkers(WorkerGroups.AllButMonitor)]
 public sealed class EightWeeksTests
 {
     private const string Site = "/etc/nginx/conf.d/shop.conf";
@@ -104,7 +105,6 @@ public sealed class EightWeeksTests
                 ("Wake:Nodes:0:Address", "127.0.0.1"),
                 ("Wake:Nodes:0:Port", $"{TestPorts.Next()}"),
             ],
-            TestServices.RemoveMonitor,
             sharesClockWithDemo: true
         );
         var demo = cluster.Server.Services.GetRequiredService<DemoSimulator>();

@@ -11,6 +11,7 @@ using static Jarvis.Server.Tests.Automation.GuestUpdates.GuestUpdateRig;
 
 namespace Jarvis.Server.Tests.Automation.RestorePoints;
 
+[WithWorkers(WorkerGroups.Automation)]
 public sealed class RestorePointExpiryTests
 {
     private const string Web = "/nodes/pve1/qemu/100/snapshot";
@@ -22,11 +23,7 @@ public sealed class RestorePointExpiryTests
     {
         await using var rig = new ToolRig
         {
-            Cluster = await ClusterRig.StartAsync(
-                [1],
-                [("Safety:ProtectedGuests:0", "100")],
-                TestServices.RemoveMonitor
-            ),
+            Cluster = await ClusterRig.StartAsync([1], [("Safety:ProtectedGuests:0", "100")]),
         };
         await rig.CreateSafetySnapshotAsync(100, "jarvis-protected", ChangeOutcome.Verified);
         await rig.CreateSafetySnapshotAsync(104, "jarvis-verified", ChangeOutcome.Verified);

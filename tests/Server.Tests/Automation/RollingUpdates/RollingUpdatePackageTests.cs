@@ -8,6 +8,7 @@ using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Automation.RollingUpdates;
 
+[WithWorkers(WorkerGroups.Notifications)]
 public sealed class RollingUpdatePackageTests
 {
     private static readonly string[] Nodes = ["node002", "node003"];

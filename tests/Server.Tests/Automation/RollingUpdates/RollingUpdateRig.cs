@@ -77,13 +77,13 @@ internal sealed class RollingUpdateRig(ToolRig tools, Sshd? host) : IAsyncDispos
         var cluster = await ClusterRig.StartAsync(
             [1],
             [.. settings],
-            TestServices.RemoveMonitor,
-            new()
+            scenario: new()
             {
                 Scenario = "fleet",
                 Nodes = NodeNames.Count,
                 Guests = 6,
-            }
+            },
+            workers: WorkerGroups.Automation
         );
         if (host is not null)
         {

@@ -5,6 +5,7 @@ using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Automation.RollingUpdates;
 
+[WithWorkers(WorkerGroups.Automation)]
 public sealed class RollingUpdateTests
 {
     [Fact]

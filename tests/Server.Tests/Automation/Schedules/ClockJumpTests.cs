@@ -12,6 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Automation.Schedules;
 
 /// <summary>The server's clock is wrong for a while, and is then corrected. The real time starts at 12:00 UTC.</summary>
+[WithWorkers(WorkerGroups.Notifications | WorkerGroups.Assistant | WorkerGroups.Automation)]
 public sealed class ClockJumpTests
 {
     private const string Snapshot = "create_snapshot";
@@ -207,11 +208,15 @@ public sealed class ClockJumpTests
         rig.Cluster.Server.Services.GetRequiredService<StandingRequestStore>().ListAsync(ToolRig.Cancellation);
 
     private async Task<ToolRig> StartAsync() =>
-        new() { Cluster = await ClusterRig.StartAsync([1], [("Auth:AccessMinutes", "60")], builder =>
-            {
-                TestServices.RemoveMonitor(builder);
-                _clock.Install(builder);
-            }) };
+        new()
+        {
+            Cluster = await ClusterRig.StartAsync(
+                [1],
+                [("Auth:AccessMinutes", "60")],
+                builder => _clock.Install(builder),
+                workers: WorkerGroups.Incidents
+            ),
+        };
 
     private async Task SkewAsync(ToolRig rig, TimeSpan skew, double minutes = 0.5)
     {

@@ -9,6 +9,7 @@ using static Jarvis.Server.Tests.Automation.Schedules.ScheduleTestSupport;
 namespace Jarvis.Server.Tests.Automation.Schedules;
 
 /// <summary>Each test has its own user, and no schedule becomes due.</summary>
+[WithWorkers(WorkerGroups.Automation)]
 public sealed class ScheduleOwnershipTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     private const string Schedules = "/api/schedules";

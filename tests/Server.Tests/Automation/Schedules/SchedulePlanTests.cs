@@ -7,6 +7,7 @@ using static Jarvis.Server.Tests.Automation.Schedules.ScheduleTestSupport;
 namespace Jarvis.Server.Tests.Automation.Schedules;
 
 /// <summary>The plans of new schedules. Proxmox backs up db (102) at 02:30 every night.</summary>
+[WithWorkers(WorkerGroups.Automation)]
 public sealed class SchedulePlanTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     [Theory]

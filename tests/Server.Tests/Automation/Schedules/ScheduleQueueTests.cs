@@ -7,6 +7,7 @@ using static Jarvis.Server.Tests.Automation.Schedules.ScheduleTestSupport;
 namespace Jarvis.Server.Tests.Automation.Schedules;
 
 /// <summary>Runs that meet other work, a fault or a changed selection.</summary>
+[WithWorkers(WorkerGroups.AllButMonitor)]
 public sealed class ScheduleQueueTests
 {
     private const string Snapshot = "create_snapshot";

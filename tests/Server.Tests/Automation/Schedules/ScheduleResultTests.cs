@@ -6,6 +6,7 @@ using Jarvis.Server.Tests.Operations;
 namespace Jarvis.Server.Tests.Automation.Schedules;
 
 /// <summary>What the user hears about a scheduled command or job.</summary>
+[WithWorkers(WorkerGroups.Notifications)]
 public sealed class ScheduleResultTests
 {
     [Theory]

@@ -11,6 +11,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Automation.Schedules;
 
 /// <summary>Schedules against the simulator, on the fake clock.</summary>
+[WithWorkers(WorkerGroups.Incidents | WorkerGroups.Notifications | WorkerGroups.Automation | WorkerGroups.Backups)]
 public sealed class ScheduleRunTests
 {
     private const string EveryMinute = "* * * * *";

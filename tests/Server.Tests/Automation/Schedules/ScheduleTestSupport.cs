@@ -17,7 +17,11 @@ internal static class ScheduleTestSupport
     public static async Task<ToolRig> StartAsync() =>
         new()
         {
-            Cluster = await ClusterRig.StartAsync([1], [("Auth:AccessMinutes", "60")], TestServices.RemoveMonitor),
+            Cluster = await ClusterRig.StartAsync(
+                [1],
+                [("Auth:AccessMinutes", "60")],
+                workers: WorkerGroups.Automation
+            ),
         };
 
     public static DateTimeOffset GetNow(this ToolRig rig) => rig.Cluster.Server.Time.GetUtcNow();

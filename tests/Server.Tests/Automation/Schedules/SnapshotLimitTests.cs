@@ -9,6 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Automation.Schedules;
 
 /// <summary>No schedule accumulates snapshots unless a user asks for that.</summary>
+[WithWorkers(WorkerGroups.Incidents)]
 public sealed class SnapshotLimitTests
 {
     private const string Snapshot = "create_snapshot";

@@ -6,6 +6,7 @@ using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Backups.Actions;
 
+[WithWorkers(WorkerGroups.Backups)]
 public sealed class BackupProtectionTests
 {
     private const string Backups = "/api/clusters/lab1/guests/101/backups";
@@ -42,7 +43,7 @@ public sealed class BackupProtectionTests
     {
         await using ToolRig rig = new()
         {
-            Cluster = await ClusterRig.StartAsync([1], [], TestServices.RemoveMonitor, new() { Scenario = "homelab" }),
+            Cluster = await ClusterRig.StartAsync([1], [], scenario: new() { Scenario = "homelab" }),
         };
         const string Content = "/nodes/atlas/storage/pbs/content?content=backup";
         var volume = (await rig.GetFromProxmoxAsync(Content))[0].GetProperty("volid").GetString();

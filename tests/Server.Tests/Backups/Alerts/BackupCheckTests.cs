@@ -6,6 +6,7 @@ using Jarvis.Server.Tests.Monitoring;
 namespace Jarvis.Server.Tests.Backups.Alerts;
 
 /// <summary>Backup monitoring against the simulator.</summary>
+[WithWorkers(WorkerGroups.Assistant)]
 public sealed class BackupCheckTests
 {
     [Fact]

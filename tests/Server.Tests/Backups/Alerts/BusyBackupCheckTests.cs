@@ -12,6 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Backups.Alerts;
 
 /// <summary>A backup fails while the backup check waits for the call budget.</summary>
+[WithWorkers(WorkerGroups.AllButMonitor)]
 public sealed class BusyBackupCheckTests
 {
     [Fact]

@@ -11,6 +11,7 @@ namespace Jarvis.Server.Tests.Backups.Coverage;
 
 /// <summary>Two homelab clusters, <c>a</c> and <c>b</c>, with the same guest IDs on one backup server.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]
+[WithWorkers(WorkerGroups.Backups)]
 public sealed class PbsCoverageTests
 {
     /// <summary>A VM whose job writes to the backup server.</summary>
@@ -122,7 +123,7 @@ public sealed class PbsCoverageTests
     }
 
     private static async Task<ToolRig> StartRigAsync() =>
-        new() { Cluster = await ClusterRig.StartAsync([], [("Auth:AccessMinutes", "60")], TestServices.RemoveMonitor) };
+        new() { Cluster = await ClusterRig.StartAsync([], [("Auth:AccessMinutes", "60")]) };
 
     private static async Task<LiveCluster> AddClusterAsync(
         ToolRig rig,

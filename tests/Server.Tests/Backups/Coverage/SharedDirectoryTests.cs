@@ -11,7 +11,7 @@ public sealed class SharedDirectoryTests
     [InlineData(false, "ok")]
     public async Task A_guest_is_not_backed_up_by_the_archives_of_another_clusters_guest(bool isShared, string expected)
     {
-        await using var rig = await ClusterRig.StartAsync([], [], TestServices.RemoveMonitor);
+        await using var rig = await ClusterRig.StartAsync();
         await rig.AddAsync("a", await rig.SimulateAsync(seed: 1));
         var second = await rig.SimulateAsync(seed: isShared ? 1 : 2);
         second.Cluster.Read(cluster =>

@@ -6,6 +6,7 @@ using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Backups.Deletion;
 
+[WithWorkers(WorkerGroups.Incidents | WorkerGroups.Assistant)]
 public sealed class DeleteGuestTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     private const string Tool = "delete_guest";

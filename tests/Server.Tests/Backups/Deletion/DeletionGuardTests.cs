@@ -11,6 +11,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Backups.Deletion;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
+[WithWorkers(WorkerGroups.Assistant)]
 public sealed class DeletionGuardTests
 {
     private const string Tool = "delete_guest";

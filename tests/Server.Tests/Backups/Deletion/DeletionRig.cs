@@ -12,7 +12,7 @@ internal static class DeletionRig
 
     public static async Task<ToolRig> StartAsync()
     {
-        var rig = await ToolRig.StartAsync();
+        var rig = await ToolRig.StartAsync(WorkerGroups.Automation | WorkerGroups.Backups);
         await rig.SetPassphraseAsync();
         return rig;
     }

@@ -12,6 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Backups.Drills;
 
+[WithWorkers(WorkerGroups.Incidents | WorkerGroups.Automation | WorkerGroups.Backups)]
 public sealed class RestoreDrillTests
 {
     private const string Tool = "test_restore";
@@ -374,14 +375,7 @@ public sealed class RestoreDrillTests
     }
 
     private static async Task<ToolRig> StartAsync(params (string, string)[] settings) =>
-        new()
-        {
-            Cluster = await ClusterRig.StartAsync(
-                [1],
-                [("Auth:AccessMinutes", "60"), .. settings],
-                TestServices.RemoveMonitor
-            ),
-        };
+        new() { Cluster = await ClusterRig.StartAsync([1], [("Auth:AccessMinutes", "60"), .. settings]) };
 
     private static async Task<JsonElement> BeginAsync(ToolRig rig, int guest, int bootTimeoutSeconds = 60)
     {

@@ -14,6 +14,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Backups.Evaluation;
 
 /// <summary>Coverage, alerts, the health check, chat and metrics give the same verdict on the simulator's backups.</summary>
+[WithWorkers(WorkerGroups.AllButMonitor)]
 public sealed class BackupAgreementTests
 {
     [Fact]

@@ -9,6 +9,7 @@ using Jarvis.Simulator;
 
 namespace Jarvis.Server.Tests.Backups.FileRestore;
 
+[WithWorkers(WorkerGroups.Monitor | WorkerGroups.Backups)]
 public sealed class FileRestoreApiTests
 {
     private const string Files = "/api/clusters/home/backup-files";

@@ -12,6 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Backups.HostConfig;
 
+[WithWorkers(WorkerGroups.Monitor | WorkerGroups.Notifications | WorkerGroups.Backups)]
 public sealed class HostConfigTests
 {
     private const string NodeUrl = "/api/host-config/nodes/lab/pve1";

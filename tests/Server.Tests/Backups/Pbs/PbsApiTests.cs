@@ -9,6 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Backups.Pbs;
 
+[WithWorkers(WorkerGroups.Incidents | WorkerGroups.Backups)]
 public sealed class PbsApiTests
 {
     [Fact]

@@ -7,6 +7,7 @@ using Jarvis.Simulator.Pbs;
 namespace Jarvis.Server.Tests.Backups.Pbs;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
+[WithWorkers(WorkerGroups.Backups)]
 public sealed class PbsProblemTests
 {
     [Theory]

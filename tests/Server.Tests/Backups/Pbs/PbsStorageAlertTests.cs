@@ -8,6 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Backups.Pbs;
 
+[WithWorkers(WorkerGroups.Monitoring | WorkerGroups.Backups)]
 public sealed class PbsStorageAlertTests
 {
     [Theory]

@@ -7,6 +7,7 @@ using Jarvis.Server.Tests.Operations;
 namespace Jarvis.Server.Tests.Backups.Recovery;
 
 /// <summary>The nightly job has backed up web (100), dns (101) and db (102) to nfs.</summary>
+[WithWorkers(WorkerGroups.Backups)]
 public sealed class GuestRestoreTests
 {
     private const string Tool = "plan_guest_restores";

@@ -8,6 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Backups.SelfBackups;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class DailyBackupTests : IDisposable
 {
     private const string Keep = "Data:KeepDailyBackups";

@@ -16,6 +16,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Backups.SelfBackups;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class RecoveryKeyTests : IDisposable
 {
     private const string Api = "/api/recovery-key";

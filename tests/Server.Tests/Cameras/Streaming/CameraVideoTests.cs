@@ -15,6 +15,7 @@ namespace Jarvis.Server.Tests.Cameras.Streaming;
 
 /// <summary>A camera's go2rtc video is fetched once and shared among all viewers.</summary>
 [Collection(nameof(CameraMemoryTestGroup))]
+[WithWorkers(WorkerGroups.All)]
 public sealed class CameraVideoTests
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;

@@ -14,6 +14,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Cli.Diagnostics;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class DoctorTests : IDisposable
 {
     private readonly TestFolder _folder = new();

@@ -15,6 +15,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Cli.Reports;
 
 /// <summary>A replayed report gives the same recommendations as its cluster.</summary>
+[WithWorkers(WorkerGroups.All)]
 public sealed class ReportHealthCheckTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

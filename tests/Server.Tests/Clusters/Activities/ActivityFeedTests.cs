@@ -15,6 +15,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Clusters.Activities;
 
+[WithWorkers(WorkerGroups.Backups)]
 public sealed class ActivityFeedTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

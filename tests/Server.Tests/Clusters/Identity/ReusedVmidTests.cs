@@ -14,6 +14,7 @@ using static Jarvis.Server.Tests.Clusters.Identity.ReuseRig;
 namespace Jarvis.Server.Tests.Clusters.Identity;
 
 /// <summary>A guest is deleted in Proxmox, and a new one gets its VMID.</summary>
+[WithWorkers(WorkerGroups.Incidents | WorkerGroups.Automation)]
 public sealed class ReusedVmidTests
 {
     [Theory]

@@ -7,6 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Clusters.KnownErrors;
 
+[WithWorkers(WorkerGroups.AllButMonitor)]
 public sealed class TaskExplanationTests
 {
     [Fact]

@@ -65,7 +65,7 @@ public sealed class StorageReserveTests
     [Fact]
     public async Task The_free_space_is_what_Proxmox_reports_as_available()
     {
-        await using var rig = new ToolRig { Cluster = await ClusterRig.StartAsync([], [], TestServices.RemoveMonitor) };
+        await using var rig = new ToolRig { Cluster = await ClusterRig.StartAsync() };
         var host = await rig.Cluster.SimulateAsync(1);
         host.Cluster.Read(cluster =>
         {

@@ -10,6 +10,7 @@ namespace Jarvis.Server.Tests.Clusters.Privileges;
 
 /// <summary>Runs the command blocks of docs/guide/privileges.md on each simulated version, and uses the token that they create.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]
+[WithWorkers(WorkerGroups.Monitoring)]
 public sealed class DocumentedPrivilegesTests
 {
     private static readonly TimeSpan ClockStep = TimeSpan.FromSeconds(3);

@@ -5,6 +5,7 @@ using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Clusters.Privileges;
 
+[WithWorkers(WorkerGroups.Assistant)]
 public sealed class MissingPrivilegeTests
 {
     [Fact]

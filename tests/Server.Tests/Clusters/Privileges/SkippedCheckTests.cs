@@ -6,6 +6,7 @@ using Jarvis.Server.Tests.Monitoring;
 
 namespace Jarvis.Server.Tests.Clusters.Privileges;
 
+[WithWorkers(WorkerGroups.Incidents)]
 public sealed class SkippedCheckTests
 {
     [Fact]
@@ -41,7 +42,7 @@ public sealed class SkippedCheckTests
     [Fact]
     public async Task Monitor_only_lists_updates_and_orphaned_disks_as_skipped_with_complete_commands()
     {
-        var rig = await ClusterRig.StartAsync([], [], TestServices.RemoveMonitor);
+        var rig = await ClusterRig.StartAsync();
         var host = await rig.SimulateAsync(1);
         var cluster = await rig.AddAsync("lab", host, host.RunPveum(DocumentedCommands.Get("monitor", "9")));
         await using var lab = new CheckHarness(rig, cluster, host);

@@ -8,6 +8,7 @@ using Jarvis.Simulator;
 
 namespace Jarvis.Server.Tests.Clusters.Registry;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class ClusterConnectionTesterTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

@@ -11,6 +11,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Clusters.Registry;
 
+[WithWorkers(WorkerGroups.Apps | WorkerGroups.Hosts | WorkerGroups.Home | WorkerGroups.Other)]
 public sealed class ClusterRegistryTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

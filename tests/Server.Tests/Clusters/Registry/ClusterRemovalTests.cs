@@ -13,6 +13,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Clusters.Registry;
 
+[WithWorkers(WorkerGroups.Incidents | WorkerGroups.Automation | WorkerGroups.Backups)]
 public sealed class ClusterRemovalTests
 {
     /// <summary>The tables whose rows outlive their cluster. The removal dialog must say so.</summary>
@@ -28,7 +29,7 @@ public sealed class ClusterRemovalTests
     [Fact]
     public async Task Every_table_with_a_cluster_column_is_cleaned_up_or_listed_as_kept()
     {
-        await using var rig = await ClusterRig.StartAsync([], [], TestServices.RemoveMonitor);
+        await using var rig = await ClusterRig.StartAsync();
         await rig.AddAsync("lab", await rig.SimulateAsync(1));
         var db = rig.Server.Services.GetRequiredService<AppDb>();
         // Loaded first, because the sample rows have no valid content.
@@ -58,7 +59,7 @@ public sealed class ClusterRemovalTests
     [Fact]
     public async Task A_cluster_that_reuses_a_key_inherits_no_autonomy_window_threshold_or_check()
     {
-        await using var rig = await ClusterRig.StartAsync([], [], TestServices.RemoveMonitor);
+        await using var rig = await ClusterRig.StartAsync();
         var simulator = await rig.SimulateAsync(1);
         await rig.AddAsync("lab", simulator);
         var services = rig.Server.Services;
@@ -118,7 +119,7 @@ public sealed class ClusterRemovalTests
     [Fact]
     public async Task The_removal_is_described_and_an_unknown_option_removes_nothing()
     {
-        await using var rig = await ClusterRig.StartAsync([], [], TestServices.RemoveMonitor);
+        await using var rig = await ClusterRig.StartAsync();
         await rig.AddAsync("lab", await rig.SimulateAsync(1));
 
         var removal = await rig.RequestAsync("/api/clusters/lab/removal");
@@ -139,7 +140,7 @@ public sealed class ClusterRemovalTests
     [Fact]
     public async Task The_removal_withdraws_the_approval_requests_of_that_cluster_only()
     {
-        await using var rig = await ClusterRig.StartAsync([1], [], TestServices.RemoveMonitor);
+        await using var rig = await ClusterRig.StartAsync(1);
         await rig.WaitForViewAsync(await rig.AddAsync("lab", await rig.SimulateAsync(2)), view =>
             view.Guests.Count > 0
         );
@@ -168,7 +169,7 @@ public sealed class ClusterRemovalTests
     [Fact]
     public async Task Deleting_optional_data_needs_a_recent_sign_in()
     {
-        await using var rig = await ClusterRig.StartAsync([], [], TestServices.RemoveMonitor);
+        await using var rig = await ClusterRig.StartAsync();
         await rig.AddAsync("lab", await rig.SimulateAsync(1));
         rig.Server.Time.Advance(TimeSpan.FromMinutes(RecentAuthenticationFilter.MaxAgeMinutes + 1));
 

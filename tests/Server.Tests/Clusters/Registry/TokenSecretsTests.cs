@@ -7,6 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Clusters.Registry;
 
 /// <summary>A token's secret is sent only to its cluster, whether or not the request succeeds.</summary>
+[WithWorkers(WorkerGroups.All)]
 public sealed class TokenSecretsTests
 {
     private const string WrongSecret = "deadbeef-1111-2222-3333-444455556666";

@@ -5,6 +5,7 @@ using Jarvis.Server.Tests.Operations;
 namespace Jarvis.Server.Tests.Clusters.Rules;
 
 /// <summary>Features that answer the same question give the same answer.</summary>
+[WithWorkers(WorkerGroups.Backups)]
 public sealed class RuleAgreementTests
 {
     private const double GiB = 1L << 30;

@@ -4,6 +4,7 @@ using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Clusters.Tools;
 
+[WithWorkers(WorkerGroups.Incidents)]
 public sealed class NodeReadToolsTests
 {
     [Fact]

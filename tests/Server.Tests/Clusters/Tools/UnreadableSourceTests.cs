@@ -17,7 +17,7 @@ public sealed class UnreadableSourceRig : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         var token = CancellationToken.None;
-        _tools = await ToolRig.StartAsync();
+        _tools = await ToolRig.StartAsync(WorkerGroups.AllButMonitor);
         var rig = Tools.Cluster;
         await Tools.Cluster.Simulators[0].AddFaultAsync("node-off", "pve3", null, token);
         await Tools.Cluster.Simulators[0].AddFaultAsync("storage-offline", "nfs", null, token);

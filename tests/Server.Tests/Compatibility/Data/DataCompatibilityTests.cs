@@ -15,6 +15,7 @@ namespace Jarvis.Server.Tests.Compatibility.Data;
 /// Opens data that an earlier release wrote, and uses it through the API. The clock stands at the moment the data was
 /// written, so nothing in it ever expires. See docs/development/releasing.md.
 /// </summary>
+[WithWorkers(WorkerGroups.All)]
 public sealed class DataCompatibilityTests : IDisposable
 {
     private readonly TestFolder _folder = new();
@@ -40,10 +41,6 @@ public sealed class DataCompatibilityTests : IDisposable
     }
 
     [Theory]
-    [InlineData("bfa64d9")]
-    [InlineData("73268ed3")]
-    [InlineData("1e896eb7")]
-    [InlineData("42d17ce2")]
     [InlineData("0.4.0")]
     public async Task A_released_backup_restores_with_all_its_data(string release)
     {
@@ -54,8 +51,14 @@ public sealed class DataCompatibilityTests : IDisposable
     }
 
     [Theory]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    [InlineData("bfa64d9")]
+    [InlineData("73268ed3")]
     [InlineData("1e896eb7")]
     [InlineData("42d17ce2")]
+    public Task The_backups_of_older_releases_restore_too(string release) => A_released_backup_restores_with_all_its_data(release);
+
+    [Theory]
     [InlineData("0.4.0")]
     public async Task The_runs_of_a_killed_release_are_recovered_and_its_power_plan_finishes_the_shutdown(
         string release
@@ -72,6 +75,14 @@ public sealed class DataCompatibilityTests : IDisposable
         await restarted.VerifyRecoveryAsync();
         await restarted.VerifyPowerCutAsync();
     }
+
+    [Theory]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    [InlineData("1e896eb7")]
+    [InlineData("42d17ce2")]
+    public Task The_runs_of_older_killed_releases_are_recovered_too(
+        string release
+    ) => The_runs_of_a_killed_release_are_recovered_and_its_power_plan_finishes_the_shutdown(release);
 
     [Fact]
     public async Task A_power_plan_of_an_earlier_release_shuts_down_protected_guests()

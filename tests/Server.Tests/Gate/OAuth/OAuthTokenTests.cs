@@ -4,6 +4,7 @@ using System.Text;
 namespace Jarvis.Server.Tests.Gate.OAuth;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
+[WithWorkers(WorkerGroups.All)]
 public sealed class OAuthTokenTests : IAsyncLifetime
 {
     private string _admin = "";

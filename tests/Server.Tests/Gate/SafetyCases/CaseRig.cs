@@ -113,7 +113,10 @@ public sealed class CaseRig : IAsyncLifetime
                     .. Host?.Settings("pve2") ?? [],
                     .. Web.Settings,
                 ],
-                Adjust
+                Adjust,
+                // The monitor would open an incident for a planted fault, and read its evidence through the gate at
+                // any later moment. The cases assert on every new audit row.
+                workers: WorkerGroups.AllButMonitor
             ),
         };
         Kernel.Options = DefaultOptions;
@@ -415,9 +418,6 @@ public sealed class CaseRig : IAsyncLifetime
     {
         Web.ConfigureServices(builder);
         builder.Services.AddSingleton<IIntentSource>(RequestedCalls);
-        // A fault that a case plants would open an incident, whose evidence is read through the gate at any later
-        // moment. The cases assert on every new audit row.
-        TestServices.RemoveMonitor(builder);
         builder.Services.Replace(ServiceDescriptor.Singleton<IMcpTokenValidator>(new CaseTokenValidator(this)));
         var toolsets = ServerAssemblies
             .All.SelectMany(assembly => assembly.GetTypes())

@@ -13,6 +13,7 @@ using Microsoft.Extensions.Time.Testing;
 namespace Jarvis.Server.Tests.Home.Presence;
 
 /// <summary>Presence detection by phones and by faces.</summary>
+[WithWorkers(WorkerGroups.Home)]
 public sealed class PresenceTrackerTests
 {
     [Fact]

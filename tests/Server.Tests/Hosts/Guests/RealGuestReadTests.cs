@@ -8,6 +8,7 @@ namespace Jarvis.Server.Tests.Hosts.Guests;
 
 /// <summary>The real scripts, over OpenSSH, in guests with Debian's programs and with BusyBox.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]
+[WithWorkers(WorkerGroups.Apps | WorkerGroups.Hosts)]
 public sealed class RealGuestReadTests
 {
     public static TheoryData<string> Systems => ["debian", "busybox"];

@@ -12,6 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Hosts.Ssh;
 
 /// <summary>Setting up SSH with a key that Jarvis generates.</summary>
+[WithWorkers(WorkerGroups.All)]
 public sealed class SshAccessTests
 {
     private const string Setup = "/api/ssh/clusters/lab1";

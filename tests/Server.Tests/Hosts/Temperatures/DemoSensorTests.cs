@@ -10,6 +10,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Hosts.Temperatures;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
+[WithWorkers(WorkerGroups.All)]
 public sealed class DemoSensorTests
 {
     [Fact]

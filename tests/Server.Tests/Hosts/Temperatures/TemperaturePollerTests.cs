@@ -2,6 +2,7 @@ using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Hosts.Temperatures;
 
+[WithWorkers(WorkerGroups.Hosts)]
 public sealed class TemperaturePollerTests
 {
     [Fact]

@@ -13,6 +13,7 @@ namespace Jarvis.Server.Tests.Hosts.Terminals;
 /// Consoles of guests that are not reachable over SSH. In <c>three-nodes</c>, ci (104) has a serial port and web (100)
 /// does not.
 /// </summary>
+[WithWorkers(WorkerGroups.Hosts)]
 public sealed class ConsoleTests
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;

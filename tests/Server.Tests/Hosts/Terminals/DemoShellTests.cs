@@ -12,6 +12,7 @@ using Renci.SshNet.Common;
 namespace Jarvis.Server.Tests.Hosts.Terminals;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
+[WithWorkers(WorkerGroups.Apps | WorkerGroups.Hosts | WorkerGroups.Home | WorkerGroups.Other)]
 public sealed class DemoShellTests
 {
     private const string CanaryText = "planted for nobody on a simulated node";

@@ -8,6 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Hosts.Terminals;
 
 /// <summary>In <c>three-nodes</c>, web (100) is a VM, cache (103) is a container and guest 105 is stopped.</summary>
+[WithWorkers(WorkerGroups.All)]
 public sealed class GraphicalConsoleTests
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;

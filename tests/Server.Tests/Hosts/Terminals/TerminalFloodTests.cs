@@ -9,6 +9,7 @@ public sealed class NonParallelTestGroup;
 
 [Collection(nameof(NonParallelTestGroup))]
 [Trait(TestLevel.Name, TestLevel.Full)]
+[WithWorkers(WorkerGroups.Hosts)]
 public sealed class TerminalFloodTests
 {
     [Fact]

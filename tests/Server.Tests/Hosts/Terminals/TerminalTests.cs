@@ -11,6 +11,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Hosts.Terminals;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
+[WithWorkers(WorkerGroups.Notifications | WorkerGroups.Hosts)]
 public sealed class TerminalTests
 {
     private static CancellationToken Stop => TestContext.Current.CancellationToken;

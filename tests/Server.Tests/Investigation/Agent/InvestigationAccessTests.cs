@@ -12,6 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Investigation.Agent;
 
 /// <summary>What the model of an investigation can read, and who can read what it wrote.</summary>
+[WithWorkers(WorkerGroups.AllButMonitor)]
 public sealed class InvestigationAccessTests
 {
     private const string Cause = "The zebra setting is wrong.";

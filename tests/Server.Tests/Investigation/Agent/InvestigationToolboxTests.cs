@@ -7,6 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Investigation.Agent;
 
+[WithWorkers(WorkerGroups.Incidents)]
 public sealed class InvestigationToolboxTests
 {
     private const string Command = """{"guest":104,"command":"uptime"}""";

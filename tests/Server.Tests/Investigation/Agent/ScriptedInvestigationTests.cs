@@ -7,6 +7,7 @@ using Jarvis.Server.Tests.Operations;
 namespace Jarvis.Server.Tests.Investigation.Agent;
 
 /// <summary>Investigates a simulated fault with a scripted model.</summary>
+[WithWorkers(WorkerGroups.Incidents)]
 public sealed partial class ScriptedInvestigationTests
 {
     private const string NoCause = """{"cause": null}""";

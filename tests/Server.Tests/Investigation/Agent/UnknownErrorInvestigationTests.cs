@@ -9,6 +9,7 @@ using AmbientScope = Jarvis.Safety.AmbientScope;
 
 namespace Jarvis.Server.Tests.Investigation.Agent;
 
+[WithWorkers(WorkerGroups.Incidents)]
 public sealed class UnknownErrorInvestigationTests
 {
     [Fact]

@@ -10,6 +10,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Investigation.Changes;
 
+[WithWorkers(WorkerGroups.AllButMonitor)]
 public sealed class ChangeTimelineTests
 {
     private const string Api = "/api/clusters/lab1/changes";

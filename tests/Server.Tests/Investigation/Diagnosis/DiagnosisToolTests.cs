@@ -3,6 +3,7 @@ using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Investigation.Diagnosis;
 
+[WithWorkers(WorkerGroups.Incidents)]
 public sealed class DiagnosisToolTests
 {
     [Fact]

@@ -11,6 +11,7 @@ namespace Jarvis.Server.Tests.Investigation.Diagnosis;
 
 /// <summary>Tests the path that the scenarios skip: from a fault in the simulator to what the user reads.</summary>
 [Trait(TestLevel.Name, TestLevel.Full)]
+[WithWorkers(WorkerGroups.Incidents | WorkerGroups.Assistant)]
 public sealed class LiveDiagnosisTests
 {
     [Theory]

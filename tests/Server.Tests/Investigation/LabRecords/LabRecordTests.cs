@@ -7,6 +7,7 @@ using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Investigation.LabRecords;
 
+[WithWorkers(WorkerGroups.Incidents | WorkerGroups.Assistant)]
 public sealed class LabRecordTests
 {
     [Theory]

@@ -9,6 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.LanguageModels.Providers;
 
+[WithWorkers(WorkerGroups.Incidents)]
 public sealed class BackgroundConsentTests
 {
     private const string Qwen = "Agent:OpenAiCompatible:0";

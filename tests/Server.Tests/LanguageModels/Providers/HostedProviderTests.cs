@@ -12,6 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.LanguageModels.Providers;
 
 /// <summary>The presets of the hosted providers, against stand-ins on loopback that refuse what the real ones refuse.</summary>
+[WithWorkers(WorkerGroups.All)]
 public sealed class HostedProviderTests
 {
     private const string Name = "Qwen";

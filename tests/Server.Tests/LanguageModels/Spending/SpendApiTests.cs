@@ -6,6 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.LanguageModels.Spending;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class SpendApiTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

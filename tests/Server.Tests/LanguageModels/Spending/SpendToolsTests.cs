@@ -4,6 +4,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.LanguageModels.Spending;
 
+[WithWorkers(WorkerGroups.Assistant)]
 public sealed class SpendToolsTests
 {
     [Fact]

@@ -6,6 +6,7 @@ using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.LanguageModels.ToolResults;
 
+[WithWorkers(WorkerGroups.Apps)]
 public sealed class DemoResultSizeTests(ITestOutputHelper output)
 {
     private const int MaxTokens = 1_500;

@@ -10,6 +10,7 @@ using Microsoft.Extensions.Options;
 namespace Jarvis.Server.Tests.Monitoring.Checks;
 
 /// <summary>Checks of pools, disks, certificates, Ceph, replication and the QDevice against the simulator.</summary>
+[WithWorkers(WorkerGroups.Hosts)]
 public sealed class HardwareCheckTests
 {
     private static readonly TimeSpan CacheExpiry = TimeSpan.FromSeconds(31);

@@ -5,6 +5,7 @@ using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Monitoring.Checks;
 
+[WithWorkers(WorkerGroups.Assistant)]
 public sealed class StorageFaultTests
 {
     private static readonly (string, string) OnPve1 = ("node", "pve1");

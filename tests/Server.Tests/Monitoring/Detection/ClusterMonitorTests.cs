@@ -12,6 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Monitoring.Detection;
 
 /// <summary>Runs the whole server against simulated clusters with injected faults.</summary>
+[WithWorkers(WorkerGroups.Monitoring | WorkerGroups.Automation)]
 public sealed class ClusterMonitorTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

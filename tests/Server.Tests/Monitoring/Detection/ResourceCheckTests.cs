@@ -8,6 +8,7 @@ using Jarvis.Server.Tests.Clusters;
 namespace Jarvis.Server.Tests.Monitoring.Detection;
 
 /// <summary>Guest states, memory, storages and file systems against the simulator.</summary>
+[WithWorkers(WorkerGroups.Assistant)]
 public sealed class ResourceCheckTests
 {
     [Fact]

@@ -5,6 +5,7 @@ namespace Jarvis.Server.Tests.Monitoring.Detection;
 /// <summary>
 /// Crosses every threshold in both directions in a simulated cluster, and checks that alerts are raised and cleared.
 /// </summary>
+[WithWorkers(WorkerGroups.Hosts)]
 public sealed class ThresholdScenarioTests
 {
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);

@@ -8,6 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Monitoring.HealthChecks;
 
 [Trait(TestLevel.Name, TestLevel.Full)]
+[WithWorkers(WorkerGroups.Monitoring)]
 public sealed class AuditPrivilegeTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

@@ -7,6 +7,7 @@ using Jarvis.Server.Tests.Operations;
 
 namespace Jarvis.Server.Tests.Monitoring.HealthChecks;
 
+[WithWorkers(WorkerGroups.Incidents | WorkerGroups.Assistant)]
 public sealed class HealthScanTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -14,7 +15,7 @@ public sealed class HealthScanTests
     [Fact]
     public async Task A_health_check_reports_recommendations_and_remembers_dismissals()
     {
-        await using var rig = await ClusterRig.StartAsync(1);
+        await using var rig = await ClusterRig.StartAsync([1], [], workers: WorkerGroups.Monitor);
         Assert.Empty(await GetRecommendationsAsync(rig));
         var recommendations = await RunScanAsync(rig);
         var backup = recommendations.First(f => f.GetProperty("kind").GetString() == "no-backup");
@@ -153,7 +154,8 @@ public sealed class HealthScanTests
                 ("Agent:Claude:BaseUrl", $"{llm.Address}"),
                 ("Agent:Claude:KeyFile", folder.File("key")),
                 ("Agent:Claude:AllowBackground", "true"),
-            ]
+            ],
+            workers: WorkerGroups.Monitor
         );
 
         await RunScanAsync(rig);
@@ -179,7 +181,8 @@ public sealed class HealthScanTests
         await using var llm = await FakeLlm.StartAsync();
         await using var rig = await ClusterRig.StartAsync(
             [1],
-            [("Agent:Claude:BaseUrl", $"{llm.Address}"), ("Agent:Claude:KeyFile", await llm.WriteKeyFileAsync())]
+            [("Agent:Claude:BaseUrl", $"{llm.Address}"), ("Agent:Claude:KeyFile", await llm.WriteKeyFileAsync())],
+            workers: WorkerGroups.Monitor
         );
 
         Assert.NotEmpty(await RunScanAsync(rig));

@@ -2,6 +2,7 @@ using Jarvis.Server.Monitoring.Incidents;
 
 namespace Jarvis.Server.Tests.Monitoring.HealthChecks;
 
+[WithWorkers(WorkerGroups.Assistant)]
 public sealed class HealthStateTests
 {
     [Fact]

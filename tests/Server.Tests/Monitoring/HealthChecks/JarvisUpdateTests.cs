@@ -10,6 +10,7 @@ using Microsoft.Extensions.Time.Testing;
 namespace Jarvis.Server.Tests.Monitoring.HealthChecks;
 
 /// <summary>Reads the lists that the real apt has fetched from a signed repository.</summary>
+[WithWorkers(WorkerGroups.All)]
 public sealed class JarvisUpdateTests : IDisposable
 {
     private readonly DummyRelease _release = new();

@@ -16,6 +16,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Monitoring.HealthChecks;
 
+[WithWorkers(WorkerGroups.All & ~WorkerGroups.Monitoring)]
 public sealed class WeeklyReportTests
 {
     private static readonly DateTimeOffset From = AuditFixture.Now.AddDays(-7);
@@ -272,7 +273,7 @@ public sealed class WeeklyReportTests
     [Fact]
     public async Task An_audit_of_the_simulator_reads_everything_and_appears_in_the_report()
     {
-        await using var rig = await ClusterRig.StartAsync(1);
+        await using var rig = await ClusterRig.StartAsync([1], [], workers: WorkerGroups.Monitoring);
         Assert.True(
             await rig.Server.Services.GetRequiredService<HealthScanWorker>().ScanAsync(requested: true, Cancellation)
         );

@@ -5,6 +5,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Monitoring.Incidents;
 
+[WithWorkers(WorkerGroups.Assistant)]
 public sealed class IncidentToolsTests
 {
     [Fact]

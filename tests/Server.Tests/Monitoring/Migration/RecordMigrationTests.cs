@@ -11,6 +11,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Monitoring.Migration;
 
+[WithWorkers(WorkerGroups.Monitoring)]
 public sealed class RecordMigrationTests : IDisposable
 {
     private readonly TestFolder _folder = new();

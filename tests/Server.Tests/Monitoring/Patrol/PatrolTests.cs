@@ -9,6 +9,7 @@ using Jarvis.Simulator;
 
 namespace Jarvis.Server.Tests.Monitoring.Patrol;
 
+[WithWorkers(WorkerGroups.AllButMonitor)]
 public sealed class PatrolTests
 {
     internal const string Hang = "e1000e 0000:00:1f.6 eno1: Detected Hardware Unit Hang:";

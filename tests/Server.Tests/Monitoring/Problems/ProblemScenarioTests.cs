@@ -10,6 +10,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Monitoring.Problems;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class ProblemScenarioTests
 {
     [Fact]

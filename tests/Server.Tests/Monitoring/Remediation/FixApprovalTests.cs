@@ -6,6 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Monitoring.Remediation;
 
+[WithWorkers(WorkerGroups.Assistant)]
 public sealed class FixApprovalTests
 {
     [Fact]

@@ -10,6 +10,7 @@ namespace Jarvis.Server.Tests.Monitoring.Remediation;
 /// Guardrails and quiet autonomy levels against the simulator. The kill switch, quorum and crash loops have their own
 /// scenarios, and <see cref="GuardrailTests"/> covers the evaluation order.
 /// </summary>
+[WithWorkers(WorkerGroups.Assistant | WorkerGroups.Automation)]
 public sealed class GuardrailScenarioTests
 {
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);

@@ -10,6 +10,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Monitoring.Remedies;
 
 /// <summary>A problem or recommendation appears, and its own button ends it.</summary>
+[WithWorkers(WorkerGroups.All)]
 public sealed class RemedyScenarioTests
 {
     private const double StepSeconds = 10;
@@ -168,7 +169,7 @@ public sealed class RemedyScenarioTests
     [Fact]
     public async Task A_new_cluster_is_checked_at_once_and_a_fixed_recommendation_disappears()
     {
-        await using var rig = await StartAsync(TestServices.CheckHealthAsInProduct);
+        await using var rig = await StartAsync(workers: WorkerGroups.AutomaticHealthChecks);
         var recommendations = rig.Cluster.Server.Services.GetRequiredService<HealthScanWorker>().Recommendations;
         var addedAt = rig.Now;
 
@@ -194,8 +195,11 @@ public sealed class RemedyScenarioTests
         Assert.InRange(rig.Now - fixedAt, TimeSpan.Zero, TimeSpan.FromMinutes(5));
     }
 
-    private static Task<RemediationRig> StartAsync(Action<WebApplicationBuilder>? adjust = null) =>
-        RemediationRig.StartAsync(level: 1, settings: [("Auth:AccessMinutes", "60")], adjust: adjust);
+    private static Task<RemediationRig> StartAsync(
+        Action<WebApplicationBuilder>? adjust = null,
+        WorkerGroups workers = WorkerGroups.None
+    ) =>
+        RemediationRig.StartAsync(level: 1, settings: [("Auth:AccessMinutes", "60")], adjust: adjust, workers: workers);
 
     private static Task WaitForAlertAsync(RemediationRig rig, string kind, Func<Alert?, bool> condition) =>
         rig.WaitUntilAsync(

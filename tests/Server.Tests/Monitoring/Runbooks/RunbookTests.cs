@@ -9,6 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Monitoring.Runbooks;
 
 /// <summary>Runs each runbook against the simulator.</summary>
+[WithWorkers(WorkerGroups.Automation)]
 public sealed class RunbookTests
 {
     [Theory]

@@ -14,6 +14,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Monitoring.ServiceChecks;
 
 /// <summary>Service checks in the whole server, against the simulator and loopback servers.</summary>
+[WithWorkers(WorkerGroups.AllButMonitor)]
 public sealed class ServiceCheckScenarioTests
 {
     private const string Route = "/api/service-checks";

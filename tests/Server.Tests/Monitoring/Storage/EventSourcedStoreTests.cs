@@ -8,6 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Monitoring.Storage;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class EventSourcedStoreTests : IDisposable
 {
     private readonly TestFolder _folder = new();

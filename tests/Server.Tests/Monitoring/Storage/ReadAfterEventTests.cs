@@ -7,6 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Monitoring.Storage;
 
 /// <summary>The web UI reloads a record once per event, so a read that follows an event must include its change.</summary>
+[WithWorkers(WorkerGroups.Monitoring)]
 public sealed class ReadAfterEventTests
 {
     [Fact]

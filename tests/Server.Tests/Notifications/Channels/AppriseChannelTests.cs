@@ -6,6 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Notifications.Channels;
 
 /// <summary>The responses are those of Apprise API 1.5.2.</summary>
+[WithWorkers(WorkerGroups.All & ~WorkerGroups.Monitoring)]
 public sealed class AppriseChannelTests
 {
     private const string Server = "http://127.0.0.1:8000";

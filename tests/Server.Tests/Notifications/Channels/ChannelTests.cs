@@ -9,6 +9,7 @@ namespace Jarvis.Server.Tests.Notifications.Channels;
 /// Tests each channel against a real server where one can run locally, and against a fake HTTP service for cloud
 /// vendors.
 /// </summary>
+[WithWorkers(WorkerGroups.All & ~WorkerGroups.Monitoring)]
 public sealed class ChannelTests
 {
     private const string Hostile =

@@ -10,6 +10,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Notifications.Outbox;
 
 /// <summary>Aggregation, reminders, retries and failover of notifications.</summary>
+[WithWorkers(WorkerGroups.All & ~WorkerGroups.Monitoring)]
 public sealed class OutboxTests
 {
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);

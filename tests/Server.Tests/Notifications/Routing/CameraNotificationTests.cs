@@ -3,6 +3,7 @@ using Jarvis.Server.Events;
 namespace Jarvis.Server.Tests.Notifications.Routing;
 
 /// <summary>Routing of visitor notifications from cameras.</summary>
+[WithWorkers(WorkerGroups.Home)]
 public sealed class CameraNotificationTests
 {
     [Fact]

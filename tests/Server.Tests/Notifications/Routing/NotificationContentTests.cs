@@ -12,6 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Notifications.Routing;
 
 /// <summary>What a message says about real requests and outages, as a webhook receives it.</summary>
+[WithWorkers(WorkerGroups.Notifications | WorkerGroups.Backups)]
 public sealed class NotificationContentTests
 {
     private static readonly Caller.McpClient Client = new()
@@ -67,7 +68,7 @@ public sealed class NotificationContentTests
     public async Task A_node_outage_names_the_guests_that_were_running()
     {
         await using var hook = await FakeWebhookServer.StartAsync();
-        await using var rig = await ToolRig.StartAsync(withMonitor: true);
+        await using var rig = await ToolRig.StartAsync(WorkerGroups.Monitoring);
         await AddWebhookAsync(rig.Cluster, hook);
         await rig.TickAsync();
 
@@ -83,11 +84,7 @@ public sealed class NotificationContentTests
     public async Task Only_messages_about_the_demo_are_marked_as_simulated()
     {
         await using var hook = await FakeWebhookServer.StartAsync();
-        await using var rig = await ClusterRig.StartAsync(
-            [1, 2],
-            [("Clusters:1:Simulated", "true")],
-            TestServices.RemoveMonitor
-        );
+        await using var rig = await ClusterRig.StartAsync([1, 2], [("Clusters:1:Simulated", "true")]);
         await AddWebhookAsync(rig, hook);
         object[] routes = [new { name = "Everything" }, new { name = "Demo", clusters = (string[])["demo"] }];
         using var saved = await rig.RequestAsync(

@@ -7,6 +7,7 @@ using Jarvis.Server.Notifications.Routing;
 namespace Jarvis.Server.Tests.Notifications.Routing;
 
 /// <summary>Route matching, quiet hours and settings validation.</summary>
+[WithWorkers(WorkerGroups.Assistant | WorkerGroups.Backups)]
 public sealed class RoutingTests
 {
     private static readonly DateTimeOffset Noon = new(2026, 6, 1, 12, 0, 0, TimeSpan.Zero);

@@ -10,6 +10,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Operations.Addresses;
 
+[WithWorkers(WorkerGroups.Automation)]
 public sealed class AddressOwnerTests
 {
     private const string SetInterface = "set_network_interface";

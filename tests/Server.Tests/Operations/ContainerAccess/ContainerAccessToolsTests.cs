@@ -202,11 +202,7 @@ public sealed class ContainerAccessToolsTests : IDisposable
                 ("Ssh:Hosts:0:Port", "1"),
                 ("Ssh:Hosts:0:KeyFile", keyFile),
             ],
-            builder =>
-            {
-                TestServices.RemoveMonitor(builder);
-                builder.Services.AddSingleton<IRootProgramRunner>(_program);
-            }
+            builder => builder.Services.AddSingleton<IRootProgramRunner>(_program)
         );
         var rig = new ToolRig { Cluster = cluster };
         await rig.SetKeywordAsync();

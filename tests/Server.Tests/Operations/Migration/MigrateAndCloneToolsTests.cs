@@ -3,6 +3,7 @@ using System.Text.Json;
 
 namespace Jarvis.Server.Tests.Operations.Migration;
 
+[WithWorkers(WorkerGroups.Automation)]
 public sealed class MigrateAndCloneToolsTests
 {
     [Theory]

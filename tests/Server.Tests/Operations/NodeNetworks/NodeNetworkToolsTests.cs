@@ -204,10 +204,8 @@ public sealed class NodeNetworkToolsTests
     private async Task<ToolRig> StartAsync(params (string Key, string Value)[] settings)
     {
         var cluster = await ClusterRig.StartAsync([1], settings, builder =>
-        {
-            TestServices.RemoveMonitor(builder);
-            builder.Services.AddSingleton<INetworkProgram>(_node);
-        });
+            builder.Services.AddSingleton<INetworkProgram>(_node)
+        );
         var rig = new ToolRig { Cluster = cluster };
         var keyword = JsonSerializer.Serialize(new { password = TestServer.Password, keyword = HostRig.Keyword });
         await rig.SendAsync(keyword, path: "/api/keyword", method: HttpMethod.Put);

@@ -13,6 +13,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Operations.Nodes;
 
 /// <summary>Maintenance of pve1, whose HA guest web (100) prefers that node and fails back.</summary>
+[WithWorkers(WorkerGroups.Automation)]
 public sealed class HaMaintenanceTests
 {
     private const string EndOfMode =
@@ -367,10 +368,8 @@ public sealed class HaMaintenanceTests
     private async Task<ToolRig> StartAsync(string nodes = "pve1:2,pve2:1")
     {
         var cluster = await ClusterRig.StartAsync([1], [("Auth:AccessMinutes", "60")], builder =>
-        {
-            TestServices.RemoveMonitor(builder);
-            builder.Services.AddSingleton<IHaManagerCommand>(_command);
-        });
+            builder.Services.AddSingleton<IHaManagerCommand>(_command)
+        );
         _command.Simulator = cluster.Simulators[0];
         var rig = new ToolRig { Cluster = cluster };
         await rig.SetKeywordAsync();

@@ -348,7 +348,8 @@ public sealed class MaintenanceToolsTests
         await using var second = await TestServer.StartAsync(
             [.. settings, LongSessionSetting],
             dataCopy.Path,
-            time: rig.Server.Time
+            time: rig.Server.Time,
+            workers: WorkerGroups.Monitor
         );
         var inUser = await second.SignInAsync();
         while (true)

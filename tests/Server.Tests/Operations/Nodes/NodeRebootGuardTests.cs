@@ -174,10 +174,7 @@ public sealed class NodeRebootGuardTests
 
     private static async Task<ToolRig> StartAsync(string fault, params (string, string)[] parameters)
     {
-        var rig = new ToolRig
-        {
-            Cluster = await ClusterRig.StartAsync([1], [("Auth:AccessMinutes", "60")], TestServices.RemoveMonitor),
-        };
+        var rig = new ToolRig { Cluster = await ClusterRig.StartAsync([1], [("Auth:AccessMinutes", "60")]) };
         await rig.SetKeywordAsync();
         await rig.FaultAsync(fault, "cluster", parameters);
         return rig;

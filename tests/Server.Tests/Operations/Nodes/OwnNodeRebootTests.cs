@@ -16,6 +16,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Operations.Nodes;
 
 /// <summary>Jarvis runs in a container of the cluster, and stops when the container's node reboots.</summary>
+[WithWorkers(WorkerGroups.Incidents | WorkerGroups.Notifications | WorkerGroups.Automation)]
 public sealed class OwnNodeRebootTests
 {
     private const string OwnMac = "02:00:00:00:00:07";
@@ -214,16 +215,10 @@ public sealed class OwnNodeRebootTests
             [("Auth:AccessMinutes", "60"), ("Safety:PlanSeconds", "40")],
             builder =>
             {
-                if (!withMonitor)
-                {
-                    TestServices.RemoveMonitor(builder);
-                }
-
                 builder.Services.AddSingleton<IHaManagerCommand>(_command);
                 builder.Services.AddSingleton(new LocalMachine([], [OwnMac], null, GuestType.Container));
             },
-            scenario
-        );
+            scenario, workers: withMonitor ? WorkerGroups.Monitor : WorkerGroups.None);
         _command.Simulator = cluster.Simulators[0];
         var rig = new ToolRig { Cluster = cluster };
         if (!SimulatedState.IsRunning(cluster.Simulators[0], vmid))

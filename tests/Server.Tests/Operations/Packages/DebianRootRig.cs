@@ -53,11 +53,7 @@ internal sealed class DebianRootRig(HostRig rig, TestFolder folder) : IAsyncDisp
                 ("Ssh:Hosts:0:KeyFile", keys.KeyFile),
                 ("Ssh:Hosts:0:PassphraseFile", keys.PassphraseFile),
             ],
-            builder =>
-            {
-                TestServices.RemoveMonitor(builder);
-                builder.Services.AddSingleton(limits);
-            }
+            builder => builder.Services.AddSingleton(limits)
         );
         var root = new DebianRootRig(
             new()

@@ -14,7 +14,7 @@ public sealed class PickersApiTests
     {
         await using var rig = new ToolRig
         {
-            Cluster = await ClusterRig.StartAsync([1], [], TestServices.RemoveMonitor, new() { Scenario = "homelab" }),
+            Cluster = await ClusterRig.StartAsync([1], [], scenario: new() { Scenario = "homelab" }),
         };
 
         var targets = await GetAsync<MigrationTargets>(rig, "guests/113/migration-targets");

@@ -4,6 +4,7 @@ using Jarvis.Server.Tests.Monitoring.HealthChecks;
 
 namespace Jarvis.Server.Tests.Operations.Provisioning;
 
+[WithWorkers(WorkerGroups.Incidents)]
 public sealed class NewGuestDefaultsTests
 {
     private const string Iso = "local:iso/debian-13.2.0-amd64-netinst.iso";
@@ -74,7 +75,10 @@ public sealed class NewGuestDefaultsTests
     [Fact]
     public async Task The_health_check_finds_nothing_in_the_settings_of_new_guests()
     {
-        await using var rig = new ToolRig { Cluster = await ClusterRig.StartAsync(1) };
+        await using var rig = new ToolRig
+        {
+            Cluster = await ClusterRig.StartAsync([1], [], workers: WorkerGroups.Monitor),
+        };
         const string Template = "local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst";
         await RunAsync(
             rig,

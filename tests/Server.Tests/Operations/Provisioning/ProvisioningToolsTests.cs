@@ -115,11 +115,7 @@ public sealed class ProvisioningToolsTests
         // The simulator never requests a URL, and an allowlisted host is not resolved.
         await using var rig = new ToolRig
         {
-            Cluster = await ClusterRig.StartAsync(
-                [1],
-                [("Egress:Internal:0", "mirror.example:443")],
-                TestServices.RemoveMonitor
-            ),
+            Cluster = await ClusterRig.StartAsync([1], [("Egress:Internal:0", "mirror.example:443")]),
         };
         const string Node = "/api/clusters/lab1/nodes/pve1";
         var index = await rig.Cluster.RequestAsync($"{Node}/downloadable-templates");

@@ -1,5 +1,6 @@
 namespace Jarvis.Server.Tests.Operations.Provisioning;
 
+[WithWorkers(WorkerGroups.Automation)]
 public sealed class TemplateConversionTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     private const string Tool = "convert_to_template";

@@ -13,6 +13,7 @@ using static Jarvis.Server.Tests.Operations.Settings.SettingRig;
 
 namespace Jarvis.Server.Tests.Operations.Settings;
 
+[WithWorkers(WorkerGroups.Backups)]
 public sealed class SettingPlanTests
 {
     private const string Nas = """POST /storage {"storage":"nas","type":"nfs","server":"10.0.0.6","export":"/pve"}""";
@@ -81,12 +82,7 @@ public sealed class SettingPlanTests
         var scenario = new Jarvis.Simulator.SimulatorOptions { Scenario = "three-nodes", Version = version };
         await using var rig = new ToolRig
         {
-            Cluster = await ClusterRig.StartAsync(
-                [1],
-                [("Clusters:0:NodeDetails", "false")],
-                TestServices.RemoveMonitor,
-                scenario
-            ),
+            Cluster = await ClusterRig.StartAsync([1], [("Clusters:0:NodeDetails", "false")], scenario: scenario),
         };
         var token = rig
             .Cluster.Simulators[0]

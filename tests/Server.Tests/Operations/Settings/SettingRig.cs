@@ -17,10 +17,7 @@ internal static class SettingRig
 
     public static async Task<ToolRig> StartAsync()
     {
-        ToolRig rig = new()
-        {
-            Cluster = await ClusterRig.StartAsync([1], [("Auth:AccessMinutes", "60")], TestServices.RemoveMonitor),
-        };
+        ToolRig rig = new() { Cluster = await ClusterRig.StartAsync([1], [("Auth:AccessMinutes", "60")]) };
         await rig.Cluster.EnableSettingFamiliesAsync();
         await rig.SetPassphraseAsync();
         return rig;

@@ -5,6 +5,7 @@ using Microsoft.Extensions.Configuration;
 
 namespace Jarvis.Server.Tests.Platform.Configuration;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class SettingsValidatorTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

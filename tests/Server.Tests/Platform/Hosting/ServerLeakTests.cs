@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace Jarvis.Server.Tests.Platform.Hosting;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class ServerLeakTests
 {
     [Fact]

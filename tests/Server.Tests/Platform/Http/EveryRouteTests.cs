@@ -8,6 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Platform.Http;
 
 /// <summary>Security checks that run against every mapped route, including routes added later.</summary>
+[WithWorkers(WorkerGroups.All)]
 public sealed partial class EveryRouteTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     private static readonly (string Key, string Value)[] HighRateLimits =

@@ -9,6 +9,7 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Jarvis.Server.Tests.Platform.Http;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class HttpResponseTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

@@ -4,6 +4,7 @@ using System.Text.Json;
 
 namespace Jarvis.Server.Tests.Platform.Http;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class InvalidValuesTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     [Theory]

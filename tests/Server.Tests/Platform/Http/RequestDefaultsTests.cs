@@ -10,6 +10,7 @@ using Microsoft.Extensions.Options;
 
 namespace Jarvis.Server.Tests.Platform.Http;
 
+[WithWorkers(WorkerGroups.Assistant)]
 public sealed class RequestDefaultsTests
 {
     [Fact]

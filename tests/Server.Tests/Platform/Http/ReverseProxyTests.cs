@@ -3,6 +3,7 @@ using System.Net.Http.Json;
 
 namespace Jarvis.Server.Tests.Platform.Http;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class ReverseProxyTests(SharedServers shared) : IClassFixture<SharedServers>
 {
     private static readonly (string, string)[] BehindProxy =

@@ -16,6 +16,7 @@ using Microsoft.Extensions.Options;
 namespace Jarvis.Server.Tests.Platform.Http;
 
 /// <summary>A write is refused if it has an unknown field.</summary>
+[WithWorkers(WorkerGroups.AllButMonitor)]
 public sealed class StrictRequestTests
 {
     private const string Thresholds = """{"limits":{"guest-memory":{"warning":50}}}""";
@@ -38,7 +39,7 @@ public sealed class StrictRequestTests
     [Fact]
     public async Task Every_write_route_refuses_an_unknown_field_in_each_of_its_objects()
     {
-        await using var server = await TestServer.StartAsync();
+        await using var server = await TestServer.StartAsync(workers: WorkerGroups.Monitor);
         var admin = (await server.SignInAsync()).Access;
         var options = server.Services.GetRequiredService<IOptions<JsonOptions>>().Value.SerializerOptions;
         var writes = (
@@ -81,7 +82,7 @@ public sealed class StrictRequestTests
     [Fact]
     public async Task Whatever_a_route_returns_can_be_sent_back_and_changes_nothing()
     {
-        await using var rig = await ClusterRig.StartAsync([1], [], TestServices.RemoveMonitor);
+        await using var rig = await ClusterRig.StartAsync(1);
         await SendAsync(rig, "PUT", "/api/monitor/settings", Thresholds, HttpStatusCode.OK);
         await SendAsync(
             rig,
@@ -120,7 +121,7 @@ public sealed class StrictRequestTests
     [Fact]
     public async Task A_field_added_to_a_response_replaces_only_that_field()
     {
-        await using var rig = await ClusterRig.StartAsync([1], [], TestServices.RemoveMonitor);
+        await using var rig = await ClusterRig.StartAsync(1);
         var page = await SendAsync(rig, "PUT", "/api/monitor/settings", Thresholds, HttpStatusCode.OK);
         var body = JsonNode.Parse(page.GetRawText())!;
         body["targets"] = JsonNode.Parse("""{"lab1 guest/100":{"guest-disk:/data":{"ignored":true}}}""");
@@ -139,7 +140,7 @@ public sealed class StrictRequestTests
     [InlineData("""{"measures":[],"settings":{},"target":{}}""", "target")]
     public async Task Misspelled_thresholds_keep_the_stored_ones(string body, string field)
     {
-        await using var rig = await ClusterRig.StartAsync([], [], TestServices.RemoveMonitor);
+        await using var rig = await ClusterRig.StartAsync();
         await SendAsync(rig, "PUT", "/api/monitor/settings", Thresholds, HttpStatusCode.OK);
 
         var problem = await SendAsync(rig, "PUT", "/api/monitor/settings", body, HttpStatusCode.BadRequest);
@@ -152,7 +153,7 @@ public sealed class StrictRequestTests
     [Fact]
     public async Task Empty_body_neither_ends_a_silence_nor_starts_an_endless_window()
     {
-        await using var rig = await ClusterRig.StartAsync([1], [], TestServices.RemoveMonitor);
+        await using var rig = await ClusterRig.StartAsync(1);
 
         var silence = await SendAsync(rig, "POST", "/api/problems/1/silence", "{}", HttpStatusCode.BadRequest);
         await SendAsync(rig, "POST", "/api/monitor/windows", "{}", HttpStatusCode.BadRequest);
@@ -179,7 +180,7 @@ public sealed class StrictRequestTests
     [Fact]
     public async Task Watcher_of_a_later_version_can_send_more_fields()
     {
-        await using var rig = await ClusterRig.StartAsync([], [], TestServices.RemoveMonitor);
+        await using var rig = await ClusterRig.StartAsync();
 
         await SendAsync(rig, "POST", "/api/watchers/pair", """{"code":"wrong","new":1}""", HttpStatusCode.Forbidden);
     }

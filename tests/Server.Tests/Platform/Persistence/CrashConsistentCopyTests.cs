@@ -16,6 +16,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Platform.Persistence;
 
 /// <summary>A failover, or a restore of a storage snapshot, starts the server on files that were never closed.</summary>
+[WithWorkers(WorkerGroups.AllButMonitor)]
 public sealed class CrashConsistentCopyTests
 {
     private const string Password = "an operator's password";
@@ -51,7 +52,6 @@ public sealed class CrashConsistentCopyTests
         await using var restarted = await TestServer.StartAsync(
             [.. clusterSettings],
             copy.Path,
-            configure: TestServices.RemoveMonitor,
             time: original.Server.Time
         );
 

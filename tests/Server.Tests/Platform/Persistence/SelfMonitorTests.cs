@@ -12,6 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Platform.Persistence;
 
+[WithWorkers(WorkerGroups.All & ~WorkerGroups.Monitoring)]
 public sealed class SelfMonitorTests
 {
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);

@@ -9,6 +9,7 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Jarvis.Server.Tests.Platform.Persistence;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class StorageServerTests : IDisposable
 {
     private readonly TestFolder _folder = new();

@@ -13,6 +13,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Platform.References;
 
 /// <summary>No setting refers to something that does not exist.</summary>
+[WithWorkers(WorkerGroups.All & ~WorkerGroups.Monitoring)]
 public sealed class ReferenceTests
 {
     private const string Rules = "/api/notifications/settings";
@@ -22,7 +23,7 @@ public sealed class ReferenceTests
     [Fact]
     public async Task Unknown_id_is_refused_by_name()
     {
-        await using var rig = await ToolRig.StartAsync();
+        await using var rig = await ToolRig.StartAsync(WorkerGroups.Incidents);
         const string User = """ "name":"eve","role":"viewer","password":"a long throwaway phrase" """;
         const string Limits =
             """ "twoPersons":[],"writesPerHour":9,"writesPerIncident":9,"requestsPerMinute":9,"approvalMinutes":9 """;
@@ -68,7 +69,7 @@ public sealed class ReferenceTests
     [Fact]
     public async Task Pool_that_is_deleted_in_Proxmox_is_reported_with_its_settings()
     {
-        await using var rig = await ToolRig.StartAsync();
+        await using var rig = await ToolRig.StartAsync(WorkerGroups.Incidents);
         await rig.SendToProxmoxAsync(HttpMethod.Post, "/pools", ("poolid", "empty"));
         await SendAsync(rig.Cluster, "POST /api/tools/execute", CreateBackupJob("empty"));
         await SendAsync(rig.Cluster, "POST /api/custom-runbooks", CreateRunbook("empty"));
@@ -138,7 +139,7 @@ public sealed class ReferenceTests
     [Fact]
     public async Task Removed_cluster_is_taken_out_of_rules_scopes_and_grants_without_widening_them()
     {
-        await using var rig = await ClusterRig.StartAsync([1], [], TestServices.RemoveMonitor);
+        await using var rig = await ClusterRig.StartAsync([1], [], workers: WorkerGroups.Incidents);
         await rig.AddAsync("lab", await rig.SimulateAsync(2));
         await SendAsync(
             rig,
@@ -185,7 +186,7 @@ public sealed class ReferenceTests
     [Fact]
     public async Task Last_rule_outlives_its_cluster()
     {
-        await using var rig = await ClusterRig.StartAsync([], [], TestServices.RemoveMonitor);
+        await using var rig = await ClusterRig.StartAsync([], [], workers: WorkerGroups.Incidents);
         await rig.AddAsync("lab", await rig.SimulateAsync(1));
         await SendAsync(rig, $"PUT {Rules}", """{"routes":[{"name":"A","clusters":["lab"]}]}""");
 
@@ -215,7 +216,7 @@ public sealed class ReferenceTests
     [Fact]
     public async Task Connected_cluster_cannot_be_added_again_through_another_node()
     {
-        await using var rig = await ClusterRig.StartAsync([], [], TestServices.RemoveMonitor);
+        await using var rig = await ClusterRig.StartAsync([], [], workers: WorkerGroups.Incidents);
         var simulator = await rig.SimulateAsync(1);
         var existing = await rig.AddAsync("lab", simulator);
 

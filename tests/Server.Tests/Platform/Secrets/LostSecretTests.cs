@@ -5,6 +5,7 @@ using Jarvis.Server.Platform.Persistence;
 
 namespace Jarvis.Server.Tests.Platform.Secrets;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class LostSecretTests
 {
     // Both features are only saved, so the address needs no server.

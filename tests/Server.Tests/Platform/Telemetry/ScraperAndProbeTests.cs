@@ -6,6 +6,7 @@ using OpenTelemetry.Metrics;
 namespace Jarvis.Server.Tests.Platform.Telemetry;
 
 /// <summary>What programs without an account see: metrics scrapers and OAuth discovery.</summary>
+[WithWorkers(WorkerGroups.All)]
 public sealed class ScraperAndProbeTests
 {
     [Fact]

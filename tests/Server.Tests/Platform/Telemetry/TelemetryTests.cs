@@ -12,6 +12,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Jarvis.Server.Tests.Platform.Telemetry;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class TelemetryTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

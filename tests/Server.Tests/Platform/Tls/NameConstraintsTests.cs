@@ -14,6 +14,7 @@ using Microsoft.Extensions.Time.Testing;
 namespace Jarvis.Server.Tests.Platform.Tls;
 
 /// <summary>OpenSSL decides what a device that trusts the built-in CA accepts.</summary>
+[WithWorkers(WorkerGroups.All)]
 public sealed class NameConstraintsTests : IDisposable
 {
     private static readonly string[] Names = ["localhost", "::1", "cloud", "home.example.org", "203.0.113.7"];

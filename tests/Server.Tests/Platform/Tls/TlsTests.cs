@@ -12,6 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Jarvis.Server.Tests.Platform.Tls;
 
+[WithWorkers(WorkerGroups.All)]
 public sealed class TlsTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
