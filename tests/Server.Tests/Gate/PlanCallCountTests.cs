@@ -49,7 +49,7 @@ public sealed class PlanCallCountTests
             ("no_such_tool", new { })
         );
 
-        var (status, answer) = await rig.CallAsync(Tool, job, dryRun: true);
+        var (status, answer) = await rig.PreviewAsync(Tool, job);
 
         Assert.Equal(HttpStatusCode.BadRequest, status);
         Assert.StartsWith("Step 2: There is no guest nowhere", answer.GetProperty("detail").GetString());

@@ -287,7 +287,7 @@ public sealed class PlanSurroundingsTests
 
         foreach (var (tool, arguments) in calls)
         {
-            var (_, answer) = await rig.WithClockAsync(rig.CallAsync(tool, JsonElement.Parse(arguments), dryRun: true));
+            var (_, answer) = await rig.WithClockAsync(rig.PreviewAsync(tool, JsonElement.Parse(arguments)));
             var warnings =
                 answer.TryGetProperty("plan", out var plan) && plan.ValueKind is JsonValueKind.Object
                     ? string.Join(' ', plan.GetWarningTexts().EnumerateArray())

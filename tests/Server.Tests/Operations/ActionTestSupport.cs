@@ -88,7 +88,7 @@ internal static class ActionTestSupport
     /// <summary>Returns the summary and the warnings of a dry run that the gate does not refuse.</summary>
     public static async Task<string> PlanTextAsync(this ToolRig rig, string tool, object args)
     {
-        var (_, response) = await rig.CallAsync(tool, args, dryRun: true);
+        var (_, response) = await rig.PreviewAsync(tool, args);
         Assert.True(
             response.TryGetProperty("verdict", out var verdict)
                 && !verdict.GetString()!.StartsWith("DENY", StringComparison.Ordinal),
@@ -101,7 +101,7 @@ internal static class ActionTestSupport
     /// <summary>Asserts that the gate refuses the call because of the cluster's state, with this text in the reason.</summary>
     public static async Task AssertRefusedAsync(this ToolRig rig, string tool, object args, string reason)
     {
-        var (status, response) = await rig.CallAsync(tool, args, confirmed: true);
+        var (status, response) = await rig.TryConfirmedAsync(tool, args);
         Assert.True(status is HttpStatusCode.Conflict, $"{status} {response}");
         Assert.Contains(reason, response.GetProperty("detail").GetString(), StringComparison.Ordinal);
     }

@@ -7,7 +7,7 @@ internal static class PlanExtensions
 {
     public static async Task<JsonElement> PreviewPlanAsync(this ToolRig rig, string tool, object args)
     {
-        var (_, answer) = await rig.CallAsync(tool, args, dryRun: true);
+        var (_, answer) = await rig.PreviewAsync(tool, args);
         Assert.True(answer.TryGetProperty("plan", out var plan), answer.ToString());
         return plan;
     }

@@ -77,7 +77,7 @@ internal static class ToolsApi
                 .Select(tool => ToolView.From(tool, filter)),
         ];
 
-    private static async Task<
+    internal static async Task<
         Results<Ok<ToolCallResponse>, Accepted<ToolCallResponse>, ProblemHttpResult>
     > ExecuteAsync(
         HttpContext http,

@@ -65,8 +65,8 @@ public sealed class ProjectFileTests
         };
         var job = new { title = "Add", steps = new[] { new { tool = ChangeTool, args = change } } };
 
-        var (_, alone) = await rig.CallAsync(ChangeTool, change, dryRun: true);
-        var (_, inJob) = await rig.CallAsync("run_job", job, dryRun: true);
+        var (_, alone) = await rig.PreviewAsync(ChangeTool, change);
+        var (_, inJob) = await rig.PreviewAsync("run_job", job);
 
         Assert.All([alone, inJob], answer => AssertContainsAll($"{answer}", "password: !secret mqtt_password"));
     }

@@ -38,7 +38,7 @@ internal static class JobTestSupport
 
     public static async Task<JsonElement> PlanJobAsync(this ToolRig rig, object job)
     {
-        var (status, answer) = await rig.CallAsync(Tool, job, dryRun: true);
+        var (status, answer) = await rig.PreviewAsync(Tool, job);
         Assert.True(status is HttpStatusCode.OK, answer.ToString());
         return answer.GetProperty("plan");
     }

@@ -261,7 +261,7 @@ public sealed class JobUndoTests
             .GetProperty("undo");
         Assert.Equal(
             HttpStatusCode.OK,
-            (await rig.CallAsync("delete_guest", undo.GetProperty("args"), dryRun: true)).Status
+            (await rig.PreviewAsync("delete_guest", undo.GetProperty("args"))).Status
         );
 
         await rig.RunInProxmoxAsync("/nodes/pve2/lxc/556/status/start");

@@ -27,7 +27,7 @@ public sealed class LargeShutdownTests
 
         await rig.Cluster.Server.Time.RunForAsync(TimeSpan.FromMinutes(6), TimeSpan.FromSeconds(10));
         var second = await GetReadinessAsync(rig);
-        var (status, plan) = await rig.CallAsync("shutdown_cluster", new { }, dryRun: true);
+        var (status, plan) = await rig.PreviewAsync("shutdown_cluster", new { });
 
         Assert.Equal(calls, await CountGuestCallsAsync(rig, ""));
         Assert.Equal(first.GetRawText(), second.GetRawText());
@@ -57,7 +57,7 @@ public sealed class LargeShutdownTests
         await using var rig = await StartAsync();
         await rig.FaultAsync("slow", "*", ("seconds", "0.3"));
 
-        var (status, plan) = await rig.CallAsync("shutdown_cluster", new { }, dryRun: true);
+        var (status, plan) = await rig.PreviewAsync("shutdown_cluster", new { });
         var readiness = await GetReadinessAsync(rig);
 
         Assert.Equal(HttpStatusCode.OK, status);

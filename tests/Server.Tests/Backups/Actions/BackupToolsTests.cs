@@ -251,7 +251,7 @@ public sealed class BackupToolsTests
     }
 
     private static async Task<JsonElement> PlanAsync(ToolRig rig, object args) =>
-        (await rig.CallAsync("delete_backup", args, dryRun: true)).Answer.GetProperty("plan");
+        (await rig.PreviewAsync("delete_backup", args)).Answer.GetProperty("plan");
 
     /// <summary>Lists a guest's backups directly from the simulator, newest first.</summary>
     private static async Task<IReadOnlyList<string>> ListBackupsAsync(ToolRig rig, int vmid, string storage)

@@ -243,7 +243,7 @@ public sealed class RestoreDrillTests
             command,
             boot_timeout_s = 30,
         };
-        var (_, dryRun) = await rig.CallAsync(Tool, args, dryRun: true);
+        var (_, dryRun) = await rig.PreviewAsync(Tool, args);
         var (confirmedStatus, _) = await rig.CallAsync(Tool, args with { boot_timeout_s = 31 }, confirmed: true);
 
         await rig.ApproveAsync(Tool, args);

@@ -94,7 +94,7 @@ public sealed class RuleAgreementTests
 
     private static async Task<bool> IsOfferedAsync(ToolRig rig, string tool, object args)
     {
-        var (_, answer) = await rig.CallAsync(tool, args, dryRun: true);
+        var (_, answer) = await rig.PreviewAsync(tool, args);
         var isOffered = !answer.GetProperty("verdict").GetString()!.StartsWith("DENY", StringComparison.Ordinal);
         Assert.True(isOffered || answer.ToString().Contains("of memory", StringComparison.Ordinal), answer.ToString());
         return isOffered;

@@ -35,7 +35,7 @@ public sealed class ContainerAccessToolsTests : IDisposable
         await rig.RunAsync("shutdown_container", new { guest = 103 }, confirmed: true);
         var before = await ReadConfigAsync(rig);
 
-        var (_, preview) = await rig.CallAsync("add_device", Mount(103), dryRun: true);
+        var (_, preview) = await rig.PreviewAsync("add_device", Mount(103));
         AssertContainsAll(
             $"{preview.GetProperty("plan")}",
             "Mount /tank/media of pve2 at /media in cache (103)",

@@ -23,7 +23,7 @@ public sealed class BlockingSnapshotTests
         Assert.True(picker.GetProperty("targets")[0].GetProperty("available").GetBoolean());
         foreach (var tool in new[] { "evacuate_node", "maintain_node" })
         {
-            var (_, preview) = await rig.CallAsync(tool, new { node = "pve3" }, dryRun: true);
+            var (_, preview) = await rig.PreviewAsync(tool, new { node = "pve3" });
             var change = preview.GetProperty("plan").GetProperty("changes")[0];
             Assert.Equal(($"{Own} of ci (104)", "deleted"), (Read(change, "what"), Read(change, "after")));
         }

@@ -59,7 +59,7 @@ public sealed class EvacuationTests
     {
         await using var rig = await ActionTestSupport.StartAsync(new() { Scenario = "homelab" });
 
-        var plan = (await rig.CallAsync("evacuate_node", new { node = "hermes" }, dryRun: true)).Answer.GetProperty(
+        var plan = (await rig.PreviewAsync("evacuate_node", new { node = "hermes" })).Answer.GetProperty(
             "plan"
         );
 

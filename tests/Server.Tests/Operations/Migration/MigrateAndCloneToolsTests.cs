@@ -280,7 +280,7 @@ public sealed class MigrateAndCloneToolsTests
             );
         var before = await rig.GetGuestStatesAsync();
 
-        var plan = (await rig.CallAsync("evacuate_node", new { node = "pve1" }, dryRun: true)).Answer.GetProperty(
+        var plan = (await rig.PreviewAsync("evacuate_node", new { node = "pve1" })).Answer.GetProperty(
             "plan"
         );
         Assert.Contains(plan.GetWarningTexts().EnumerateArray(), w =>
@@ -330,5 +330,5 @@ public sealed class MigrateAndCloneToolsTests
     }
 
     private static async Task<JsonElement> PlanAsync(ToolRig rig, object args) =>
-        (await rig.CallAsync("migrate_guest", args, dryRun: true)).Answer.GetProperty("plan");
+        (await rig.PreviewAsync("migrate_guest", args)).Answer.GetProperty("plan");
 }

@@ -24,7 +24,7 @@ public sealed class MigrationVersionTests
             StringComparison.Ordinal
         );
 
-        var (_, drain) = await rig.CallAsync("evacuate_node", new { node = "pve3" }, dryRun: true);
+        var (_, drain) = await rig.PreviewAsync("evacuate_node", new { node = "pve3" });
         Assert.Contains(drain.GetProperty("plan").GetProperty("changes").EnumerateArray(), change =>
             change.ToString().Contains("ci (104)", StringComparison.Ordinal)
             && change.GetProperty("after").GetString()!.Contains("pve2", StringComparison.Ordinal)

@@ -136,7 +136,7 @@ public sealed class HaMaintenanceTests
 
         foreach (var tool in new[] { "evacuate_node", "maintain_node" })
         {
-            var (_, preview) = await rig.CallAsync(tool, new { node = "pve3" }, dryRun: true);
+            var (_, preview) = await rig.PreviewAsync(tool, new { node = "pve3" });
             var changes = preview.GetProperty("plan").GetProperty("changes").ToString();
             Assert.Contains(other, changes, StringComparison.Ordinal);
             Assert.DoesNotContain(node, changes, StringComparison.Ordinal);

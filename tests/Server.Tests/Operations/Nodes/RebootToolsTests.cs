@@ -196,7 +196,7 @@ public sealed class RebootToolsTests
             v.Nodes.Any(n => n is { Name: "pve3", Status: not NodeStatus.Online })
         );
 
-        var (_, dryRun) = await rig.CallAsync("reboot_node", new { node = "pve1" }, dryRun: true);
+        var (_, dryRun) = await rig.PreviewAsync("reboot_node", new { node = "pve1" });
 
         Assert.Contains(dryRun.GetProperty("plan").GetWarningTexts().EnumerateArray(), w =>
             w.GetString()!.Contains("would lose quorum", StringComparison.Ordinal)

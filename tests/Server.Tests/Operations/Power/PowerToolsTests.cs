@@ -180,7 +180,7 @@ public sealed class PowerToolsTests(SharedServers shared) : IClassFixture<Shared
 
     private static async Task<IReadOnlyList<string>> GetWarningsAsync(ToolRig rig, string tool, object args) =>
         [
-            .. (await rig.CallAsync(tool, args, dryRun: true))
+            .. (await rig.PreviewAsync(tool, args))
                 .Answer.GetProperty("plan")
                 .GetWarningTexts()
                 .EnumerateArray()

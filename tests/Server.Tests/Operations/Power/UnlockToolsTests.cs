@@ -41,7 +41,7 @@ public sealed class UnlockToolsTests
         {
             await LockAsync(rig.Tools, vmid, "migrate");
             var plan = (
-                await rig.Tools.CallAsync("unlock_guest", new { guest = vmid }, dryRun: true)
+                await rig.Tools.PreviewAsync("unlock_guest", new { guest = vmid })
             ).Answer.GetProperty("plan");
             Assert.Contains(plan.GetWarningTexts().EnumerateArray(), w =>
                 w.GetString()!.Contains($"`{command}`", StringComparison.Ordinal)

@@ -71,7 +71,7 @@ public sealed class CreateGuestToolsTests
         Assert.NotEqual(reboot, await GetPlanDigestAsync("reboot_node", new { node = "pve3" }));
 
         async Task<string?> GetPlanDigestAsync(string tool, object arguments) =>
-            (await rig.CallAsync(tool, arguments, dryRun: true)).Answer.GetProperty("seen").GetString();
+            (await rig.PreviewAsync(tool, arguments)).Answer.GetProperty("seen").GetString();
     }
 
     [Fact]

@@ -20,7 +20,7 @@ public sealed class InstallMediaTests
             file = Image,
             node = "pve2",
         };
-        var plan = (await rig.CallAsync("delete_install_media", args, dryRun: true)).Answer.GetProperty("plan");
+        var plan = (await rig.PreviewAsync("delete_install_media", args)).Answer.GetProperty("plan");
         Assert.Equal($"Delete {Image} from local.", plan.GetProperty("summary").GetString());
         Assert.Equal(before, await ListVolumesAsync(rig, "pve2"));
 

@@ -29,7 +29,7 @@ public sealed class ProvisioningToolsTests
             start = true,
         };
 
-        var (_, preview) = await rig.CallAsync("create_container", args, dryRun: true);
+        var (_, preview) = await rig.PreviewAsync("create_container", args);
         var (status, waiting) = await rig.CallAsync("create_container", args);
         Assert.Equal(HttpStatusCode.Accepted, status);
         var (_, decided) = await rig.DecideAsync(waiting.GetProperty("approval"), new { decision = "approve" });
@@ -167,7 +167,7 @@ public sealed class ProvisioningToolsTests
         foreach (var (tool, args, argument) in cases)
         {
             var json = JsonElement.Parse($"{{{args}}}");
-            var (_, preview) = await rig.CallAsync(tool, json, dryRun: true);
+            var (_, preview) = await rig.PreviewAsync(tool, json);
             var (_, refusal) = await rig.CallAsync(tool, json, confirmed: true);
 
             Assert.All([preview, refusal], response =>

@@ -18,7 +18,7 @@ public sealed class UndoTests
         const string Previous =
             "cores: not set; memory: 1 GiB; tags: not set; description: not set; start at boot: not set";
 
-        var (_, preview) = await rig.CallAsync("update_guest", JsonElement.Parse(Args), dryRun: true);
+        var (_, preview) = await rig.PreviewAsync("update_guest", JsonElement.Parse(Args));
         var result = await AssertUndoneAsync(rig, Container, "update_guest", Args);
 
         Assert.Equal(
@@ -111,7 +111,7 @@ public sealed class UndoTests
         await rig.PutToProxmoxAsync($"{Vm}/config", ("net1", Interface), ("description", "password=hunter2hunter2"));
         var args = new { guest = 104, device = "net1" };
 
-        var (_, preview) = await rig.CallAsync("remove_network_interface", args, dryRun: true);
+        var (_, preview) = await rig.PreviewAsync("remove_network_interface", args);
         var removed = await rig.RunAsync("remove_network_interface", args, confirmed: true);
         var changed = await rig.RunAsync("update_guest", new { guest = 104, description = "New" }, confirmed: true);
 

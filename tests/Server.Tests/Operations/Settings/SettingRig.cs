@@ -53,7 +53,7 @@ internal static class SettingRig
 
     public static async Task<JsonElement> PlanChangeAsync(this ToolRig rig, string line)
     {
-        var (status, answer) = await rig.CallAsync(SettingCall.Tool, Arguments(line), dryRun: true);
+        var (status, answer) = await rig.PreviewAsync(SettingCall.Tool, Arguments(line));
         Assert.True(status is HttpStatusCode.OK, $"{line}: {answer}");
         return answer.GetProperty("plan");
     }
@@ -62,7 +62,7 @@ internal static class SettingRig
     public static async Task AssertRefusedAsync(this ToolRig rig, object arguments, string reason)
     {
         var call = arguments is string line ? Arguments(line) : arguments;
-        var (status, answer) = await rig.CallAsync(SettingCall.Tool, call, confirmed: true);
+        var (status, answer) = await rig.TryConfirmedAsync(SettingCall.Tool, call);
         var text = JsonSerializer.Serialize(call);
         Assert.True(status >= HttpStatusCode.BadRequest, $"{text}: {status} {answer}");
         var detail = answer.GetProperty("detail").GetString()!;
