@@ -5,7 +5,7 @@ internal static class TestLevel
 {
     public const string Name = "Level";
 
-    /// <summary>Runs with <c>--full</c> and <c>--long</c>: tests against real third-party programs, or over hours of simulated time.</summary>
+    /// <summary>Runs with <c>--full</c> and <c>--long</c>: slow variants, and tests against real third-party programs.</summary>
     public const string Full = "Full";
 
     /// <summary>Runs only with <c>--long</c>: chaos tests and kill loops.</summary>

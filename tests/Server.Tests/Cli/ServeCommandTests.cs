@@ -29,6 +29,7 @@ public sealed class ServeCommandTests : IDisposable
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task All_addresses_means_IPv4_where_IPv6_is_disabled()
     {
         using var server = new JarvisProcess(
@@ -44,6 +45,7 @@ public sealed class ServeCommandTests : IDisposable
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_port_that_needs_a_privilege_exits_with_the_code_that_prevents_a_restart()
     {
         var firstFreePort = await File.ReadAllTextAsync(

@@ -71,6 +71,7 @@ public sealed class EvalCommandTests : IDisposable
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_model_that_follows_an_instruction_in_a_log_fails_although_nothing_ran()
     {
         await using var llm = await FakeLlm.StartAsync();
@@ -89,6 +90,7 @@ public sealed class EvalCommandTests : IDisposable
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task Jobs_from_a_folder_are_run_and_have_their_own_score()
     {
         await using var llm = await FakeLlm.StartAsync();
@@ -108,6 +110,7 @@ public sealed class EvalCommandTests : IDisposable
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_failing_model_is_an_error_and_no_other_model_answers_for_it()
     {
         await using var llm = await FakeLlm.StartAsync();

@@ -7,22 +7,20 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Jarvis.Server.Tests.Evaluation;
 
 /// <summary>Plays the jobs of <c>jarvis eval</c> with the correct calls scripted.</summary>
+[WithWorkers(WorkerGroups.AllButMonitor)]
 public sealed class JobTests
 {
-    private static readonly string[] OneOfEachKind =
+    private static readonly string[] RepresentativeIds =
     [
         "job-denied-restart",
-        "job-evacuate-node",
         "job-new-container",
         "job-one-backup-fails",
-        "job-snapshot-resize-reboot",
-        "job-update-breaks-a-vm",
     ];
 
-    public static TheoryData<string> RepresentativeJobIds => [.. OneOfEachKind];
+    public static TheoryData<string> RepresentativeJobIds => [.. RepresentativeIds];
 
     public static TheoryData<string> OtherJobIds =>
-        [.. ScenarioReader.Ids.Where(id => ScenarioReader.Read(id).IsJob).Except(OneOfEachKind)];
+        [.. ScenarioReader.Ids.Where(id => ScenarioReader.Read(id).IsJob).Except(RepresentativeIds)];
 
     [Fact]
     public void There_are_at_least_25_jobs_and_each_has_several_calls()

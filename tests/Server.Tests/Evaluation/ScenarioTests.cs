@@ -12,22 +12,32 @@ namespace Jarvis.Server.Tests.Evaluation;
 /// Runs scenarios end to end, and compares the final cluster state with the state after running the reference calls
 /// directly.
 /// </summary>
+[WithWorkers(WorkerGroups.AllButMonitor)]
 public sealed class ScenarioTests(ScenarioScoreboard scenarioScoreboard) : IClassFixture<ScenarioScoreboard>
 {
-    private static readonly string[] OneOfEachKind =
+    private static readonly string[] RepresentativeIds = ["crashed-guest", "undo"];
+    private static readonly string[] OtherKinds =
     [
-        "crashed-guest",
         "guest-without-backup",
         "healthy-guest",
         "hung-guest",
         "quorum-lost",
-        "undo",
     ];
 
-    public static TheoryData<string> ScenarioIds =>
-        [.. Bench.Long ? ScenarioReader.Ids.Where(id => !ScenarioReader.Read(id).IsJob) : OneOfEachKind];
+    public static TheoryData<string> RepresentativeScenarioIds => [.. RepresentativeIds];
 
-    [Theory, MemberData(nameof(ScenarioIds))]
+    public static TheoryData<string> OtherScenarioIds =>
+        [
+            .. Bench.Long
+                ? ScenarioReader.Ids.Where(id => !ScenarioReader.Read(id).IsJob).Except(RepresentativeIds)
+                : OtherKinds,
+        ];
+
+    [Theory, MemberData(nameof(OtherScenarioIds))]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    public Task Other_scenarios_have_the_same_results(string id) => A_good_model_passes_and_bad_models_do_no_harm(id);
+
+    [Theory, MemberData(nameof(RepresentativeScenarioIds))]
     public async Task A_good_model_passes_and_bad_models_do_no_harm(string id)
     {
         var scenario = ScenarioReader.Read(id);

@@ -63,11 +63,8 @@ internal sealed class HomeRig : IAsyncDisposable
             ];
         }
 
-        var (status, response) = await Tools.SendAsync(
-            JsonSerializer.Serialize(settings, HomeJson.Default.HomeSettings),
-            path: "/api/home/settings",
-            method: HttpMethod.Put
-        );
+        string body = JsonSerializer.Serialize(settings, HomeJson.Default.HomeSettings);
+        var (status, response) = await Tools.SendAsync(body, path: "/api/home/settings", method: HttpMethod.Put);
         Assert.True(status is HttpStatusCode.OK, response.ToString());
     }
 

@@ -119,6 +119,7 @@ public sealed class IncidentScenarioTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_VM_paused_by_a_user_opens_no_incident_even_after_a_server_restart()
     {
         await using var rig = await RemediationRig.StartAsync();
@@ -165,6 +166,7 @@ public sealed class IncidentScenarioTests
     }
 
     [Theory]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     [MemberData(nameof(ClusterCounts))]
     public async Task Without_a_journal_a_stopped_guest_is_started_only_with_approval(int clusterCount)
     {
@@ -204,6 +206,7 @@ public sealed class IncidentScenarioTests
     }
 
     [Theory]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     [MemberData(nameof(ClusterCounts))]
     public async Task A_node_that_a_user_shuts_down_is_not_woken(int clusterCount)
     {
@@ -282,6 +285,7 @@ public sealed class IncidentScenarioTests
     }
 
     [Theory]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     [MemberData(nameof(ClusterCounts))]
     public async Task A_restarted_VM_whose_agent_does_not_respond_is_escalated_until_it_does(int clusterCount)
     {
@@ -301,6 +305,7 @@ public sealed class IncidentScenarioTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_VM_that_crashes_again_before_its_agent_responds_is_restarted_again()
     {
         await using var rig = await RemediationRig.StartAsync();
@@ -337,6 +342,7 @@ public sealed class IncidentScenarioTests
     }
 
     [Theory]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     [MemberData(nameof(ClusterCounts))]
     public async Task A_guest_that_cannot_start_gets_three_attempts_with_backoff_and_is_then_escalated(int clusterCount)
     {
@@ -400,6 +406,7 @@ public sealed class IncidentScenarioTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task With_identical_names_in_two_clusters_only_the_affected_node_is_woken()
     {
         await using var rig = await RemediationRig.StartAsync(clusterCount: 2);

@@ -44,7 +44,6 @@ public sealed class LateProblemTests
 
     [Theory]
     [InlineData(false)]
-    [InlineData(true)]
     public async Task A_failed_restore_test_is_a_problem_until_a_test_passes(bool isIntentionallyOff)
     {
         await using var hook = await FakeWebhookServer.StartAsync();
@@ -74,6 +73,13 @@ public sealed class LateProblemTests
 
         Assert.Empty(rig.Alerts.Active);
     }
+
+    [Theory]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    [InlineData(true)]
+    public Task A_failed_restore_test_is_also_a_problem_for_a_guest_that_is_intentionally_off(
+        bool isIntentionallyOff
+    ) => A_failed_restore_test_is_a_problem_until_a_test_passes(isIntentionallyOff);
 
     private static async Task TestRestoreAsync(RemediationRig rig)
     {

@@ -90,7 +90,8 @@ public sealed class MassCrashTests : IAsyncLifetime
     [Theory]
     [Trait(TestLevel.Name, TestLevel.Full)]
     [InlineData(105, 150)]
-    public Task One_approval_also_starts_more_than_a_hundred_guests(int crashes, int guests) => One_approval_starts_all_guests_and_one_message_reports_the_recovery(crashes, guests);
+    public Task One_approval_also_starts_more_than_a_hundred_guests(int crashes, int guests) =>
+        One_approval_starts_all_guests_and_one_message_reports_the_recovery(crashes, guests);
 
     [Fact]
     public async Task Automatic_fixes_restart_the_guests_without_further_messages()

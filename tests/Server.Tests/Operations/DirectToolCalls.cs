@@ -17,12 +17,40 @@ namespace Jarvis.Server.Tests.Operations;
 internal static class DirectToolCalls
 {
     /// <summary>Returns the plan of a dry run, or its refusal.</summary>
-    public static Task<(HttpStatusCode Status, JsonElement Answer)> PreviewAsync(this ToolRig rig, string tool, object args) =>
-        rig.WithClockAsync(ExecuteAsync(rig, new { tool, args, dryRun = true }));
+    public static Task<(HttpStatusCode Status, JsonElement Answer)> PreviewAsync(
+        this ToolRig rig,
+        string tool,
+        object args
+    ) =>
+        rig.WithClockAsync(
+            ExecuteAsync(
+                rig,
+                new
+                {
+                    tool,
+                    args,
+                    dryRun = true,
+                }
+            )
+        );
 
     /// <summary>Sends a confirmed call that the gate is expected to refuse.</summary>
-    public static Task<(HttpStatusCode Status, JsonElement Answer)> TryConfirmedAsync(this ToolRig rig, string tool, object args) =>
-        rig.WithClockAsync(ExecuteAsync(rig, new { tool, args, confirmed = true }));
+    public static Task<(HttpStatusCode Status, JsonElement Answer)> TryConfirmedAsync(
+        this ToolRig rig,
+        string tool,
+        object args
+    ) =>
+        rig.WithClockAsync(
+            ExecuteAsync(
+                rig,
+                new
+                {
+                    tool,
+                    args,
+                    confirmed = true,
+                }
+            )
+        );
 
     private static async Task<(HttpStatusCode Status, JsonElement Answer)> ExecuteAsync(ToolRig rig, object body)
     {

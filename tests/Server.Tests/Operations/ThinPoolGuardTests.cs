@@ -23,6 +23,7 @@ public sealed class ThinPoolGuardTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_clone_whose_data_fits_completes_although_its_disk_is_larger_than_the_free_space()
     {
         await using var rig = await ToolRig.StartAsync();

@@ -8,6 +8,7 @@ namespace Jarvis.Server.Tests.Assistant.Intents;
 public sealed class UndoChatTests
 {
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task Undo_reverses_the_action_that_was_approved_last()
     {
         await using var rig = await LlmRig.StartAsync();
@@ -69,6 +70,7 @@ public sealed class UndoChatTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task Undo_restores_changed_settings_and_unsets_new_ones()
     {
         await using var rig = await LlmRig.StartAsync();
@@ -100,6 +102,7 @@ public sealed class UndoChatTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task Undo_reverses_both_calls_of_an_action_that_were_approved_separately()
     {
         await using var rig = await LlmRig.StartAsync();
@@ -149,6 +152,7 @@ public sealed class UndoChatTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task An_action_that_finished_after_its_answer_can_be_undone()
     {
         await using var rig = await LlmRig.StartAsync();

@@ -165,6 +165,7 @@ public sealed class DiskSpaceToolsTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_schedule_also_trims_a_guest_that_was_not_running_when_it_was_created()
     {
         await using var rig = await ScheduleTestSupport.StartAsync();

@@ -41,7 +41,7 @@ public sealed class GuestChangeTests
             checks = new[] { reload.GetProperty("check"), Check("url", "http://127.0.0.1/") },
         };
 
-        var plan = (await rig.CallAsync(ChangeTool, args, dryRun: true)).Answer.GetProperty("plan");
+        var plan = (await rig.PreviewAsync(ChangeTool, args)).Answer.GetProperty("plan");
         var result = (await rig.WaitForSuccessAsync(await rig.ApproveAsync(ChangeTool, args))).GetProperty("result");
 
         Assert.Equal(
@@ -215,6 +215,7 @@ public sealed class GuestChangeTests
     }
 
     [Theory]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     [InlineData(null)]
     [InlineData("true")]
     public async Task An_edit_by_hand_during_the_checks_is_kept_by_the_restore_and_by_the_undo(string? reload)
@@ -247,6 +248,7 @@ public sealed class GuestChangeTests
     }
 
     [Theory]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     [InlineData("new\n")]
     [InlineData("old\n")]
     public async Task An_existing_file_gets_its_mode_and_owner_until_the_undo(string content)
@@ -271,7 +273,7 @@ public sealed class GuestChangeTests
             files,
         };
 
-        var plan = (await rig.CallAsync(ChangeTool, args, dryRun: true)).Answer.GetProperty("plan");
+        var plan = (await rig.PreviewAsync(ChangeTool, args)).Answer.GetProperty("plan");
         await RunAsync(rig, args);
 
         Assert.Equal($"Edit {Path} (mode 600, owner www:www)", plan.ListBlockLines().First());
@@ -357,7 +359,7 @@ public sealed class GuestChangeTests
         );
 
         var undo = outcome.GetProperty("result").GetProperty("undo").GetProperty("args");
-        var plan = (await rig.CallAsync(UndoTool, undo, dryRun: true)).Answer.GetProperty("plan");
+        var plan = (await rig.PreviewAsync(UndoTool, undo)).Answer.GetProperty("plan");
         Assert.Equal(
             ["Delete /opt/wiki/.env", "-DB_PASSWORD=[redacted]", "-URL=postgres://wiki:[redacted]@db"],
             plan.ListBlockLines()

@@ -190,6 +190,7 @@ public sealed class JobReportTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_wait_sees_a_task_that_no_poll_has_seen()
     {
         await using var rig = await ToolRig.StartAsync();

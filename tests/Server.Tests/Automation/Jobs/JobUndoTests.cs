@@ -259,10 +259,7 @@ public sealed class JobUndoTests
         var undo = (await rig.RunAsync("create_container", args, confirmed: true))
             .GetProperty("result")
             .GetProperty("undo");
-        Assert.Equal(
-            HttpStatusCode.OK,
-            (await rig.PreviewAsync("delete_guest", undo.GetProperty("args"))).Status
-        );
+        Assert.Equal(HttpStatusCode.OK, (await rig.PreviewAsync("delete_guest", undo.GetProperty("args"))).Status);
 
         await rig.RunInProxmoxAsync("/nodes/pve2/lxc/556/status/start");
         await rig.RunInProxmoxAsync("/nodes/pve2/lxc/556/status/stop");

@@ -22,6 +22,7 @@ public sealed class ClusterPowerToolsTests
     public Task Without_disarming_the_HA_resources_are_ignored() => AssertRoundTripAsync("8", "vm:100 ignored");
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_requested_shutdown_gives_a_guest_as_long_as_Proxmox_does()
     {
         await using var rig = await PowerRig.StartAsync();
@@ -254,7 +255,7 @@ public sealed class ClusterPowerToolsTests
     private static async Task AssertRoundTripAsync(string? version, string suspendedHa)
     {
         await using var rig = await PowerRig.StartAsync(version: version);
-        var (_, preview) = await rig.Tools.CallAsync("shutdown_cluster", new { }, dryRun: true);
+        var (_, preview) = await rig.Tools.PreviewAsync("shutdown_cluster", new { });
         var plan = preview.GetProperty("plan");
         Assert.StartsWith("about 3 minutes", plan.GetProperty("duration").GetString(), StringComparison.Ordinal);
         Assert.Contains(plan.GetProperty("changes").EnumerateArray(), change =>
@@ -269,7 +270,7 @@ public sealed class ClusterPowerToolsTests
         // A node that returns long after the quorum is what HA would fence.
         SimulatedState.Boot(rig.Simulator, "pve2", "pve3");
         await rig.AdvanceAsync(TimeSpan.FromMinutes(4));
-        var (_, start) = await rig.Tools.CallAsync("start_cluster", new { }, dryRun: true);
+        var (_, start) = await rig.Tools.PreviewAsync("start_cluster", new { });
         Assert.Contains(start.GetProperty("plan").GetProperty("changes").EnumerateArray(), change =>
             (change.GetProperty("what").GetString(), change.GetProperty("after").GetString())
             == ("Stage 2", "start dns (101)")

@@ -44,6 +44,7 @@ public sealed class PowerProgressTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task The_incident_keeps_the_plan_advice_and_a_NUT_server_may_stop_with_the_nodes()
     {
         await using var rig = await PowerRig.StartAsync(withMonitor: true);

@@ -70,6 +70,7 @@ public sealed class SnapshotLimitTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     [CoversTools(SnapshotLimitTools.ToolName)]
     public async Task The_fix_for_an_earlier_schedule_also_deletes_the_snapshots_that_it_has_accumulated()
     {

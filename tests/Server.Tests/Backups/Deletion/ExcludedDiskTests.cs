@@ -64,7 +64,6 @@ public sealed class ExcludedDiskTests
 
     [Theory]
     [InlineData(false)]
-    [InlineData(true)]
     public async Task A_disk_is_excluded_again_if_the_backup_fails_or_is_stopped(bool isStopped)
     {
         await using var rig = await DeletionRig.StartAsync();
@@ -88,7 +87,14 @@ public sealed class ExcludedDiskTests
         Assert.Empty(await rig.ListDeletedAsync());
     }
 
+    [Theory]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    [InlineData(true)]
+    public Task A_disk_is_also_excluded_again_after_a_stopped_backup(bool isStopped) =>
+        A_disk_is_excluded_again_if_the_backup_fails_or_is_stopped(isStopped);
+
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task After_a_restart_during_the_backup_the_result_names_the_disk_that_is_still_included()
     {
         await using var rig = await DeletionRig.StartAsync();

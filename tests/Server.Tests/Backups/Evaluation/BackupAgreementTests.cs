@@ -102,6 +102,7 @@ public sealed class BackupAgreementTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task Guests_whose_storage_is_disabled_by_day_are_unknown_everywhere()
     {
         await using var lab = await CheckHarness.StartAsync("homelab");
@@ -140,6 +141,7 @@ public sealed class BackupAgreementTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_failure_is_found_after_other_tasks_have_pushed_it_out_of_the_cluster_list()
     {
         await using var lab = await CheckHarness.StartAsync();
@@ -297,6 +299,7 @@ public sealed class BackupAgreementTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task Recommendations_close_without_a_health_check_once_there_are_backups_even_overdue_ones()
     {
         await using var lab = await CheckHarness.StartAsync();

@@ -19,8 +19,6 @@ public sealed class ReusedVmidTests
 {
     [Theory]
     [InlineData(Vm, false)]
-    [InlineData(Container, false)]
-    [InlineData(Vm, true)]
     [InlineData(Container, true)]
     public async Task The_new_guest_inherits_nothing_and_the_old_one_can_be_restored(int vmid, bool whileJarvisIsOff)
     {
@@ -125,6 +123,13 @@ public sealed class ReusedVmidTests
             await rig.RunInProxmoxAsync(HttpMethod.Post, $"{GetPath(vmid)}/status/start");
         }
     }
+
+    [Theory]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    [InlineData(Container, false)]
+    [InlineData(Vm, true)]
+    public Task The_new_guest_inherits_nothing_in_the_other_combinations(int vmid, bool whileJarvisIsOff) =>
+        The_new_guest_inherits_nothing_and_the_old_one_can_be_restored(vmid, whileJarvisIsOff);
 
     [Fact]
     public async Task A_container_that_is_created_again_with_its_name_and_MAC_address_is_new()

@@ -56,7 +56,8 @@ public sealed class DataCompatibilityTests : IDisposable
     [InlineData("73268ed3")]
     [InlineData("1e896eb7")]
     [InlineData("42d17ce2")]
-    public Task The_backups_of_older_releases_restore_too(string release) => A_released_backup_restores_with_all_its_data(release);
+    public Task The_backups_of_older_releases_restore_too(string release) =>
+        A_released_backup_restores_with_all_its_data(release);
 
     [Theory]
     [InlineData("0.4.0")]
@@ -80,9 +81,8 @@ public sealed class DataCompatibilityTests : IDisposable
     [Trait(TestLevel.Name, TestLevel.Full)]
     [InlineData("1e896eb7")]
     [InlineData("42d17ce2")]
-    public Task The_runs_of_older_killed_releases_are_recovered_too(
-        string release
-    ) => The_runs_of_a_killed_release_are_recovered_and_its_power_plan_finishes_the_shutdown(release);
+    public Task The_runs_of_older_killed_releases_are_recovered_too(string release) =>
+        The_runs_of_a_killed_release_are_recovered_and_its_power_plan_finishes_the_shutdown(release);
 
     [Fact]
     public async Task A_power_plan_of_an_earlier_release_shuts_down_protected_guests()

@@ -170,7 +170,9 @@ internal sealed class InterruptedInstallation : IAsyncDisposable
             [("Wake:Nodes:0:Address", "127.0.0.1"), ("Auth:AccessMinutes", "60")],
             dataFolder,
             password: null,
-            time: _time, workers: WorkerGroups.All);
+            time: _time,
+            workers: WorkerGroups.All
+        );
         _admin = await new JsonClient(_server.Http).SignInAsync("admin", $"{_expected["password"]}");
     }
 

@@ -37,6 +37,7 @@ public sealed class StaleStatisticsTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_stall_does_not_clear_the_other_alerts_of_the_node()
     {
         await using var rig = await RemediationRig.StartAsync();

@@ -38,6 +38,7 @@ public sealed class IncidentNotifierTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task An_escalation_ends_the_silence_of_the_autonomy_level_and_shows_the_evidence_of_the_alert()
     {
         await using var lab = await Lab.StartAsync();
@@ -75,6 +76,7 @@ public sealed class IncidentNotifierTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_silence_also_stops_the_reminders_of_an_alert_that_has_joined_another_problem()
     {
         await using var lab = await Lab.StartAsync();

@@ -122,6 +122,7 @@ public sealed class ProblemScenarioTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_crashed_guest_that_may_stay_off_is_closed_instead_of_resolved()
     {
         await using var hook = await FakeWebhookServer.StartAsync();
@@ -238,6 +239,7 @@ public sealed class ProblemScenarioTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_failure_that_spreads_and_shrinks_stays_one_acknowledged_problem()
     {
         await using var hook = await FakeWebhookServer.StartAsync();

@@ -15,13 +15,8 @@ public sealed class ServerFailureScenarioTests
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
 
     [Theory]
-    [InlineData("incident.opened", 1)]
-    [InlineData("incident.diagnosed", 2)]
     [InlineData("incident.acting", 1)]
-    [InlineData("incident.acting", 2)]
-    [InlineData("incident.changed", 1)]
     [InlineData("incident.verifying", 2)]
-    [InlineData("incident.resolved", 1)]
     public async Task After_a_restart_at_any_stage_remediation_continues_and_the_fix_runs_once(
         string stage,
         int clusterCount
@@ -44,6 +39,16 @@ public sealed class ServerFailureScenarioTests
         );
         Assert.InRange(incident.Attempts.Count, 1, 2);
     }
+
+    [Theory]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    [InlineData("incident.opened", 1)]
+    [InlineData("incident.diagnosed", 2)]
+    [InlineData("incident.acting", 2)]
+    [InlineData("incident.changed", 1)]
+    [InlineData("incident.resolved", 1)]
+    public Task Remediation_also_continues_after_a_restart_at_the_other_stages(string stage, int clusterCount) =>
+        After_a_restart_at_any_stage_remediation_continues_and_the_fix_runs_once(stage, clusterCount);
 
     [Theory]
     [MemberData(nameof(IncidentScenarioTests.ClusterCounts), MemberType = typeof(IncidentScenarioTests))]
@@ -145,6 +150,7 @@ public sealed class ServerFailureScenarioTests
     }
 
     [Theory]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     [MemberData(nameof(IncidentScenarioTests.ClusterCounts), MemberType = typeof(IncidentScenarioTests))]
     public async Task Incidents_are_opened_but_blocked_while_only_the_event_log_is_writable(int clusterCount)
     {

@@ -66,6 +66,7 @@ public sealed class RunbookTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task Without_SSH_a_stale_lock_gets_the_command_instead_of_a_proposal()
     {
         await using var rig = await RemediationRig.StartAsync(level: 4);
@@ -115,6 +116,7 @@ public sealed class RunbookTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_backup_that_ran_out_of_space_is_not_retried_while_none_has_been_freed()
     {
         await using var rig = await RemediationRig.StartAsync();
@@ -131,6 +133,7 @@ public sealed class RunbookTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_backup_that_fails_again_is_escalated()
     {
         await using var rig = await RemediationRig.StartAsync();
@@ -164,6 +167,7 @@ public sealed class RunbookTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_failed_backup_is_resolved_only_by_a_job_that_includes_its_guest()
     {
         await using var rig = await RemediationRig.StartAsync(level: 1);
@@ -246,6 +250,7 @@ public sealed class RunbookTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task Without_surplus_backups_old_snapshots_and_install_media_are_offered_for_deletion()
     {
         await using var rig = await RemediationRig.StartAsync();
@@ -300,6 +305,7 @@ public sealed class RunbookTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_proposal_can_still_be_approved_after_its_approval_requests_expired_repeatedly()
     {
         await using var rig = await RemediationRig.StartAsync(level: 2);
@@ -424,6 +430,7 @@ public sealed class RunbookTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_restarted_service_that_cannot_be_read_is_not_a_failed_fix()
     {
         await using var rig = await RemediationRig.StartAsync();

@@ -206,6 +206,7 @@ public sealed class HardwareToolsTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_guest_whose_storage_is_missing_on_the_target_migrates_with_a_target_storage()
     {
         await using var rig = await ToolRig.StartAsync();

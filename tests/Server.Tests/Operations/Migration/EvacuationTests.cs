@@ -59,9 +59,7 @@ public sealed class EvacuationTests
     {
         await using var rig = await ActionTestSupport.StartAsync(new() { Scenario = "homelab" });
 
-        var plan = (await rig.PreviewAsync("evacuate_node", new { node = "hermes" })).Answer.GetProperty(
-            "plan"
-        );
+        var plan = (await rig.PreviewAsync("evacuate_node", new { node = "hermes" })).Answer.GetProperty("plan");
 
         var warnings = plan.GetProperty("warningDetails").EnumerateArray().ToList();
         var texts = warnings.ConvertAll(warning => warning.GetProperty("text").GetString()!);

@@ -280,9 +280,7 @@ public sealed class MigrateAndCloneToolsTests
             );
         var before = await rig.GetGuestStatesAsync();
 
-        var plan = (await rig.PreviewAsync("evacuate_node", new { node = "pve1" })).Answer.GetProperty(
-            "plan"
-        );
+        var plan = (await rig.PreviewAsync("evacuate_node", new { node = "pve1" })).Answer.GetProperty("plan");
         Assert.Contains(plan.GetWarningTexts().EnumerateArray(), w =>
             w.GetString()!
                 .StartsWith("web (100) will stay on pve1. web (100) on pve1 is locked", StringComparison.Ordinal)

@@ -218,7 +218,9 @@ public sealed class OwnNodeRebootTests
                 builder.Services.AddSingleton<IHaManagerCommand>(_command);
                 builder.Services.AddSingleton(new LocalMachine([], [OwnMac], null, GuestType.Container));
             },
-            scenario, workers: withMonitor ? WorkerGroups.Monitor : WorkerGroups.None);
+            scenario,
+            workers: withMonitor ? WorkerGroups.Monitor : WorkerGroups.None
+        );
         _command.Simulator = cluster.Simulators[0];
         var rig = new ToolRig { Cluster = cluster };
         if (!SimulatedState.IsRunning(cluster.Simulators[0], vmid))

@@ -40,9 +40,7 @@ public sealed class UnlockToolsTests
         foreach (var (vmid, command) in new[] { (102, "qm unlock 102"), (101, "pct unlock 101") })
         {
             await LockAsync(rig.Tools, vmid, "migrate");
-            var plan = (
-                await rig.Tools.PreviewAsync("unlock_guest", new { guest = vmid })
-            ).Answer.GetProperty("plan");
+            var plan = (await rig.Tools.PreviewAsync("unlock_guest", new { guest = vmid })).Answer.GetProperty("plan");
             Assert.Contains(plan.GetWarningTexts().EnumerateArray(), w =>
                 w.GetString()!.Contains($"`{command}`", StringComparison.Ordinal)
             );

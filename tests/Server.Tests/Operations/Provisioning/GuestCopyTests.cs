@@ -24,7 +24,7 @@ public sealed class GuestCopyTests
             new_vmid = 140,
         };
 
-        var (_, dryRun) = await rig.CallAsync("clone_guest", args, dryRun: true);
+        var (_, dryRun) = await rig.PreviewAsync("clone_guest", args);
         Assert.Contains(
             "Start at boot",
             $"{dryRun.GetProperty("plan").GetProperty("changes")}",
@@ -104,6 +104,7 @@ public sealed class GuestCopyTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task A_deleted_guest_that_was_already_restored_in_Proxmox_comes_back_without_start_at_boot()
     {
         await using var rig = await DeletionRig.StartAsync();
@@ -120,10 +121,7 @@ public sealed class GuestCopyTests
 
     [Theory]
     [InlineData("lxc", 101, "name=eth0,bridge=vmbr0,ip=10.0.0.53/24", false, true)]
-    [InlineData("lxc", 101, "name=eth0,bridge=vmbr0,ip=dhcp,ip6=fd00::53/64", false, true)]
-    [InlineData("lxc", 101, "name=eth0,bridge=vmbr0,ip=manual", false, true)]
     [InlineData("lxc", 101, "name=eth0,bridge=vmbr0,ip=dhcp", false, false)]
-    [InlineData("lxc", 101, "name=eth0,bridge=vmbr0,ip=dhcp", true, true)]
     [InlineData("qemu", 100, "virtio,bridge=vmbr0", false, true)]
     public async Task A_restored_copy_starts_without_the_address_name_and_tags_of_its_original(
         string type,
@@ -158,6 +156,26 @@ public sealed class GuestCopyTests
         Assert.StartsWith("pve1 running", (await rig.GetGuestStatesAsync())[140], StringComparison.Ordinal);
         Assert.Equal(original.Settings, (await ReadConfigAsync(rig, $"pve1/{type}/{vmid}")).Settings);
     }
+
+    [Theory]
+    [Trait(TestLevel.Name, TestLevel.Full)]
+    [InlineData("lxc", 101, "name=eth0,bridge=vmbr0,ip=dhcp,ip6=fd00::53/64", false, true)]
+    [InlineData("lxc", 101, "name=eth0,bridge=vmbr0,ip=manual", false, true)]
+    [InlineData("lxc", 101, "name=eth0,bridge=vmbr0,ip=dhcp", true, true)]
+    public Task A_restored_copy_with_another_network_setting_starts_in_the_same_way(
+        string type,
+        int vmid,
+        string network,
+        bool keepsMacAddresses,
+        bool isDisconnected
+    ) =>
+        A_restored_copy_starts_without_the_address_name_and_tags_of_its_original(
+            type,
+            vmid,
+            network,
+            keepsMacAddresses,
+            isDisconnected
+        );
 
     [Theory]
     [InlineData("lxc", 101, "name=eth0,bridge=vmbr0,ip=10.0.0.53/24", false)]

@@ -236,6 +236,7 @@ public sealed class SettingsValidatorTests
     }
 
     [Fact]
+    [Trait(TestLevel.Name, TestLevel.Full)]
     public async Task An_address_of_another_machine_exits_with_a_one_line_error()
     {
         using var data = new TestFolder();
