@@ -153,8 +153,8 @@ internal static class TagDefinitions
     [
         new(LogTag.HaLockLost)
         {
-            Errors = ["ha-lock-lost", "ha-watchdog-expired"],
-            Patterns = ["=> lost_(?:agent|manager)_lock"],
+            Errors = ["ha-lock-lost"],
+            Patterns = ["=> lost_(?:agent|manager)_lock|watchdog expired"],
         },
         new(LogTag.HaLockRegained)
         {
