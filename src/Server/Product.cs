@@ -197,11 +197,9 @@ internal static class Product
         builder.AddGate();
         builder.AddRestoreDrills();
         builder.AddGuestDeletion();
-        builder.AddRollingUpdates();
+        builder.AddUpdates();
         builder.AddPower();
-        builder.AddGuestUpdates();
         builder.AddGuestChanges();
-        builder.AddDiskSpace();
         builder.AddSchedules();
         builder.AddJobs();
         builder.AddAssistant();

@@ -7,6 +7,7 @@ using Jarvis.Server.Gate.Endpoints;
 using Jarvis.Server.Gate.OAuth;
 using Jarvis.Server.Gate.Targets;
 using Jarvis.Server.LanguageModels.ToolResults;
+using Jarvis.Server.Operations;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Platform.Secrets;
@@ -31,6 +32,7 @@ internal static class GateSetup
             .AddSingleton<ICallerResolver, CallerResolver>()
             .AddSingleton<TargetStateProvider>()
             .AddSingleton<ProtectionReader>()
+            .AddSingleton<IProtectionReader>(services => services.GetRequiredService<ProtectionReader>())
             .AddSingleton<TaskRunReconciler>()
             .AddSingleton<JobHost>()
             .AddSingleton<Func<SafetyKernel>>(services => services.GetRequiredService<SafetyKernel>)

@@ -83,12 +83,6 @@ internal static class MonitoringSetup
             .AddWorker<HealthScanWorker>()
             .AddWorker<FirstHealthScanWorker>()
             .AddWorker<RecommendationRecheckWorker>()
-            .AddSingleton(s => new AptPackageReader(
-                "/",
-                AppContext.BaseDirectory,
-                s.GetRequiredService<TimeProvider>()
-            ))
-            .AddWorker<InstalledUpdateWorker>()
             .AddClusterData<RecommendationCleanup>();
         foreach (var step in ServerTypes.GetSubclasses<IHealthScanStep>())
         {

@@ -1,3 +1,7 @@
+using Jarvis.Server.Automation.DiskSpace;
+using Jarvis.Server.Automation.Power.Sequences;
+using Jarvis.Server.Automation.RestorePoints;
+using Jarvis.Server.Automation.Schedules;
 using Jarvis.Server.Clusters.ProxmoxApi;
 using Jarvis.Server.Clusters.Settings;
 using Jarvis.Server.Operations.Addresses;
@@ -45,12 +49,10 @@ internal static class OperationsSetup
             .AddSingleton<DownloadUrlChecker>();
         builder.Services.AddSingleton<ProvisioningChoicesReader>();
         builder.Services.AddSingleton<IsoUploader>();
-        builder.Services.AddSingleton<NodeWaker>().AddSingleton<MaintenanceRunner>();
-        builder.Services.AddSingleton(new AptLimits()).AddSingleton<AptRunner>();
+        builder.Services.AddSingleton<NodeWaker>();
         builder.Services.AddSingleton<NodeRebootRunner>().AddSingleton<OwnNodeRules>();
         builder.Services.AddSingleton<CephRebootGuard>().AddSingleton<QDeviceRebootGuard>();
-        builder.Services.AddSingleton<PackageUpgrader>().AddSingleton<MaintenanceFlagLog>();
-        builder.Services.AddSingleton<PendingUpdateCache>().AddSingleton<UpgradeHistory>();
+        builder.Services.AddSingleton<MaintenanceFlagLog>();
         builder
             .Services.AddSingleton<SafetySnapshotService>()
             .AddSingleton<SnapshotCreator>()
@@ -64,6 +66,12 @@ internal static class OperationsSetup
         builder.Services.AddSingleton<IReadOnlyList<WakeOptions>>(s =>
             s.GetRequiredService<IConfiguration>().GetSection(WakeOptions.Section[..^2]).Get<List<WakeOptions>>() ?? []
         );
+        builder
+            .Services.AddSingleton<GuestSnapshotLock>()
+            .AddSingleton<GuestLockWaiter>()
+            .AddSingleton<GuestSequence>();
+        builder.Services.AddSingleton<GuestSpaceReader>().AddSingleton<FileSystemGrower>().AddSingleton<GuestTrimmer>();
+        builder.Services.AddSingleton<ShutdownProtection>().AddWorker<RestorePointExpiryWorker>();
         builder.Services.AddNodeNetworks();
         return builder;
     }

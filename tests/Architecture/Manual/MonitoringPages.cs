@@ -7,6 +7,7 @@ using Jarvis.Server.Monitoring.HealthChecks;
 using Jarvis.Server.Monitoring.Problems;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Runbooks;
+using Jarvis.Server.Operations;
 
 namespace Jarvis.Architecture.Manual;
 

@@ -18,7 +18,7 @@ internal static class BulkChangeRules
     private const int MaxReasons = 10;
 
     /// <summary>Returns null if the guest can be changed now.</summary>
-    public static PlanWarning? FindSkip(LiveCluster cluster, GuestView guest, ProtectionReader protections)
+    public static PlanWarning? FindSkip(LiveCluster cluster, GuestView guest, IProtectionReader protections)
     {
         if (protections.IsProtected(cluster, guest))
         {

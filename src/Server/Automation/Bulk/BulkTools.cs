@@ -28,14 +28,6 @@ public enum BulkAction
     Backup,
 }
 
-/// <summary>The order in which guests are processed: by VMID, by name, or as listed in the request.</summary>
-public enum BulkOrder
-{
-    Number,
-    Name,
-    Given,
-}
-
 /// <summary>Applies one action to many guests, with one plan and one approval.</summary>
 internal sealed class BulkTools(
     TargetResolver resolver,
@@ -98,7 +90,7 @@ internal sealed class BulkTools(
         CancellationToken cancellationToken = default
     )
     {
-        var (liveCluster, selected) = SelectGuests(resolver, selector, order, cluster);
+        var (liveCluster, selected) = SelectedGuests.Find(resolver, selector, order, cluster);
         var matching = selected.Where(g => !g.Template).ToList();
         var eligible = matching.Where(g => IsEligible(action, g)).ToList();
         var paused = action is BulkAction.Shutdown or BulkAction.Restart
@@ -366,45 +358,6 @@ internal sealed class BulkTools(
             cancellationToken
         );
         return paused;
-    }
-
-    internal static LiveCluster SelectCluster(TargetResolver resolver, ClusterKey? cluster) =>
-        resolver.GetClusters(cluster) is [var match]
-            ? match
-            : throw new WrongStateException(
-                $"Several clusters are configured. Specify one of: {string.Join(", ", resolver.GetClusters(null).Select(c => c.Key))}."
-            );
-
-    internal static (LiveCluster At, IReadOnlyList<GuestView> Guests) SelectGuests(
-        TargetResolver resolver,
-        GuestSelector selector,
-        BulkOrder order,
-        ClusterKey? cluster
-    )
-    {
-        if ((selector.Node, selector.Tag, selector.Pool, selector.Names) is (null, null, null, null))
-        {
-            throw new WrongStateException("The selector is empty. Specify a node, tag, pool or names.");
-        }
-
-        if (selector.Names is { Count: 0 })
-        {
-            throw new WrongStateException("The list of names is empty.");
-        }
-
-        var liveCluster = SelectCluster(resolver, cluster);
-        var all = liveCluster.Current.View.Guests.Where(g => !g.Missing).ToList();
-        var named = selector.Names?.Select(n => GuestLookup.Find(liveCluster, all, n)).Distinct().ToList() ?? all;
-        var matching = named.Where((selector with { Names = null }).Matches);
-        List<GuestView> guests = order switch
-        {
-            BulkOrder.Given when selector.Names is not null => [.. matching],
-            BulkOrder.Name => [.. matching.OrderBy(g => g.Name, StringComparer.Ordinal).ThenBy(g => g.Vmid)],
-            _ => [.. matching.OrderBy(g => g.Vmid)],
-        };
-        return guests.Count > 0
-            ? (liveCluster, guests)
-            : throw new WrongStateException($"No guest in {liveCluster.Entry.Name} matches the selector.");
     }
 
     private async Task<TaskReport> ApplyAsync(

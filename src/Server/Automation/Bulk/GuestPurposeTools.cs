@@ -22,7 +22,7 @@ internal sealed class GuestPurposeTools(
     TargetResolver resolver,
     ConfigEditRunner edits,
     GuestSequence sequence,
-    ProtectionReader protections,
+    IProtectionReader protections,
     PrivilegeCheck privileges
 )
 {
@@ -54,7 +54,7 @@ internal sealed class GuestPurposeTools(
         CancellationToken cancellationToken = default
     )
     {
-        var live = BulkTools.SelectCluster(resolver, cluster);
+        var live = SelectedGuests.GetCluster(resolver, cluster);
         var entries = Resolve(live, purposes)
             .ConvertAll(entry =>
                 (entry.Guest, entry.Purpose, Skip: BulkChangeRules.FindSkip(live, entry.Guest, protections))

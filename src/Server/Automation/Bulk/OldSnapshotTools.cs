@@ -20,7 +20,7 @@ internal sealed class OldSnapshotTools(
     TargetResolver resolver,
     ProxmoxTaskRunner taskRunner,
     GuestSequence sequence,
-    ProtectionReader protections,
+    IProtectionReader protections,
     PrivilegeCheck privileges,
     ManagedSnapshotStore records,
     TimeProvider time
@@ -67,7 +67,7 @@ internal sealed class OldSnapshotTools(
         CancellationToken cancellationToken = default
     )
     {
-        var live = BulkTools.SelectCluster(resolver, cluster);
+        var live = SelectedGuests.GetCluster(resolver, cluster);
         var found = await FindAsync(
             live,
             SelectGuests(live, selector, except, cluster),
@@ -195,7 +195,7 @@ internal sealed class OldSnapshotTools(
         var selected =
             selector is null || selector == new GuestSelector()
                 ? all
-                : BulkTools.SelectGuests(resolver, selector, BulkOrder.Number, cluster).Guests;
+                : SelectedGuests.Find(resolver, selector, BulkOrder.Number, cluster).Guests;
         return [.. selected.Where(guest => !guest.Template && !kept.Contains(guest.Vmid)).OrderBy(guest => guest.Vmid)];
     }
 

@@ -22,7 +22,7 @@ internal sealed class GuestTrimmer(
     TargetResolver resolver,
     NodeShellService shellService,
     GuestCommandRunner commands,
-    ProtectionReader protection,
+    IProtectionReader protection,
     TimeProvider time
 )
 {

@@ -8,6 +8,7 @@ using Jarvis.Server.Automation.GuestUpdates.Planning;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Packages;
 using Jarvis.Server.Platform.Tools;
 
@@ -123,7 +124,7 @@ internal sealed class GuestUpdateTools(
             throw new WrongStateException("Select packages, Compose services or the community script.", "packages");
         }
 
-        var (liveCluster, selected) = BulkTools.SelectGuests(
+        var (liveCluster, selected) = SelectedGuests.Find(
             resolver,
             selector ?? new(Names: [guest!.Value]),
             BulkOrder.Number,

@@ -32,8 +32,7 @@ internal static class GuestUpdatesSetup
             .AddSingleton<IRollbackRecorder>(s => s.GetRequiredService<GuestUpdateStore>())
             .AddSingleton<GuestUpdateVerifier>()
             .AddSingleton<GuestUpdateRetention>()
-            .AddSingleton<IRunReconciler, GuestUpdateReconciler>()
-            .AddWorker<RestorePointExpiryWorker>();
+            .AddSingleton<IRunReconciler, GuestUpdateReconciler>();
         builder.Services.ConfigureHttpJsonOptions(o =>
             o.SerializerOptions.TypeInfoResolverChain.Insert(0, GuestUpdatesJson.Default)
         );

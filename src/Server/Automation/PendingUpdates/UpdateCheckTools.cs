@@ -18,7 +18,7 @@ internal sealed class UpdateCheckTools(
     TargetResolver resolver,
     GuestAptRunner apt,
     PendingUpdateCache cache,
-    ProtectionReader protection
+    IProtectionReader protection
 )
 {
     private const int SixHours = 21_600;

@@ -4,6 +4,7 @@ using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Nodes;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Ups;
 
@@ -188,7 +189,7 @@ internal sealed class PowerService(
     )
     {
         // Holding the cluster keeps a run from starting in between.
-        using var hold = runs.TryBeginExclusive(PowerSequence.RunKind, cluster.Key, call: null);
+        using var hold = runs.TryBeginExclusive(ClusterRuns.PowerSequence, cluster.Key, call: null);
         if (hold is null)
         {
             return ApiError.Conflict(
@@ -253,7 +254,7 @@ internal sealed class PowerService(
             && runs.IsRunning(sequence)
         )
         {
-            runs.Find(PowerSequence.RunKind, cluster.Key)?.RequestPause(reason);
+            runs.Find(ClusterRuns.PowerSequence, cluster.Key)?.RequestPause(reason);
         }
     }
 }

@@ -22,7 +22,6 @@ internal static class PowerSetup
             .AddSingleton<GuestStartSteps>()
             .AddSingleton<NodePowerSteps>()
             .AddSingleton<ShutdownSurveyor>()
-            .AddSingleton<ShutdownProtection>()
             .AddSingleton<ShutdownPlanner>()
             .AddSingleton<ShutdownAbsence>()
             .AddSingleton<ShutdownRunner>()

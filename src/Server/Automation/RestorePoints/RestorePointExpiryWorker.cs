@@ -8,6 +8,7 @@ using Jarvis.Server.Clusters.Activities;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Gate.Targets;
 using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Workers;
 
@@ -20,7 +21,7 @@ internal sealed class RestorePointExpiryWorker(
     ManagedSnapshotStore records,
     ManagedSnapshotService restorePoints,
     GuestSnapshotLock snapshotLock,
-    ProtectionReader protections,
+    IProtectionReader protections,
     SafetyKernel kernel,
     TimeProvider time,
     WorkerSupervisor supervisor

@@ -13,9 +13,6 @@ public sealed record RollingUpdate : IRunRecord
     internal const string StartTool = "rolling_update";
     internal const string ResumeTool = "resume_rolling_update";
 
-    /// <summary>At most one runs in each cluster.</summary>
-    internal static readonly LongRunKind RunKind = new("rolling update");
-
     public required Guid Id { get; init; }
     public required string Cluster { get; init; }
     public required RollingUpdateState State { get; init; }

@@ -155,11 +155,4 @@ internal sealed class RollingUpdateChecks(LiveStateReader stateReader, CephReboo
     /// <summary>Returns the guests that a reboot of the node would interrupt, largest first.</summary>
     public static List<GuestView> GetRunningGuests(LiveCluster cluster, string node) =>
         TargetAssigner.GetGuests(cluster, node).FindAll(guest => guest.MayBeRunning());
-
-    public static List<string> GetOnlineNodes(LiveCluster cluster) =>
-        [
-            .. cluster
-                .Current.View.Nodes.Where(n => n is { Missing: false, Status: NodeStatus.Online })
-                .Select(n => n.Name),
-        ];
 }

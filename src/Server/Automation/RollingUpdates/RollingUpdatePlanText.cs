@@ -107,7 +107,7 @@ internal static class RollingUpdatePlanText
     )
     {
         var effect = update.Choices.Reboot ? Effect.Interrupts : Effect.Changes;
-        foreach (var name in RollingUpdateChecks.GetOnlineNodes(cluster).Order(StringComparer.Ordinal))
+        foreach (var name in TargetAssigner.GetOnlineNodes(cluster).Order(StringComparer.Ordinal))
         {
             var isDue = nodes.Any(n => n.IsDue && n.Node.Name == name);
             yield return new(new(Kind.Node, name, cluster.Key), isDue ? effect : Effect.Adds);

@@ -268,7 +268,7 @@ internal sealed class RollingUpdatePlanner(
                 cluster,
                 plan.Node.Name,
                 RollingUpdateChecks.GetRunningGuests(cluster, plan.Node.Name).FindAll(g => !returning.Contains(g.Vmid)),
-                RollingUpdateChecks.GetOnlineNodes(cluster),
+                TargetAssigner.GetOnlineNodes(cluster),
                 nodes.Skip(index + 1).FirstOrDefault(n => n.IsDue)?.Node.Name,
                 policy
             );

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Nodes;
 using Jarvis.Server.Platform.Callers;
 
 namespace Jarvis.Server.Automation.RollingUpdates;
@@ -34,7 +35,7 @@ internal sealed class RollingUpdateReconciler(
             return new(RunState.Unknown, "The cluster is not being monitored.");
         }
 
-        if (runs.IsRunning(RollingUpdate.RunKind, cluster.Key))
+        if (runs.IsRunning(ClusterRuns.RollingUpdate, cluster.Key))
         {
             return new(RunState.Failed, "The rolling update did not finish in this run.");
         }
@@ -65,7 +66,7 @@ internal sealed class RollingUpdateReconciler(
     )
     {
         // Holding the cluster keeps this write from overwriting the progress of a run that a user resumes right now.
-        if (runs.TryBeginExclusive(RollingUpdate.RunKind, cluster.Key, call: null) is not { } hold)
+        if (runs.TryBeginExclusive(ClusterRuns.RollingUpdate, cluster.Key, call: null) is not { } hold)
         {
             return new(RunState.Unknown, "Another rolling update is running.");
         }

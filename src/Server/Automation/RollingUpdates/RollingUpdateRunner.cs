@@ -50,7 +50,7 @@ internal sealed class RollingUpdateRunner(
     {
         var cluster = clusters.Find(planned.Cluster)
             ?? throw new InvalidOperationException($"There is no cluster {planned.Cluster}.");
-        using var longRun = runs.TryBeginExclusive(RollingUpdate.RunKind, cluster.Key, run, planned.Id)
+        using var longRun = runs.TryBeginExclusive(ClusterRuns.RollingUpdate, cluster.Key, run, planned.Id)
             ?? throw new WrongStateException($"A rolling update is already running in {cluster.Key}.")
             {
                 Cause = CauseCode.RunInProgress,

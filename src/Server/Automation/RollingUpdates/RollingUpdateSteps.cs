@@ -67,7 +67,7 @@ internal sealed class RollingUpdateSteps(
 
     private async Task CheckAsync(RollingUpdateSession session, CancellationToken cancellationToken)
     {
-        var online = RollingUpdateChecks.GetOnlineNodes(session.Cluster);
+        var online = TargetAssigner.GetOnlineNodes(session.Cluster);
         if (session.ApprovedNodes.Except(online, StringComparer.Ordinal).ToList() is [_, ..] offline)
         {
             throw new WrongStateException($"{string.Join(", ", offline)} went offline after the approval.");

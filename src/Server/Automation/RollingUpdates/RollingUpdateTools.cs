@@ -195,7 +195,7 @@ internal sealed class RollingUpdateTools(
     public Planned<string> PauseRollingUpdate(ClusterKey? cluster = null)
     {
         var liveCluster = GetCluster(cluster);
-        var update = runs.Find(RollingUpdate.RunKind, liveCluster.Key)
+        var update = runs.Find(ClusterRuns.RollingUpdate, liveCluster.Key)
             ?? throw new WrongStateException($"No rolling update is running in {liveCluster.Key}.");
         var plan = new Plan { Summary = $"Pause the rolling update of {liveCluster.Key} after its current step." };
         return new(plan, (run, _) => PauseAsync(liveCluster, update, run));
@@ -271,7 +271,7 @@ internal sealed class RollingUpdateTools(
     private LiveCluster GetIdleCluster(ClusterKey? key)
     {
         var cluster = GetCluster(key);
-        if (runs.IsRunning(RollingUpdate.RunKind, cluster.Key))
+        if (runs.IsRunning(ClusterRuns.RollingUpdate, cluster.Key))
         {
             throw new WrongStateException($"A rolling update is already running in {cluster.Key}.")
             {
@@ -279,7 +279,7 @@ internal sealed class RollingUpdateTools(
             };
         }
 
-        if (runs.IsRunning(PowerSequence.RunKind, cluster.Key))
+        if (runs.IsRunning(ClusterRuns.PowerSequence, cluster.Key))
         {
             throw new WrongStateException($"Cannot update {cluster.Key}: a shutdown or start is running.");
         }

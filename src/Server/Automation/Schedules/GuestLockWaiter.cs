@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
@@ -10,7 +11,7 @@ namespace Jarvis.Server.Automation.Schedules;
 /// Makes a step of a scheduled run wait for a Proxmox lock that was taken after the run had started. Other callers
 /// do not wait, because a user is there to read the refusal.
 /// </summary>
-internal sealed class GuestLockWaiter(TimeProvider time)
+internal sealed partial class GuestLockWaiter(TimeProvider time)
 {
     private const int MaxAttempts = 3;
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(10);
@@ -18,6 +19,9 @@ internal sealed class GuestLockWaiter(TimeProvider time)
 
     /// <summary>A lock that has had no task for this long is stale.</summary>
     private static readonly TimeSpan MaxWaitWithoutTask = TimeSpan.FromMinutes(1);
+
+    /// <summary>Whether Proxmox's own error says that a lock was in the way.</summary>
+    public static bool IsLockError(string message) => LockError.IsMatch(message);
 
     /// <summary>The lock of a hibernated VM is its state, and does not end.</summary>
     public static bool IsBlocking(string? lockName) => lockName is not (null or PowerTransition.HibernationLock);
@@ -73,7 +77,7 @@ internal sealed class GuestLockWaiter(TimeProvider time)
                 when (e is TaskFailedException or ProxmoxException
                     && run.Caller is Caller.Schedule
                     && attempt < MaxAttempts
-                    && RunObstacle.IsLockError(e.Message)
+                    && IsLockError(e.Message)
                 )
             {
                 await Task.Delay(PollInterval, time, cancellationToken);
@@ -82,4 +86,7 @@ internal sealed class GuestLockWaiter(TimeProvider time)
             }
         }
     }
+
+    [GeneratedRegex(@"is locked \((?!suspended\))|can't lock file")]
+    private static partial Regex LockError { get; }
 }

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Jarvis.Safety;
 using Jarvis.Server.Platform.Tools;
 
@@ -7,7 +6,7 @@ namespace Jarvis.Server.Automation.Schedules;
 /// <summary>The reason why a run cannot start yet.</summary>
 /// <param name="Text">Shown while the run waits, also to viewers.</param>
 /// <param name="IsWork">Whether it is work in progress, which a run waits for beyond its usual delay.</param>
-internal sealed partial record RunObstacle(string Text, bool IsWork = false)
+internal sealed record RunObstacle(string Text, bool IsWork = false)
 {
     /// <summary>The outcome to record if the obstacle stays. Null if the run is then missed.</summary>
     public ToolOutcome? Outcome { get; init; }
@@ -27,20 +26,14 @@ internal sealed partial record RunObstacle(string Text, bool IsWork = false)
     /// </summary>
     public static bool IsTransient(Verdict verdict) => verdict.Cause?.IsTemporary() is true;
 
-    /// <summary>Whether Proxmox's own error says that a lock was in the way.</summary>
-    public static bool IsLockError(string message) => LockError.IsMatch(message);
-
     private static string? DescribeRetry(ScheduledAction action, ToolOutcome? outcome) =>
         outcome switch
         {
             ToolOutcome.Refused refused when IsTransient(refused.Verdict) => refused.Why,
             ToolOutcome.Failed failed
                 when action.Facts.Has(ToolTraits.SingleRequest)
-                    && (failed.Cause is CauseCode.GuestLocked || IsLockError(failed.Why)) =>
+                    && (failed.Cause is CauseCode.GuestLocked || GuestLockWaiter.IsLockError(failed.Why)) =>
                 "The guest is locked by another operation.",
             _ => null,
         };
-
-    [GeneratedRegex(@"is locked \((?!suspended\))|can't lock file")]
-    private static partial Regex LockError { get; }
 }

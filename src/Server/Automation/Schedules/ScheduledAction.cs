@@ -5,6 +5,7 @@ using Jarvis.Server.Automation.Bulk;
 using Jarvis.Server.Automation.Jobs;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations;
 using Jarvis.Server.Platform.Tools;
 
 namespace Jarvis.Server.Automation.Schedules;
@@ -110,7 +111,7 @@ internal sealed class ScheduledAction(string tool, string arguments)
         try
         {
             return ClusterKey.TryParse(cluster.Key, out var key)
-                ? [.. BulkTools.SelectGuests(resolver, selector, BulkOrder.Number, key).Guests.Where(g => !g.Template)]
+                ? [.. SelectedGuests.Find(resolver, selector, BulkOrder.Number, key).Guests.Where(g => !g.Template)]
                 : [];
         }
         catch (WrongStateException)

@@ -10,8 +10,7 @@ internal static class SchedulesSetup
     public static IHostApplicationBuilder AddSchedules(this IHostApplicationBuilder builder)
     {
         builder
-            .Services.AddSingleton<GuestSnapshotLock>()
-            .AddSingleton<ScheduleStore>()
+            .Services.AddSingleton<ScheduleStore>()
             .AddClusterTable<ScheduleEntity>("Schedules and their runs")
             .AddClusterTable<ScheduleRunEntity>(description: null)
             .AddSingleton<IGuestScheduleSource, GuestScheduleSource>()
@@ -21,8 +20,6 @@ internal static class SchedulesSetup
             .AddGuestData<GuestScheduleCleanup>()
             .AddSingleton<ScheduleAdvisor>()
             .AddSingleton<BackupJobTimetable>()
-            .AddSingleton<GuestLockWaiter>()
-            .AddSingleton<GuestSequence>()
             .AddSingleton<RunObstacleFinder>()
             .AddSingleton<ScheduleQueue>()
             .AddSingleton<ScheduleRunRecorder>()

@@ -6,6 +6,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Automation.Bulk;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Gate.Targets;
+using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Formatting;
@@ -22,7 +23,7 @@ internal sealed class SnapshotRetentionTools(
     ManagedSnapshotStore records,
     GuestSequence sequence,
     GuestLockWaiter lockWaiter,
-    ProtectionReader protections,
+    IProtectionReader protections,
     TimeProvider time
 )
 {
@@ -181,7 +182,7 @@ internal sealed class SnapshotRetentionTools(
 
     private List<GuestHandle> SelectGuests(GuestSelector selector, ClusterKey? cluster)
     {
-        var (liveCluster, selected) = BulkTools.SelectGuests(resolver, selector, BulkOrder.Number, cluster);
+        var (liveCluster, selected) = SelectedGuests.Find(resolver, selector, BulkOrder.Number, cluster);
         List<GuestHandle> handles =
         [
             .. selected.Where(g => !g.Template).Select(g => resolver.CreateHandle(liveCluster, g)),

@@ -11,6 +11,7 @@ using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Runbooks;
+using Jarvis.Server.Operations;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Backups.Alerts;

@@ -1,19 +1,16 @@
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations;
 
 namespace Jarvis.Server.Gate.Targets;
 
-/// <summary>
-/// Asks the gate which nodes and guests are protected, so that a plan can skip or list them. Each method returns a
-/// sentence that names the target, or null.
-/// </summary>
+/// <summary>Describes protected targets, each in a sentence that names it.</summary>
 /// <param name="getKernel">Resolved on use, because the kernel is built from the tools that use this class.</param>
 /// <param name="targets">Resolves a node and its running guests.</param>
-internal sealed class ProtectionReader(Func<SafetyKernel> getKernel, TargetStateProvider targets)
+internal sealed class ProtectionReader(Func<SafetyKernel> getKernel, TargetStateProvider targets) : IProtectionReader
 {
     public string? FindForGuest(string cluster, int vmid) => Describe(targets.FindGuest(cluster, vmid));
 
-    /// <summary>Also answers for a guest outside the caller's scope.</summary>
     public bool IsProtected(LiveCluster cluster, GuestView guest) =>
         getKernel().FindProtection(TargetStateProvider.ToState(cluster, guest)) is not null;
 

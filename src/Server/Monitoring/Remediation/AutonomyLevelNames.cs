@@ -1,3 +1,5 @@
+using Jarvis.Server.Operations;
+
 namespace Jarvis.Server.Monitoring.Remediation;
 
 internal static class AutonomyLevelNames

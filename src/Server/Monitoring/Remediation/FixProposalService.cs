@@ -4,6 +4,7 @@ using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Problems;
 using Jarvis.Server.Monitoring.Runbooks;
 using Jarvis.Server.Monitoring.Storage;
+using Jarvis.Server.Operations;
 using Jarvis.Server.Platform.Http;
 
 namespace Jarvis.Server.Monitoring.Remediation;

@@ -8,6 +8,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.Incidents;
+using Jarvis.Server.Operations;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Tools;

@@ -8,6 +8,7 @@ using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Runbooks;
 using Jarvis.Server.Monitoring.Runbooks.Custom;
 using Jarvis.Server.Monitoring.Storage;
+using Jarvis.Server.Operations;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Scheduling;
 using Jarvis.Server.Platform.Tools;

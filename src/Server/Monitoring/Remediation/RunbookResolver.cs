@@ -8,6 +8,7 @@ using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Runbooks;
 using Jarvis.Server.Monitoring.Runbooks.Custom;
+using Jarvis.Server.Operations;
 
 namespace Jarvis.Server.Monitoring.Remediation;
 

@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using Jarvis.Safety;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Runbooks;
+using Jarvis.Server.Operations;
 using Jarvis.Server.Platform.Workers;
 
 namespace Jarvis.Server.Monitoring.Remediation;

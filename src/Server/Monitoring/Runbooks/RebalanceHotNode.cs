@@ -4,6 +4,7 @@ using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Operations;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Monitoring.Runbooks;

@@ -1,6 +1,7 @@
 using Jarvis.Safety;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Operations;
 
 namespace Jarvis.Server.Monitoring.Runbooks;
 

@@ -3,6 +3,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Detection;
 using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Operations;
 
 namespace Jarvis.Server.Monitoring.Runbooks;
 

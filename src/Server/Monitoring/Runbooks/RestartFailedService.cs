@@ -4,6 +4,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.LanguageModels.ToolResults;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Operations;
 
 namespace Jarvis.Server.Monitoring.Runbooks;
 

@@ -2,6 +2,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Operations;
 
 namespace Jarvis.Server.Monitoring.Runbooks;
 

@@ -7,6 +7,7 @@ using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Runbooks.Custom;
+using Jarvis.Server.Operations;
 using Jarvis.Server.Platform.Callers;
 using Jarvis.Server.Platform.Http;
 using Jarvis.Server.Platform.Tools;

@@ -54,6 +54,13 @@ internal sealed class TargetAssigner(TargetResolver resolver)
                 .ThenBy(g => g.Vmid),
         ];
 
+    public static List<string> GetOnlineNodes(LiveCluster cluster) =>
+        [
+            .. cluster
+                .Current.View.Nodes.Where(n => n is { Missing: false, Status: NodeStatus.Online })
+                .Select(n => n.Name),
+        ];
+
     /// <summary>Returns the nodes that may receive guests.</summary>
     /// <exception cref="WrongStateException">A requested node is unknown, offline or the source node.</exception>
     public static List<NodeView> GetTargetNodes(LiveCluster cluster, string from, IReadOnlyList<NodeName>? requested)

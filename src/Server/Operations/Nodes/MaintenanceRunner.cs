@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
@@ -43,7 +44,9 @@ internal sealed record Maintenance(
     public IReadOnlyList<string> OtherNodes { get; } = RebootTools.GetOtherOnlineNodes(Drain.Cluster, Node);
 
     public MaintenanceProgress Progress { get; } =
-        Pending?.Earlier.Maintenance ?? new() { Migrated = [.. Drain.Guests.Select(guest => guest.Vmid)] };
+        Pending?.Earlier.Progress is { } json
+            ? JsonSerializer.Deserialize(json, EarlierWorkJson.Default.MaintenanceProgress)!
+            : new() { Migrated = [.. Drain.Guests.Select(guest => guest.Vmid)] };
 
     /// <summary>Returns the current state of the guests, without those that have taken over a VMID meanwhile.</summary>
     public List<GuestView> Find(IEnumerable<int> vmids) =>
@@ -191,7 +194,7 @@ internal sealed class MaintenanceRunner(
             maintenance.Run,
             maintenance.OtherNodes,
             progress.Migrated,
-            new(Maintenance: progress),
+            new(progress.NextKernel, JsonSerializer.Serialize(progress, EarlierWorkJson.Default.MaintenanceProgress)),
             0,
             maintenance.Key,
             cancellationToken

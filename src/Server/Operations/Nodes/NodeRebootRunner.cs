@@ -257,7 +257,7 @@ internal sealed class NodeRebootRunner(
 
         var running = KernelVersions.Format(kernels.Running);
         // Only an upgrade over SSH knows of a pinned kernel.
-        var pinned = reboot.Earlier.Upgrade?.NewestKernel ?? reboot.Earlier.Maintenance?.NextKernel;
+        var pinned = reboot.Earlier.NextKernel;
         var isExpected = !kernels.NeedsReboot || pinned?.StartsWith($"{running}-", StringComparison.Ordinal) is true;
         run.Report(
             isExpected

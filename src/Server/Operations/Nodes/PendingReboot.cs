@@ -34,8 +34,10 @@ internal sealed record PendingReboot
 
 internal sealed record RebootedGuest(int Vmid, string DisplayName, bool StartsAgain);
 
-/// <summary>What a tool has done before its reboot, and needs for its report.</summary>
-internal sealed record EarlierWork(MaintenanceProgress? Maintenance = null, UpgradeReport? Upgrade = null);
+/// <summary>What a tool has done before its reboot, and needs afterwards.</summary>
+/// <param name="NextKernel">The kernel that an upgrade has found to boot next, or null.</param>
+/// <param name="Progress">The tool's own record, as JSON.</param>
+internal sealed record EarlierWork(string? NextKernel = null, string? Progress = null);
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
 [JsonSerializable(typeof(PendingReboot))]

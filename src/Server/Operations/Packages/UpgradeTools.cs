@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
@@ -209,7 +210,7 @@ internal sealed class UpgradeTools(
                     run,
                     otherNodes,
                     [],
-                    new(Upgrade: stored),
+                    new(stored.NewestKernel, JsonSerializer.Serialize(stored, EarlierWorkJson.Default.UpgradeReport)),
                     0,
                     cluster,
                     cancellationToken
@@ -229,7 +230,7 @@ internal sealed class UpgradeTools(
     {
         var pending = PendingReboot.Find(run)!;
         await rebootRunner.ContinueAsync(pending, run, cancellationToken);
-        return pending.Earlier.Upgrade!;
+        return JsonSerializer.Deserialize(pending.Earlier.Progress!, EarlierWorkJson.Default.UpgradeReport)!;
     }
 
     private async Task<ContainerUpdates> QueryContainersAsync(

@@ -1,6 +1,7 @@
 using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Automation.RollingUpdates;
 using Jarvis.Server.Clusters.LongRuns;
+using Jarvis.Server.Operations.Nodes;
 using Jarvis.Server.Tests.Automation.Schedules;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Server.Watchers;
@@ -179,7 +180,7 @@ public sealed class PowerEdgeCaseTests
         await using var rig = await PowerRig.StartAsync();
         await rig.SetUpPlanAsync();
         var runs = rig.Services.GetRequiredService<LongRunTracker>();
-        using var update = runs.TryBeginExclusive(RollingUpdate.RunKind, PowerRig.Key, call: null);
+        using var update = runs.TryBeginExclusive(ClusterRuns.RollingUpdate, PowerRig.Key, call: null);
         Assert.NotNull(update);
 
         await rig.CutPowerAsync(charge: 90);
@@ -193,7 +194,7 @@ public sealed class PowerEdgeCaseTests
     {
         await using var rig = await PowerRig.StartAsync();
         var runs = rig.Services.GetRequiredService<LongRunTracker>();
-        using var shutdown = runs.TryBeginExclusive(PowerSequence.RunKind, PowerRig.Key, call: null);
+        using var shutdown = runs.TryBeginExclusive(ClusterRuns.PowerSequence, PowerRig.Key, call: null);
         Assert.NotNull(shutdown);
 
         await rig.Tools.AssertRefusedAsync("rolling_update", new { }, "a shutdown or start is running");

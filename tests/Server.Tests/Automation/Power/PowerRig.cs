@@ -4,6 +4,7 @@ using System.Text.Json;
 using Jarvis.Server.Automation.Power.Sequences;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Events;
+using Jarvis.Server.Operations.Nodes;
 using Jarvis.Server.Tests.Clusters;
 using Jarvis.Server.Tests.Operations;
 using Jarvis.Server.Tests.Ups;
@@ -159,7 +160,7 @@ internal sealed class PowerRig(ToolRig tools, NutRig? nut) : IAsyncDisposable
     {
         await AdvanceUntilAsync(async () =>
             (await FindSequenceAsync())?.State == state
-            && !Services.GetRequiredService<LongRunTracker>().IsRunning(PowerSequence.RunKind, ClusterKey)
+            && !Services.GetRequiredService<LongRunTracker>().IsRunning(ClusterRuns.PowerSequence, ClusterKey)
         );
         return (await FindSequenceAsync())!;
     }

@@ -4,6 +4,7 @@ using Jarvis.Server.Automation.RollingUpdates;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Hosts.Ssh;
+using Jarvis.Server.Operations.Nodes;
 using Jarvis.Server.Tests.Clusters;
 using Jarvis.Server.Tests.Hosts;
 using Jarvis.Server.Tests.Operations;
@@ -143,7 +144,7 @@ internal sealed class RollingUpdateRig(ToolRig tools, Sshd? host) : IAsyncDispos
 
     public async Task<RollingUpdate> WaitForEndAsync()
     {
-        await AdvanceUntilAsync(() => Task.FromResult(!Runs.IsRunning(RollingUpdate.RunKind, Cluster.Key)));
+        await AdvanceUntilAsync(() => Task.FromResult(!Runs.IsRunning(ClusterRuns.RollingUpdate, Cluster.Key)));
         return (await FindAsync())!;
     }
 

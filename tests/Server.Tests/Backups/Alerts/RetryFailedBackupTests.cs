@@ -3,6 +3,7 @@ using Jarvis.Server.Backups.Evaluation;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Runbooks;
+using Jarvis.Server.Operations;
 using Jarvis.Server.Tests.Monitoring;
 
 namespace Jarvis.Server.Tests.Backups.Alerts;

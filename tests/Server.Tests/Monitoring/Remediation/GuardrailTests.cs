@@ -6,6 +6,7 @@ using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Runbooks;
+using Jarvis.Server.Operations;
 
 namespace Jarvis.Server.Tests.Monitoring.Remediation;
 

@@ -4,6 +4,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.Alerts;
 using Jarvis.Server.Monitoring.Checks;
 using Jarvis.Server.Monitoring.Detection;
+using Jarvis.Server.Operations.Migration;
 
 namespace Jarvis.Server.Automation.Power.Plans;
 
@@ -40,7 +41,7 @@ internal sealed class PowerPlanCheck(PowerSettingsStore store, ShutdownSurveyor 
 
         var survey = await surveyor.PreviewAsync(
             cluster,
-            RollingUpdateChecks.GetOnlineNodes(cluster),
+            TargetAssigner.GetOnlineNodes(cluster),
             isOnBattery: true,
             cancellationToken
         );

@@ -14,7 +14,7 @@ namespace Jarvis.Server.Automation.Power.Plans;
 internal sealed class PowerPlanTools(
     ShutdownPlanner planner,
     ShutdownSurveyor surveyor,
-    ProtectionReader protection,
+    IProtectionReader protection,
     PowerSequenceRunner runner,
     PowerSequenceStore sequences,
     PowerSettingsStore store,

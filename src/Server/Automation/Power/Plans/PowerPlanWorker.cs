@@ -4,6 +4,7 @@ using Jarvis.Server.Automation.RollingUpdates;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Nodes;
 using Jarvis.Server.Platform.Workers;
 using Jarvis.Server.Ups;
 
@@ -70,7 +71,7 @@ internal sealed class PowerPlanWorker(
         if (plan.Mode is PowerPlanMode.Armed && PowerPlanPolicy.IsSerious(outage, now))
         {
             // It would migrate guests and upgrade nodes during the shutdown. Its current step needs time to end.
-            longRuns.Find(RollingUpdate.RunKind, cluster.Key)?.RequestPause("the power is out");
+            longRuns.Find(ClusterRuns.RollingUpdate, cluster.Key)?.RequestPause("the power is out");
         }
 
         if (IsBusy(cluster, supply, outage, now))
@@ -127,7 +128,7 @@ internal sealed class PowerPlanWorker(
             {
                 if (PowerPlanPolicy.FindPauseReason(run.Step, supply, outage) is { } reason)
                 {
-                    longRuns.Find(PowerSequence.RunKind, cluster.Key)?.RequestPause(reason);
+                    longRuns.Find(ClusterRuns.PowerSequence, cluster.Key)?.RequestPause(reason);
                 }
 
                 return true;
@@ -155,7 +156,7 @@ internal sealed class PowerPlanWorker(
     )
     {
         var now = time.GetUtcNow();
-        if (longRuns.Find(PowerSequence.RunKind, cluster.Key) is { } active)
+        if (longRuns.Find(ClusterRuns.PowerSequence, cluster.Key) is { } active)
         {
             if (step is PowerPlanStep.ShutDown)
             {

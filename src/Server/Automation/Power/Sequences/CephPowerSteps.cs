@@ -3,6 +3,7 @@ using Jarvis.Server.Automation.RollingUpdates;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Queries.Hardware;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Nodes;
 using Jarvis.Server.Platform.Formatting;
 
@@ -24,7 +25,7 @@ internal sealed class CephPowerSteps(CephLocator locator, TargetResolver resolve
             return null;
         }
 
-        var node = located.Node ?? RollingUpdateChecks.GetOnlineNodes(cluster).FirstOrDefault();
+        var node = located.Node ?? TargetAssigner.GetOnlineNodes(cluster).FirstOrDefault();
         return node is null ? null : await CephNodeState.ReadAsync(client, node, cancellationToken);
     }
 

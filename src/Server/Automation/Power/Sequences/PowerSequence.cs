@@ -11,9 +11,6 @@ namespace Jarvis.Server.Automation.Power.Sequences;
 /// </summary>
 public sealed record PowerSequence : IRunRecord
 {
-    /// <summary>At most one shutdown or start runs in each cluster.</summary>
-    internal static readonly LongRunKind RunKind = new("shutdown or start");
-
     public required Guid Id { get; init; }
     public required string Cluster { get; init; }
 

@@ -5,6 +5,7 @@ using Jarvis.Server.Automation.Power.Plans;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.LongRuns;
 using Jarvis.Server.Clusters.State;
+using Jarvis.Server.Operations.Nodes;
 
 namespace Jarvis.Server.Automation.Power.Sequences;
 
@@ -155,7 +156,7 @@ internal sealed class PowerSequenceRunner(
         Func<PowerSession, Task> steps
     )
     {
-        using var longRun = runs.TryBeginExclusive(PowerSequence.RunKind, cluster.Key, run, sequence.Id)
+        using var longRun = runs.TryBeginExclusive(ClusterRuns.PowerSequence, cluster.Key, run, sequence.Id)
             ?? throw new WrongStateException($"A shutdown or start is already running in {cluster.Entry.Name}.");
         var session = new PowerSession(cluster, run, longRun, sequence, services);
         var activity = sequence.State is PowerSequenceState.Starting ? "start" : "shutdown";

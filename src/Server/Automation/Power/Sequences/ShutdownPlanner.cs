@@ -31,7 +31,7 @@ internal sealed class ShutdownPlanner(
     /// <exception cref="WrongStateException">A shutdown or start is running.</exception>
     public void RequireIdle(LiveCluster cluster)
     {
-        if (runs.IsRunning(PowerSequence.RunKind, cluster.Key))
+        if (runs.IsRunning(ClusterRuns.PowerSequence, cluster.Key))
         {
             throw new WrongStateException($"A shutdown or start is already running in {cluster.Entry.Name}.");
         }
@@ -77,7 +77,7 @@ internal sealed class ShutdownPlanner(
     )
     {
         RequireIdle(cluster);
-        if (runs.IsRunning(RollingUpdate.RunKind, cluster.Key))
+        if (runs.IsRunning(ClusterRuns.RollingUpdate, cluster.Key))
         {
             throw new WrongStateException($"A rolling update is running in {cluster.Entry.Name}. Pause it first.");
         }

@@ -1,5 +1,6 @@
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Gate.Targets;
+using Jarvis.Server.Operations;
 
 namespace Jarvis.Server.Automation.Power.Sequences;
 
@@ -11,7 +12,7 @@ namespace Jarvis.Server.Automation.Power.Sequences;
 public sealed record ProtectedResource(string Id, string Node, string Reason, bool IsRunning);
 
 /// <summary>Lists the protected targets on nodes. The gate decides whether they may be included.</summary>
-internal sealed class ShutdownProtection(ProtectionReader protections)
+internal sealed class ShutdownProtection(IProtectionReader protections)
 {
     public async Task<List<ProtectedResource>> ListAsync(
         LiveCluster cluster,

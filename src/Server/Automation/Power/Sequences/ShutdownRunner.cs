@@ -4,6 +4,7 @@ using Jarvis.Server.Automation.RollingUpdates;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations;
+using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Platform.Formatting;
 
 namespace Jarvis.Server.Automation.Power.Sequences;
@@ -103,7 +104,7 @@ internal sealed class ShutdownRunner(
         await session.BeginStepAsync(PowerSequenceStep.Prepare, "Recording what is running.", cancellationToken);
         var survey = await surveyor.ReadNowAsync(
             cluster,
-            RollingUpdateChecks.GetOnlineNodes(cluster),
+            TargetAssigner.GetOnlineNodes(cluster),
             isOnBattery: true,
             cancellationToken
         );

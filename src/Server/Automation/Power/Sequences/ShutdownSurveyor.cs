@@ -7,6 +7,7 @@ using Jarvis.Server.Clusters.Queries.Guests;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Gate.Targets;
+using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Nodes;
 using Jarvis.Server.Platform.Formatting;
 
@@ -43,7 +44,7 @@ internal sealed class ShutdownSurveyor(
     PowerSettingsStore settingsStore,
     SelfLocator locator,
     OwnNodeRules ownNodeRules,
-    ProtectionReader protection
+    IProtectionReader protection
 )
 {
     /// <summary>The time that a node which shuts down gives a guest without a shutdown timeout.</summary>

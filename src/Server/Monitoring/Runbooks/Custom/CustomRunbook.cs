@@ -1,6 +1,7 @@
 using Jarvis.Safety;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
+using Jarvis.Server.Operations;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
 

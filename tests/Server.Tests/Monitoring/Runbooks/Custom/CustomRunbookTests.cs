@@ -4,6 +4,7 @@ using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Runbooks;
 using Jarvis.Server.Monitoring.Runbooks.Custom;
+using Jarvis.Server.Operations;
 using static Jarvis.Server.Tests.Monitoring.Runbooks.Custom.RunbookSamples;
 
 namespace Jarvis.Server.Tests.Monitoring.Runbooks.Custom;

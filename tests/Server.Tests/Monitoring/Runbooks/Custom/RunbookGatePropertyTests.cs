@@ -6,6 +6,7 @@ using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Monitoring.Remediation;
 using Jarvis.Server.Monitoring.Runbooks;
 using Jarvis.Server.Monitoring.Runbooks.Custom;
+using Jarvis.Server.Operations;
 using Microsoft.Extensions.Time.Testing;
 using static Jarvis.Server.Tests.Monitoring.Runbooks.Custom.RunbookSamples;
 
