@@ -16,7 +16,7 @@ namespace Jarvis.Bench.Scoring;
 internal sealed record DiagnosisCase(
     string Id,
     string Target,
-    Fault Fault,
+    FaultCase Fault,
     IReadOnlyList<ChangeEntry> Changes,
     ExpectedCause Expected
 );
@@ -76,7 +76,7 @@ internal static class DiagnosisScenarioReader
     }
 
     /// <exception cref="FormatException">The symptom is unknown, or the target is not in the facts.</exception>
-    public static Fault Locate(FaultFacts facts, ErrorCatalog catalog, string target, string symptom, DateTimeOffset at)
+    public static FaultCase Locate(FaultFacts facts, ErrorCatalog catalog, string target, string symptom, DateTimeOffset at)
     {
         var name = string.Concat(symptom.Where(character => character is not ('-' or '_')));
         if (!name.All(char.IsAsciiLetter) || !Enum.TryParse<Symptom>(name, ignoreCase: true, out var parsed))

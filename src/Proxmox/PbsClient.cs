@@ -164,7 +164,7 @@ public sealed class PbsClient : IDisposable
         where T : class
     {
         var isWrite = method != HttpMethod.Get;
-        using var timeoutSource = new TimeoutSource(timeout, timeoutClock, cancellationToken);
+        using var timeoutSource = new RequestTimeoutSource(timeout, timeoutClock, cancellationToken);
         using var request = new HttpRequestMessage(method, new Uri(endpoint.Address, $"/api2/json{path}"));
         request.Headers.TryAddWithoutValidation("Authorization", $"PBSAPIToken={token}");
         try

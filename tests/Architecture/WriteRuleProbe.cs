@@ -15,7 +15,7 @@ internal static class WriteRuleProbe
     }
 
     public static async Task StartInLambdaAsync(ProxmoxClient client) =>
-        await Task.Run(() => client.StartGuestAsync("pve1", GuestType.Qemu, 100, CancellationToken.None));
+        await Task.Run(() => client.StartGuestAsync("pve1", ApiGuestType.Qemu, 100, CancellationToken.None));
 
     public static Task StartThroughInterfaceAsync(IStarter starter, ProxmoxClient client) => starter.StartAsync(client);
 
@@ -27,7 +27,7 @@ internal static class WriteRuleProbe
     {
         try
         {
-            await client.StartGuestAsync("pve1", GuestType.Qemu, 100, CancellationToken.None);
+            await client.StartGuestAsync("pve1", ApiGuestType.Qemu, 100, CancellationToken.None);
         }
         catch (HttpRequestException)
         {
@@ -38,17 +38,17 @@ internal static class WriteRuleProbe
     [Tool(Tier.Green, Outside = false)]
     public static Planned StartInReadOnlyTool(ProxmoxClient client) =>
         new(StartPlan, (_, cancellationToken) =>
-            client.StartGuestAsync("pve1", GuestType.Qemu, 100, cancellationToken)
+            client.StartGuestAsync("pve1", ApiGuestType.Qemu, 100, cancellationToken)
         );
 
     [Tool(Tier.Yellow, Outside = false)]
     public static Task StartWithoutPlanAsync(ProxmoxClient client) =>
-        client.StartGuestAsync("pve1", GuestType.Qemu, 100, CancellationToken.None);
+        client.StartGuestAsync("pve1", ApiGuestType.Qemu, 100, CancellationToken.None);
 
     [Tool(Tier.Yellow, Outside = false)]
     public static async Task<Planned> StartWhilePlanningAsync(ProxmoxClient client)
     {
-        await client.StartGuestAsync("pve1", GuestType.Qemu, 100, CancellationToken.None);
+        await client.StartGuestAsync("pve1", ApiGuestType.Qemu, 100, CancellationToken.None);
         return new(StartPlan, (_, _) => Task.CompletedTask);
     }
 
@@ -59,13 +59,13 @@ internal static class WriteRuleProbe
         return new(StartPlan, ApplyAsync);
 
         Task ApplyAsync(ToolRun _, CancellationToken cancellationToken) =>
-            client.StartGuestAsync("pve1", GuestType.Qemu, 100, cancellationToken);
+            client.StartGuestAsync("pve1", ApiGuestType.Qemu, 100, cancellationToken);
     }
 
     internal sealed class Starter : IStarter
     {
         public Task StartAsync(ProxmoxClient client) =>
-            client.StartGuestAsync("pve1", GuestType.Qemu, 100, CancellationToken.None);
+            client.StartGuestAsync("pve1", ApiGuestType.Qemu, 100, CancellationToken.None);
     }
 
     internal sealed class ProbeTools(string node)
@@ -73,11 +73,11 @@ internal static class WriteRuleProbe
         [Tool(Tier.Yellow, Outside = false)]
         public Planned Start(ProxmoxClient client) =>
             new(StartPlan, (_, cancellationToken) =>
-                client.StartGuestAsync(node, GuestType.Qemu, 100, cancellationToken)
+                client.StartGuestAsync(node, ApiGuestType.Qemu, 100, cancellationToken)
             );
 
         [Tool(Tier.Yellow, Outside = false)]
         public Planned StartWithPlanToken(ProxmoxClient client, CancellationToken cancellationToken) =>
-            new(StartPlan, async (_, _) => await client.StartGuestAsync(node, GuestType.Qemu, 100, cancellationToken));
+            new(StartPlan, async (_, _) => await client.StartGuestAsync(node, ApiGuestType.Qemu, 100, cancellationToken));
     }
 }

@@ -21,7 +21,7 @@ public sealed class AuthenticationTests
             TimeProvider.System
         );
         await client.GetVersionAsync(Cancellation);
-        await client.StartGuestAsync("pve1", GuestType.Qemu, 100, Cancellation);
+        await client.StartGuestAsync("pve1", ApiGuestType.Qemu, 100, Cancellation);
 
         var (login, read, write) = (
             server.Requests.ElementAt(0),
@@ -120,10 +120,10 @@ public sealed class AuthenticationTests
         );
 
         await Assert.ThrowsAsync<ProxmoxException>(() =>
-            client.StartGuestAsync("pve1", GuestType.Qemu, 100, Cancellation)
+            client.StartGuestAsync("pve1", ApiGuestType.Qemu, 100, Cancellation)
         );
         Assert.Equal(2, server.Requests.Count);
-        await client.StartGuestAsync("pve1", GuestType.Qemu, 100, Cancellation);
+        await client.StartGuestAsync("pve1", ApiGuestType.Qemu, 100, Cancellation);
         Assert.Equal(4, server.Requests.Count);
     }
 

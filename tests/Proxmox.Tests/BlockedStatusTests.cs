@@ -43,12 +43,12 @@ public sealed class BlockedStatusTests
                 .Range(0, 3)
                 .Select(_ =>
                     Assert.ThrowsAsync<ProxmoxException>(() =>
-                        client.GetGuestStatusNowAsync("pve1", GuestType.Lxc, 200, Cancellation)
+                        client.GetGuestStatusNowAsync("pve1", ApiGuestType.Lxc, 200, Cancellation)
                     )
                 )
         );
         var cached = await Assert.ThrowsAsync<ProxmoxException>(() =>
-            client.GetGuestStatusAsync("pve1", GuestType.Lxc, 200, Cancellation)
+            client.GetGuestStatusAsync("pve1", ApiGuestType.Lxc, 200, Cancellation)
         );
 
         Assert.All(failures, failure => Assert.Equal(ProxmoxFailure.Timeout, failure.Kind));
@@ -57,6 +57,6 @@ public sealed class BlockedStatusTests
 
         // An open console does not block the status.
         runningTask = "vncproxy";
-        Assert.Equal("running", (await client.GetGuestStatusNowAsync("pve1", GuestType.Lxc, 200, Cancellation)).Status);
+        Assert.Equal("running", (await client.GetGuestStatusNowAsync("pve1", ApiGuestType.Lxc, 200, Cancellation)).Status);
     }
 }

@@ -91,7 +91,7 @@ public sealed class CacheTests
         );
         using var client = new ProxmoxClient(Clients.Options(server), clock);
         await client.GetResourcesAsync(Cancellation);
-        await client.StartGuestAsync("pve1", GuestType.Qemu, 100, Cancellation);
+        await client.StartGuestAsync("pve1", ApiGuestType.Qemu, 100, Cancellation);
         await client.GetResourcesAsync(Cancellation);
         Assert.Equal(["GET", "POST", "GET"], server.Requests.Select(request => request.Method));
     }
@@ -117,7 +117,7 @@ public sealed class CacheTests
         using var client = new ProxmoxClient(Clients.Options(server), clock);
         var before = client.GetResourcesAsync(Cancellation);
         await firstReceived.Task.WaitAsync(TestTimeout.Hang, TimeProvider.System, Cancellation);
-        await client.StartGuestAsync("pve1", GuestType.Qemu, 100, Cancellation);
+        await client.StartGuestAsync("pve1", ApiGuestType.Qemu, 100, Cancellation);
         var after = await client.GetResourcesAsync(Cancellation);
         slow.SetResult();
 

@@ -29,7 +29,7 @@ public sealed class ReadScopeTests : IAsyncDisposable
         }
 
         await ReadGuestAsync();
-        await client.GetGuestConfigAsync("pve1", GuestType.Qemu, 100, Cancellation);
+        await client.GetGuestConfigAsync("pve1", ApiGuestType.Qemu, 100, Cancellation);
 
         Assert.Equal(2, Reads);
     }
@@ -37,7 +37,7 @@ public sealed class ReadScopeTests : IAsyncDisposable
     [Fact]
     public async Task No_response_is_shared_across_the_start_or_end_of_a_scope()
     {
-        await client.GetGuestConfigAsync("pve1", GuestType.Qemu, 100, Cancellation);
+        await client.GetGuestConfigAsync("pve1", ApiGuestType.Qemu, 100, Cancellation);
         for (var plan = 0; plan < 2; plan++)
         {
             using var scope = ReadScope.Begin();
@@ -66,7 +66,7 @@ public sealed class ReadScopeTests : IAsyncDisposable
         async Task WriteAsync()
         {
             await hasRead.Task;
-            await client.StartGuestAsync("pve1", GuestType.Qemu, 100, Cancellation);
+            await client.StartGuestAsync("pve1", ApiGuestType.Qemu, 100, Cancellation);
         }
     }
 
@@ -101,7 +101,7 @@ public sealed class ReadScopeTests : IAsyncDisposable
 
     private async Task ReadGuestAsync()
     {
-        await client.GetGuestConfigNowAsync("pve1", GuestType.Qemu, 100, Cancellation);
-        await client.GetGuestStatusNowAsync("pve1", GuestType.Qemu, 100, Cancellation);
+        await client.GetGuestConfigNowAsync("pve1", ApiGuestType.Qemu, 100, Cancellation);
+        await client.GetGuestStatusNowAsync("pve1", ApiGuestType.Qemu, 100, Cancellation);
     }
 }

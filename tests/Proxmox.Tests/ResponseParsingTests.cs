@@ -38,7 +38,7 @@ public sealed class ResponseParsingTests
             {"data":{"vmid":"104","status":"running","name":"dns","cpus":2,"cpu":0,"maxdisk":"8350298112","disk":"702545920",
              "mem":31457280,"pid":"3578","template":"","lock":"","ha":{"managed":0},"pressurecpusome":"0.00","type":"lxc"}}
             """,
-            client => client.GetGuestStatusAsync("pve", GuestType.Lxc, 104, Cancellation)
+            client => client.GetGuestStatusAsync("pve", ApiGuestType.Lxc, 104, Cancellation)
         );
 
         Assert.Equal(
@@ -89,7 +89,7 @@ public sealed class ResponseParsingTests
              "net0":"virtio=BC:24:11:AA:BB:CC,bridge=vmbr0,firewall=1","scsi0":"local-lvm:vm-100-disk-0,size=32G","scsihw":"virtio-scsi-single",
              "ide2":"none,media=cdrom","digest":"abc","numa":0,"lxc":[["lxc.cap.drop","mknod"]]}}
             """,
-            client => client.GetGuestConfigAsync("pve1", GuestType.Qemu, 100, Cancellation)
+            client => client.GetGuestConfigAsync("pve1", ApiGuestType.Qemu, 100, Cancellation)
         );
 
         Assert.Equal(("web-1", 2048, 4, "abc"), (config.Name, GetMemory(config), config.Cores, config.Digest));
@@ -116,7 +116,7 @@ public sealed class ResponseParsingTests
             2048,
             GetMemory(
                 await ReadAsync($$"""{"data":{"memory":{{memory}} } }""", client =>
-                    client.GetGuestConfigAsync("pve1", GuestType.Qemu, 100, Cancellation)
+                    client.GetGuestConfigAsync("pve1", ApiGuestType.Qemu, 100, Cancellation)
                 )
             )
         );
@@ -126,14 +126,14 @@ public sealed class ResponseParsingTests
     {
         var vm = await ReadAsync(
             """{"data":{"result":[{"name":"eth0","hardware-address":"bc:24:11:00:00:01","ip-addresses":[{"ip-address":"10.0.0.7","ip-address-type":"ipv4","prefix":24}]}]}}""",
-            client => client.GetGuestInterfacesAsync("pve1", GuestType.Qemu, 100, Cancellation)
+            client => client.GetGuestInterfacesAsync("pve1", ApiGuestType.Qemu, 100, Cancellation)
         );
         var container = await ReadAsync(
             """{"data":[{"name":"eth0","hwaddr":"bc:24:11:00:00:02","inet":"10.0.0.8/24"}]}""",
-            client => client.GetGuestInterfacesAsync("pve1", GuestType.Lxc, 101, Cancellation)
+            client => client.GetGuestInterfacesAsync("pve1", ApiGuestType.Lxc, 101, Cancellation)
         );
         var stopped = await ReadAsync("""{"data":null}""", client =>
-            client.GetGuestInterfacesAsync("pve1", GuestType.Lxc, 101, Cancellation)
+            client.GetGuestInterfacesAsync("pve1", ApiGuestType.Lxc, 101, Cancellation)
         );
 
         Assert.Equal("10.0.0.7", Assert.Single(Assert.Single(vm).IpAddresses!).Address);

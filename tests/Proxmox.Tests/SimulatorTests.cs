@@ -133,12 +133,12 @@ public sealed class SimulatorTests : IAsyncLifetime
         Assert.NotEmpty(await Client.GetStorageContentAsync("pve1", "local", "iso", null, Cancellation));
         Assert.NotEmpty(await Client.GetStorageRrdAsync("pve1", "nfs", RrdSpan.Day, RrdFold.Average, Cancellation));
 
-        Assert.NotEmpty(await Client.GetGuestsAsync("pve1", GuestType.Qemu, Cancellation));
-        Assert.NotEmpty(await Client.GetGuestsAsync("pve1", GuestType.Lxc, Cancellation));
+        Assert.NotEmpty(await Client.GetGuestsAsync("pve1", ApiGuestType.Qemu, Cancellation));
+        Assert.NotEmpty(await Client.GetGuestsAsync("pve1", ApiGuestType.Lxc, Cancellation));
         Assert.All(await Client.GetMachinesAsync("pve1", Cancellation), m => Assert.Equal(m.Status, m.QmpStatus));
-        await ReadGuestAsync("pve1", GuestType.Qemu, 100);
-        await ReadGuestAsync("pve1", GuestType.Lxc, 101);
-        Assert.Contains(await Client.GetSnapshotsAsync("pve2", GuestType.Qemu, 102, Cancellation), snapshot =>
+        await ReadGuestAsync("pve1", ApiGuestType.Qemu, 100);
+        await ReadGuestAsync("pve1", ApiGuestType.Lxc, 101);
+        Assert.Contains(await Client.GetSnapshotsAsync("pve2", ApiGuestType.Qemu, 102, Cancellation), snapshot =>
             snapshot.Name == "before-upgrade"
         );
         await Client.CheckMigrationAsync("pve2", 102, null, Cancellation);
@@ -153,7 +153,7 @@ public sealed class SimulatorTests : IAsyncLifetime
     {
         var lines = new List<TaskLogLine>();
         var started = await Client.WaitAsync(
-            await Client.StartGuestAsync("pve3", GuestType.Qemu, 105, Cancellation),
+            await Client.StartGuestAsync("pve3", ApiGuestType.Qemu, 105, Cancellation),
             lines.Add,
             Cancellation
         );
@@ -161,23 +161,23 @@ public sealed class SimulatorTests : IAsyncLifetime
         Assert.Equal("TASK OK", started.LastLogLines[^1]);
         Assert.Equal(
             "running",
-            (await Client.GetGuestStatusAsync("pve3", GuestType.Qemu, 105, TimeSpan.Zero, Cancellation)).Status
+            (await Client.GetGuestStatusAsync("pve3", ApiGuestType.Qemu, 105, TimeSpan.Zero, Cancellation)).Status
         );
 
         var again = await Client.WaitAsync(
-            await Client.StartGuestAsync("pve3", GuestType.Qemu, 105, Cancellation),
+            await Client.StartGuestAsync("pve3", ApiGuestType.Qemu, 105, Cancellation),
             null,
             Cancellation
         );
         Assert.Equal((TaskOutcome.Error, "VM 105 already running"), (again.Outcome, again.ExitStatus));
 
         var stopped = await Client.WaitAsync(
-            await Client.StopGuestAsync("pve3", GuestType.Qemu, 105, Cancellation),
+            await Client.StopGuestAsync("pve3", ApiGuestType.Qemu, 105, Cancellation),
             null,
             Cancellation
         );
         Assert.Equal(TaskOutcome.Ok, stopped.Outcome);
-        Assert.Equal("stopped", (await Client.GetGuestStatusAsync("pve3", GuestType.Qemu, 105, Cancellation)).Status);
+        Assert.Equal("stopped", (await Client.GetGuestStatusAsync("pve3", ApiGuestType.Qemu, 105, Cancellation)).Status);
     }
 
     [Fact]
@@ -185,7 +185,7 @@ public sealed class SimulatorTests : IAsyncLifetime
     {
         var created = await Client.CreateSnapshotAsync(
             "pve2",
-            GuestType.Lxc,
+            ApiGuestType.Lxc,
             103,
             "probe",
             "by a test",
@@ -193,20 +193,20 @@ public sealed class SimulatorTests : IAsyncLifetime
             Cancellation
         );
         Assert.Equal(TaskOutcome.Ok, (await Client.WaitAsync(created, null, Cancellation)).Outcome);
-        Assert.Contains(await Client.GetSnapshotsAsync("pve2", GuestType.Lxc, 103, Cancellation), row =>
+        Assert.Contains(await Client.GetSnapshotsAsync("pve2", ApiGuestType.Lxc, 103, Cancellation), row =>
             row.Name == "probe"
         );
-        var deleted = await Client.DeleteSnapshotAsync("pve2", GuestType.Lxc, 103, "probe", Cancellation);
+        var deleted = await Client.DeleteSnapshotAsync("pve2", ApiGuestType.Lxc, 103, "probe", Cancellation);
         Assert.Equal(TaskOutcome.Ok, (await Client.WaitAsync(deleted, null, Cancellation)).Outcome);
 
         await Client.ChangeGuestAsync(
             "pve2",
-            GuestType.Lxc,
+            ApiGuestType.Lxc,
             103,
-            new GuestChange { MemoryMib = 2048, Tags = "cache;tuned" },
+            new GuestConfigChange { MemoryMib = 2048, Tags = "cache;tuned" },
             Cancellation
         );
-        var config = await Client.GetGuestConfigAsync("pve2", GuestType.Lxc, 103, Cancellation);
+        var config = await Client.GetGuestConfigAsync("pve2", ApiGuestType.Lxc, 103, Cancellation);
         Assert.Equal(2048, config.MemoryMib);
         Assert.Equal(["cache", "tuned"], config.Tags);
     }
@@ -215,20 +215,20 @@ public sealed class SimulatorTests : IAsyncLifetime
     public async Task Errors_keep_the_message_from_Proxmox()
     {
         var missing = await Assert.ThrowsAsync<ProxmoxException>(() =>
-            Client.GetGuestConfigAsync("pve1", GuestType.Qemu, 4711, Cancellation)
+            Client.GetGuestConfigAsync("pve1", ApiGuestType.Qemu, 4711, Cancellation)
         );
         Assert.Equal((ProxmoxFailure.ServerError, 500), (missing.Kind, missing.Status));
         Assert.Contains("4711.conf' does not exist", missing.Reason, StringComparison.Ordinal);
 
         var running = await Assert.ThrowsAsync<ProxmoxException>(() =>
-            Client.StartGuestAsync("pve1", GuestType.Lxc, 101, Cancellation)
+            Client.StartGuestAsync("pve1", ApiGuestType.Lxc, 101, Cancellation)
         );
         Assert.Equal("CT 101 already running", running.Reason);
 
         var invalid = await Assert.ThrowsAsync<ProxmoxException>(() =>
             Client.CreateGuestAsync(
                 "pve1",
-                GuestType.Qemu,
+                ApiGuestType.Qemu,
                 99,
                 new Dictionary<string, string> { ["nonsense"] = "1" },
                 Cancellation
@@ -249,17 +249,17 @@ public sealed class SimulatorTests : IAsyncLifetime
     [Fact]
     public async Task A_guest_console_runs_commands_resizes_and_closes_when_the_guest_stops()
     {
-        using var terminal = await Client.OpenGuestTerminalAsync("pve3", GuestType.Qemu, 104, Cancellation);
+        using var terminal = await Client.OpenGuestTerminalAsync("pve3", ApiGuestType.Qemu, 104, Cancellation);
         await terminal.ResizeAsync(132, 43, Cancellation);
         await terminal.TypeAsync("hostname; stty size\rstty size\r"u8.ToArray(), Cancellation);
         await WaitForOutputAsync(terminal, "43 132\r\nroot@ci:~# ");
-        await Client.StopGuestAsync("pve3", GuestType.Qemu, 104, Cancellation);
+        await Client.StopGuestAsync("pve3", ApiGuestType.Qemu, 104, Cancellation);
         await ReadToEndAsync(terminal);
 
         // If a guest has no console, Proxmox prints the reason in the terminal.
-        using var stopped = await Client.OpenGuestTerminalAsync("pve3", GuestType.Lxc, 106, Cancellation);
+        using var stopped = await Client.OpenGuestTerminalAsync("pve3", ApiGuestType.Lxc, 106, Cancellation);
         Assert.Contains("106 is not running", await ReadToEndAsync(stopped), StringComparison.Ordinal);
-        using var withoutSerialPort = await Client.OpenGuestTerminalAsync("pve1", GuestType.Qemu, 100, Cancellation);
+        using var withoutSerialPort = await Client.OpenGuestTerminalAsync("pve1", ApiGuestType.Qemu, 100, Cancellation);
         Assert.Contains(
             "unable to find a serial interface",
             await ReadToEndAsync(withoutSerialPort),
@@ -279,7 +279,7 @@ public sealed class SimulatorTests : IAsyncLifetime
             },
             TimeProvider.System
         );
-        using var terminal = await relayedClient.OpenGuestTerminalAsync("pve1", GuestType.Lxc, 101, Cancellation);
+        using var terminal = await relayedClient.OpenGuestTerminalAsync("pve1", ApiGuestType.Lxc, 101, Cancellation);
         await WaitForOutputAsync(terminal, "root@dns:~# ");
         relay.DropAllTraffic();
         var lost = await Assert.ThrowsAsync<ProxmoxException>(() => ReadToEndAsync(terminal));
@@ -290,8 +290,8 @@ public sealed class SimulatorTests : IAsyncLifetime
     public async Task Open_terminals_do_not_count_against_the_connection_limit()
     {
         using var limitedClient = new ProxmoxClient(Options with { MaxParallelCalls = 1 }, TimeProvider.System);
-        using var firstTerminal = await limitedClient.OpenGuestTerminalAsync("pve1", GuestType.Lxc, 101, Cancellation);
-        using var secondTerminal = await limitedClient.OpenGuestTerminalAsync("pve2", GuestType.Lxc, 103, Cancellation);
+        using var firstTerminal = await limitedClient.OpenGuestTerminalAsync("pve1", ApiGuestType.Lxc, 101, Cancellation);
+        using var secondTerminal = await limitedClient.OpenGuestTerminalAsync("pve2", ApiGuestType.Lxc, 103, Cancellation);
         Assert.NotEmpty(await limitedClient.GetResourcesAsync(Cancellation));
     }
 
@@ -299,7 +299,7 @@ public sealed class SimulatorTests : IAsyncLifetime
     public async Task A_terminal_for_a_missing_guest_fails_with_a_server_error()
     {
         var failure = await Assert.ThrowsAsync<ProxmoxException>(() =>
-            Client.OpenGuestTerminalAsync("pve3", GuestType.Qemu, 4711, Cancellation)
+            Client.OpenGuestTerminalAsync("pve3", ApiGuestType.Qemu, 4711, Cancellation)
         );
         Assert.Equal(ProxmoxFailure.ServerError, failure.Kind);
     }
@@ -339,7 +339,7 @@ public sealed class SimulatorTests : IAsyncLifetime
             TimeProvider.System
         );
         Assert.NotEmpty(await ticketClient.GetResourcesAsync(Cancellation));
-        var upid = await ticketClient.StartGuestAsync("pve3", GuestType.Lxc, 106, Cancellation);
+        var upid = await ticketClient.StartGuestAsync("pve3", ApiGuestType.Lxc, 106, Cancellation);
         Assert.Equal("root@pam", upid.User);
     }
 
@@ -350,11 +350,11 @@ public sealed class SimulatorTests : IAsyncLifetime
         await Host.AddFaultAsync("stale-lock", "104", fault, Cancellation);
         var credential = ProxmoxCredential.FromLogin("root@pam", "simulated");
         using var root = new ProxmoxClient(Options with { Credential = credential }, TimeProvider.System);
-        Assert.Equal("migrate", (await root.GetGuestStatusNowAsync("pve3", GuestType.Qemu, 104, Cancellation)).Lock);
+        Assert.Equal("migrate", (await root.GetGuestStatusNowAsync("pve3", ApiGuestType.Qemu, 104, Cancellation)).Lock);
 
         await root.UnlockVmAsync("pve3", 104, Cancellation);
 
-        Assert.Null((await root.GetGuestStatusNowAsync("pve3", GuestType.Qemu, 104, Cancellation)).Lock);
+        Assert.Null((await root.GetGuestStatusNowAsync("pve3", ApiGuestType.Qemu, 104, Cancellation)).Lock);
     }
 
     [Fact]
@@ -404,7 +404,7 @@ public sealed class SimulatorTests : IAsyncLifetime
         );
     }
 
-    private async Task ReadGuestAsync(string node, GuestType type, int vmid)
+    private async Task ReadGuestAsync(string node, ApiGuestType type, int vmid)
     {
         Assert.Equal(vmid, (await Client.GetGuestStatusAsync(node, type, vmid, Cancellation)).VmId);
         var config = await Client.GetGuestConfigAsync(node, type, vmid, Cancellation);

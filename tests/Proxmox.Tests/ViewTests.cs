@@ -59,7 +59,7 @@ public sealed class ViewTests
         foreach (var seconds in (int[])[0, 10, 1])
         {
             clock.Advance(TimeSpan.FromSeconds(seconds));
-            await client.CreateView(OneMinute).GetGuestConfigAsync("pve1", GuestType.Qemu, 100, Cancellation);
+            await client.CreateView(OneMinute).GetGuestConfigAsync("pve1", ApiGuestType.Qemu, 100, Cancellation);
             requests.Add(server.Requests.Count);
         }
 
@@ -93,7 +93,7 @@ public sealed class ViewTests
         var view = client.CreateView(OneMinute);
         await view.GetPoolsAsync(Cancellation);
 
-        var task = await client.StartGuestAsync("pve1", GuestType.Qemu, 100, Cancellation);
+        var task = await client.StartGuestAsync("pve1", ApiGuestType.Qemu, 100, Cancellation);
         Assert.Equal(2, await ObserveTaskAndCountReadsAsync());
         Assert.Equal(2, await ObserveTaskAndCountReadsAsync());
         hasTaskEnded = true;
@@ -128,8 +128,8 @@ public sealed class ViewTests
 
         async Task<(int, int)> ReadBothAsync()
         {
-            await view.GetSnapshotsAsync("pve1", GuestType.Qemu, 100, Cancellation);
-            await view.GetSnapshotsAsync("pve1", GuestType.Qemu, 1000, Cancellation);
+            await view.GetSnapshotsAsync("pve1", ApiGuestType.Qemu, 100, Cancellation);
+            await view.GetSnapshotsAsync("pve1", ApiGuestType.Qemu, 1000, Cancellation);
             return (Count(server, "/100/snapshot"), Count(server, "/1000/snapshot"));
         }
     }

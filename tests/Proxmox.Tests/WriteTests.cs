@@ -16,7 +16,7 @@ public sealed class WriteTests
 
         var upid = await client.ShutDownGuestAsync(
             "pve1",
-            GuestType.Qemu,
+            ApiGuestType.Qemu,
             100,
             TimeSpan.FromSeconds(90),
             true,
@@ -40,7 +40,7 @@ public sealed class WriteTests
     {
         await using var server = ScriptedServer.Responding(Started);
         using var client = Clients.Create(server);
-        await client.StartGuestAsync("pve1", GuestType.Lxc, 101, Cancellation);
+        await client.StartGuestAsync("pve1", ApiGuestType.Lxc, 101, Cancellation);
         Assert.Equal("0", Assert.Single(server.Requests).Headers["Content-Length"]);
     }
 
@@ -101,7 +101,7 @@ public sealed class WriteTests
         await using var server = ScriptedServer.Responding(Started);
         using var client = Clients.Create(server);
         await Assert.ThrowsAsync<ArgumentException>(() =>
-            client.StartGuestAsync(node, GuestType.Qemu, 100, Cancellation)
+            client.StartGuestAsync(node, ApiGuestType.Qemu, 100, Cancellation)
         );
         Assert.Empty(server.Requests);
     }
@@ -111,7 +111,7 @@ public sealed class WriteTests
     {
         await using var server = ScriptedServer.Responding(Started);
         using var client = Clients.Create(server);
-        await client.StartGuestAsync("a/../../access/users", GuestType.Qemu, 100, Cancellation);
+        await client.StartGuestAsync("a/../../access/users", ApiGuestType.Qemu, 100, Cancellation);
         Assert.Equal(
             "/api2/json/nodes/a%2F..%2F..%2Faccess%2Fusers/qemu/100/status/start",
             Assert.Single(server.Requests).Target
@@ -131,7 +131,7 @@ public sealed class WriteTests
         await using var second = ScriptedServer.Responding(Started);
         using var client = Clients.Create(first, second);
         var failure = await Assert.ThrowsAsync<ProxmoxException>(() =>
-            client.StartGuestAsync("pve1", GuestType.Qemu, 100, Cancellation)
+            client.StartGuestAsync("pve1", ApiGuestType.Qemu, 100, Cancellation)
         );
 
         Assert.Equal(ProxmoxFailure.OutcomeUnknown, failure.Kind);
@@ -152,7 +152,7 @@ public sealed class WriteTests
         await using var server = ScriptedServer.Responding(body, status);
         using var client = Clients.Create(server);
         var failure = await Assert.ThrowsAsync<ProxmoxException>(() =>
-            client.StartGuestAsync("pve1", GuestType.Qemu, 100, Cancellation)
+            client.StartGuestAsync("pve1", ApiGuestType.Qemu, 100, Cancellation)
         );
 
         Assert.Equal(ProxmoxFailure.OutcomeUnknown, failure.Kind);
@@ -169,7 +169,7 @@ public sealed class WriteTests
         await using var server = ScriptedServer.Responding("", status, "VM is locked (backup)");
         using var client = Clients.Create(server);
         var failure = await Assert.ThrowsAsync<ProxmoxException>(() =>
-            client.StartGuestAsync("pve1", GuestType.Qemu, 100, Cancellation)
+            client.StartGuestAsync("pve1", ApiGuestType.Qemu, 100, Cancellation)
         );
 
         Assert.Equal(kind, failure.Kind);
@@ -184,7 +184,7 @@ public sealed class WriteTests
         await using var server = ScriptedServer.Unresponsive(clock, timeout);
         using var client = Clients.WithTimeoutClock(clock, timeout, server);
         var failure = await Assert.ThrowsAsync<ProxmoxException>(() =>
-            client.StartGuestAsync("pve1", GuestType.Qemu, 100, Cancellation).WaitAsync(TestTimeout.Hang, Cancellation)
+            client.StartGuestAsync("pve1", ApiGuestType.Qemu, 100, Cancellation).WaitAsync(TestTimeout.Hang, Cancellation)
         );
         Assert.Equal(ProxmoxFailure.OutcomeUnknown, failure.Kind);
     }
@@ -202,7 +202,7 @@ public sealed class WriteTests
         );
         using var client = Clients.Create(server);
         using var source = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
-        var call = client.StartGuestAsync("pve1", GuestType.Qemu, 100, source.Token);
+        var call = client.StartGuestAsync("pve1", ApiGuestType.Qemu, 100, source.Token);
         await received.Task.WaitAsync(TestTimeout.Hang, TimeProvider.System, Cancellation);
         await source.CancelAsync();
         Assert.Equal(ProxmoxFailure.OutcomeUnknown, (await Assert.ThrowsAsync<ProxmoxException>(() => call)).Kind);
@@ -216,7 +216,7 @@ public sealed class WriteTests
         using var client = Clients.Create(stopped, second);
         await stopped.DisposeAsync();
 
-        await client.StartGuestAsync("pve1", GuestType.Qemu, 100, Cancellation);
+        await client.StartGuestAsync("pve1", ApiGuestType.Qemu, 100, Cancellation);
         Assert.Single(second.Requests);
     }
 
@@ -225,8 +225,8 @@ public sealed class WriteTests
     {
         await using var server = ScriptedServer.Responding(Started);
         using var client = Clients.Create(server);
-        await client.StartGuestAsync("pve1", GuestType.Qemu, 100, Cancellation);
-        await client.StopGuestAsync("pve1", GuestType.Qemu, 100, Cancellation);
+        await client.StartGuestAsync("pve1", ApiGuestType.Qemu, 100, Cancellation);
+        await client.StopGuestAsync("pve1", ApiGuestType.Qemu, 100, Cancellation);
         Assert.Equal(2, server.Connections);
     }
 
@@ -237,9 +237,9 @@ public sealed class WriteTests
         using var client = Clients.Create(server);
         await client.ChangeGuestAsync(
             "pve1",
-            GuestType.Lxc,
+            ApiGuestType.Lxc,
             101,
-            new GuestChange
+            new GuestConfigChange
             {
                 Name = "web",
                 Tags = "a;b",

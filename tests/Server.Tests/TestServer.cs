@@ -229,7 +229,7 @@ internal sealed class TestServer : IAsyncDisposable
     }
 
     /// <summary>Adds an account in addition to the administrator.</summary>
-    public Task AddAccountAsync(string name, Role role, string password)
+    public Task AddAccountAsync(string name, AccountRole role, string password)
     {
         var account = new Account
         {

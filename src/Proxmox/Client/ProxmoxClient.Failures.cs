@@ -57,10 +57,10 @@ public sealed partial class ProxmoxClient
         );
     }
 
-    private TimeoutSource CreateTimeout(TimeSpan timeout, TimeSpan remaining, params CancellationToken[] tokens) =>
+    private RequestTimeoutSource CreateTimeout(TimeSpan timeout, TimeSpan remaining, params CancellationToken[] tokens) =>
         new(remaining < timeout ? remaining : timeout, TimeoutClock, tokens);
 
-    private TimeoutSource CreateTimeout(TimeSpan remaining, CancellationToken cancellationToken) =>
+    private RequestTimeoutSource CreateTimeout(TimeSpan remaining, CancellationToken cancellationToken) =>
         CreateTimeout(options.Timeout, remaining, cancellationToken, disposed.Token);
 
     private TimeSpan ReadTimeout(ApiPath path) =>
@@ -171,7 +171,7 @@ public sealed partial class ProxmoxClient
         Endpoint endpoint,
         string user,
         string password,
-        TimeoutSource timeout,
+        RequestTimeoutSource timeout,
         CancellationToken cancellationToken
     )
     {

@@ -85,7 +85,7 @@ public sealed partial class ProxmoxClient
     private async Task<HttpResponseMessage> StartDownloadAsync(
         RequestContext context,
         HttpRequestMessage request,
-        TimeoutSource timeout,
+        RequestTimeoutSource timeout,
         CancellationToken cancellationToken
     )
     {
@@ -120,11 +120,11 @@ public sealed partial class ProxmoxClient
     /// <summary>Gives each step its own timeout, so that neither a large file nor a slow consumer times out.</summary>
     private async Task<T> RunDownloadStepAsync<T>(
         RequestContext context,
-        Func<TimeoutSource, Task<T>> step,
+        Func<RequestTimeoutSource, Task<T>> step,
         CancellationToken cancellationToken
     )
     {
-        using var timeout = new TimeoutSource(DownloadIdleTimeout, TimeoutClock, cancellationToken, disposed.Token);
+        using var timeout = new RequestTimeoutSource(DownloadIdleTimeout, TimeoutClock, cancellationToken, disposed.Token);
         try
         {
             return await step(timeout);

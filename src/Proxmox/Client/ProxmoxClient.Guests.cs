@@ -7,40 +7,40 @@ namespace Jarvis.Proxmox;
 public sealed partial class ProxmoxClient
 {
     /// <summary>Returns a node's guests of one type.</summary>
-    public Task<IReadOnlyList<GuestStatus>> GetGuestsAsync(
+    public Task<IReadOnlyList<LiveGuestStatus>> GetGuestsAsync(
         string node,
-        GuestType type,
+        ApiGuestType type,
         CancellationToken cancellationToken
     ) =>
-        ReadNodeAsync<IReadOnlyList<GuestStatus>>(
-            type == GuestType.Qemu ? "/nodes/{node}/qemu" : "/nodes/{node}/lxc",
+        ReadNodeAsync<IReadOnlyList<LiveGuestStatus>>(
+            type == ApiGuestType.Qemu ? "/nodes/{node}/qemu" : "/nodes/{node}/lxc",
             node,
             options.StatusAge,
             cancellationToken
         );
 
     /// <summary>Returns a node's VMs with their QMP status. Expensive: the node queries each VM.</summary>
-    public Task<IReadOnlyList<GuestStatus>> GetMachinesAsync(string node, CancellationToken cancellationToken) =>
-        ReadUncachedAsync<IReadOnlyList<GuestStatus>>(
+    public Task<IReadOnlyList<LiveGuestStatus>> GetMachinesAsync(string node, CancellationToken cancellationToken) =>
+        ReadUncachedAsync<IReadOnlyList<LiveGuestStatus>>(
             ApiPath.Create("/nodes/{node}/qemu", node).WithQuery(new Form().Add("full", true)),
             cancellationToken
         );
 
     /// <summary>Returns a node's containers, bypassing the cache.</summary>
-    public Task<IReadOnlyList<GuestStatus>> GetContainersNowAsync(string node, CancellationToken cancellationToken) =>
-        ReadUncachedAsync<IReadOnlyList<GuestStatus>>(ApiPath.Create("/nodes/{node}/lxc", node), cancellationToken);
+    public Task<IReadOnlyList<LiveGuestStatus>> GetContainersNowAsync(string node, CancellationToken cancellationToken) =>
+        ReadUncachedAsync<IReadOnlyList<LiveGuestStatus>>(ApiPath.Create("/nodes/{node}/lxc", node), cancellationToken);
 
     /// <summary>Returns the guest's live status. <c>disk</c> is 0 for a VM and for a stopped container.</summary>
-    public Task<GuestStatus> GetGuestStatusAsync(
+    public Task<LiveGuestStatus> GetGuestStatusAsync(
         string node,
-        GuestType type,
+        ApiGuestType type,
         int vmid,
         CancellationToken cancellationToken
     ) => GetGuestStatusAsync(node, type, vmid, options.StatusAge, cancellationToken);
 
-    public async Task<GuestStatus> GetGuestStatusAsync(
+    public async Task<LiveGuestStatus> GetGuestStatusAsync(
         string node,
-        GuestType type,
+        ApiGuestType type,
         int vmid,
         TimeSpan maxAge,
         CancellationToken cancellationToken
@@ -65,7 +65,7 @@ public sealed partial class ProxmoxClient
     /// <remarks>On Proxmox VE 9, a container's <c>env</c> needs VM.Config.Options.</remarks>
     public async Task<GuestConfig> GetGuestConfigAsync(
         string node,
-        GuestType type,
+        ApiGuestType type,
         int vmid,
         CancellationToken cancellationToken
     ) =>
@@ -80,7 +80,7 @@ public sealed partial class ProxmoxClient
     /// <summary>Returns the guest's configuration, bypassing the cache and requests in flight.</summary>
     public async Task<GuestConfig> GetGuestConfigNowAsync(
         string node,
-        GuestType type,
+        ApiGuestType type,
         int vmid,
         CancellationToken cancellationToken
     ) =>
@@ -95,9 +95,9 @@ public sealed partial class ProxmoxClient
     /// Returns the guest's status, bypassing the cache. A request that timed out is not repeated while the guest has a
     /// running task, for up to two minutes.
     /// </summary>
-    public Task<GuestStatus> GetGuestStatusNowAsync(
+    public Task<LiveGuestStatus> GetGuestStatusNowAsync(
         string node,
-        GuestType type,
+        ApiGuestType type,
         int vmid,
         CancellationToken cancellationToken
     )
@@ -119,14 +119,14 @@ public sealed partial class ProxmoxClient
             cancellationToken
         );
 
-        Task<GuestStatus> EnqueueAsync(CancellationToken token) =>
+        Task<LiveGuestStatus> EnqueueAsync(CancellationToken token) =>
             guestStatuses.GetAsync(path.Value, () => owner.FetchGuestStatusAsync(path, node, vmid), token);
     }
 
     /// <summary>Returns the guest's settings with the pending values that apply at the next start.</summary>
     public Task<IReadOnlyList<PendingValue>> GetPendingAsync(
         string node,
-        GuestType type,
+        ApiGuestType type,
         int vmid,
         CancellationToken cancellationToken
     ) =>
@@ -139,7 +139,7 @@ public sealed partial class ProxmoxClient
     /// <summary>Returns the guest's snapshots, including the pseudo snapshot <c>current</c>.</summary>
     public Task<IReadOnlyList<Snapshot>> GetSnapshotsAsync(
         string node,
-        GuestType type,
+        ApiGuestType type,
         int vmid,
         CancellationToken cancellationToken
     ) =>
@@ -151,7 +151,7 @@ public sealed partial class ProxmoxClient
 
     public Task<IReadOnlyList<RrdPoint>> GetGuestRrdAsync(
         string node,
-        GuestType type,
+        ApiGuestType type,
         int vmid,
         RrdSpan span,
         RrdFold fold,
@@ -170,7 +170,7 @@ public sealed partial class ProxmoxClient
         CancellationToken cancellationToken
     ) =>
         ReadUncachedAsync<MigrationCheck>(
-            GuestPath("/migrate", node, GuestType.Qemu, vmid).WithQuery(new Form().Add("target", target)),
+            GuestPath("/migrate", node, ApiGuestType.Qemu, vmid).WithQuery(new Form().Add("target", target)),
             cancellationToken
         );
 
@@ -182,12 +182,12 @@ public sealed partial class ProxmoxClient
     /// </remarks>
     public async Task<IReadOnlyList<GuestInterface>> GetGuestInterfacesAsync(
         string node,
-        GuestType type,
+        ApiGuestType type,
         int vmid,
         CancellationToken cancellationToken
     )
     {
-        if (type == GuestType.Qemu)
+        if (type == ApiGuestType.Qemu)
         {
             return await QueryAgentAsync<IReadOnlyList<GuestInterface>>(
                 "/agent/network-get-interfaces",
@@ -217,7 +217,7 @@ public sealed partial class ProxmoxClient
     public Task PingAgentAsync(string node, int vmid, CancellationToken cancellationToken) =>
         WriteAsync(
             HttpMethod.Post,
-            GuestPath("/agent/ping", node, GuestType.Qemu, vmid),
+            GuestPath("/agent/ping", node, ApiGuestType.Qemu, vmid),
             new Form(),
             cancellationToken
         );
@@ -245,7 +245,7 @@ public sealed partial class ProxmoxClient
         {
             response = await WriteAsync(
                 HttpMethod.Post,
-                GuestPath("/agent/exec", node, GuestType.Qemu, vmid),
+                GuestPath("/agent/exec", node, ApiGuestType.Qemu, vmid),
                 new Form().Add("command", encoded.Command).Add("input-data", encoded.Input),
                 cancellationToken
             );
@@ -273,7 +273,7 @@ public sealed partial class ProxmoxClient
     /// </remarks>
     public async Task<IReadOnlyList<string>> TrimGuestAsync(string node, int vmid, CancellationToken cancellationToken)
     {
-        var path = GuestPath("/agent/fstrim", node, GuestType.Qemu, vmid);
+        var path = GuestPath("/agent/fstrim", node, ApiGuestType.Qemu, vmid);
         var response = await WriteAsync(HttpMethod.Post, path, new Form(), cancellationToken);
         var trim = Deserialize(response, json.AgentResponseAgentTrim, HttpMethod.Post, path).Result;
         if (trim.Error is { } error)
@@ -304,7 +304,7 @@ public sealed partial class ProxmoxClient
     )
     {
         var execution = await ReadUncachedAsync<AgentExecution>(
-            GuestPath("/agent/exec-status", node, GuestType.Qemu, vmid).WithQuery(new Form().Add("pid", pid)),
+            GuestPath("/agent/exec-status", node, ApiGuestType.Qemu, vmid).WithQuery(new Form().Add("pid", pid)),
             cancellationToken
         );
         return execution with
@@ -314,7 +314,7 @@ public sealed partial class ProxmoxClient
         };
     }
 
-    private async Task<GuestStatus> FetchGuestStatusAsync(ApiPath path, string node, int vmid)
+    private async Task<LiveGuestStatus> FetchGuestStatusAsync(ApiPath path, string node, int vmid)
     {
         if (guestStatuses.HasTimedOut(path.Value) && await FindRunningTaskAsync(node, vmid, disposed.Token) is { } task)
         {
@@ -332,7 +332,7 @@ public sealed partial class ProxmoxClient
         guestStatuses.ClearTimeout(path.Value);
         try
         {
-            return (await FetchWithFailoverAsync<GuestStatus>(path, disposed.Token)).Data!;
+            return (await FetchWithFailoverAsync<LiveGuestStatus>(path, disposed.Token)).Data!;
         }
         catch (ProxmoxException failure) when (failure.Kind is ProxmoxFailure.Timeout)
         {
@@ -344,12 +344,12 @@ public sealed partial class ProxmoxClient
     private static ApiPath GuestPath(
         string suffix,
         string node,
-        GuestType type,
+        ApiGuestType type,
         int vmid,
         params ReadOnlySpan<string> segments
     ) =>
         ApiPath.Create(
-            (type == GuestType.Qemu ? "/nodes/{node}/qemu/{vmid}" : "/nodes/{node}/lxc/{vmid}") + suffix,
+            (type == ApiGuestType.Qemu ? "/nodes/{node}/qemu/{vmid}" : "/nodes/{node}/lxc/{vmid}") + suffix,
             [node, vmid.ToString(CultureInfo.InvariantCulture), .. segments]
         );
 
@@ -360,6 +360,6 @@ public sealed partial class ProxmoxClient
         CancellationToken cancellationToken
     ) =>
         (
-            await ReadUncachedAsync<AgentResponse<T>>(GuestPath(suffix, node, GuestType.Qemu, vmid), cancellationToken)
+            await ReadUncachedAsync<AgentResponse<T>>(GuestPath(suffix, node, ApiGuestType.Qemu, vmid), cancellationToken)
         ).Result;
 }

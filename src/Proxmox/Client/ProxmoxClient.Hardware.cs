@@ -8,13 +8,13 @@ public sealed partial class ProxmoxClient
     /// <remarks>Proxmox refuses to delete the source of a disk that a snapshot uses.</remarks>
     public Task<Upid> MoveDiskAsync(
         string node,
-        GuestType type,
+        ApiGuestType type,
         int vmid,
         MoveDiskRequest request,
         CancellationToken cancellationToken
     )
     {
-        var isVm = type == GuestType.Qemu;
+        var isVm = type == ApiGuestType.Qemu;
         var form = new Form()
             .Add(isVm ? "disk" : "volume", request.Disk)
             .Add("storage", request.Storage)
@@ -27,7 +27,7 @@ public sealed partial class ProxmoxClient
     /// <summary>Returns the guest's settings with their pending values, bypassing the cache.</summary>
     public Task<IReadOnlyList<PendingValue>> GetPendingNowAsync(
         string node,
-        GuestType type,
+        ApiGuestType type,
         int vmid,
         CancellationToken cancellationToken
     ) => ReadUncachedAsync<IReadOnlyList<PendingValue>>(GuestPath("/pending", node, type, vmid), cancellationToken);

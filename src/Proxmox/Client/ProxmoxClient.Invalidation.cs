@@ -39,7 +39,7 @@ public sealed partial class ProxmoxClient
         {
             ended = tasks.Where(task => !task.IsRunning).Select(task => task.Upid);
         }
-        else if (response is TaskState { Status: "stopped" })
+        else if (response is LiveTaskStatus { Status: "stopped" })
         {
             // A log that was read while the task ran must not pass for the complete log.
             cache.RemoveByPrefix($"{path.Value[..path.Value.LastIndexOf('/')]}/log");

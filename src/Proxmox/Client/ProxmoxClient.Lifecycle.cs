@@ -5,12 +5,12 @@ public sealed partial class ProxmoxClient
     /// <summary>
     /// Starts the guest. Under HA, the task is <c>hastart</c>, which ends once the request is recorded.
     /// </summary>
-    public Task<Upid> StartGuestAsync(string node, GuestType type, int vmid, CancellationToken cancellationToken) =>
+    public Task<Upid> StartGuestAsync(string node, ApiGuestType type, int vmid, CancellationToken cancellationToken) =>
         StartGuestTaskAsync("/status/start", node, type, vmid, new Form(), cancellationToken);
 
     /// <summary>Stops the guest immediately, without shutting down its operating system.</summary>
     /// <remarks>Proxmox waits 10 s for the configuration lock, which a running shutdown holds.</remarks>
-    public Task<Upid> StopGuestAsync(string node, GuestType type, int vmid, CancellationToken cancellationToken) =>
+    public Task<Upid> StopGuestAsync(string node, ApiGuestType type, int vmid, CancellationToken cancellationToken) =>
         StartGuestTaskAsync("/status/stop", node, type, vmid, new Form(), cancellationToken);
 
     /// <summary>
@@ -20,7 +20,7 @@ public sealed partial class ProxmoxClient
     /// <remarks>Another user's shutdown needs Sys.Modify on the node.</remarks>
     public async Task<Upid> StopGuestOverrulingShutdownAsync(
         string node,
-        GuestType type,
+        ApiGuestType type,
         int vmid,
         CancellationToken cancellationToken
     )
@@ -54,7 +54,7 @@ public sealed partial class ProxmoxClient
     /// </remarks>
     public Task<Upid> ShutDownGuestAsync(
         string node,
-        GuestType type,
+        ApiGuestType type,
         int vmid,
         TimeSpan limit,
         bool forceAfter,
@@ -75,7 +75,7 @@ public sealed partial class ProxmoxClient
     /// </summary>
     public Task<Upid> RebootGuestAsync(
         string node,
-        GuestType type,
+        ApiGuestType type,
         int vmid,
         TimeSpan limit,
         CancellationToken cancellationToken
@@ -91,21 +91,21 @@ public sealed partial class ProxmoxClient
 
     /// <summary>Hard-resets a VM.</summary>
     public Task<Upid> ResetVmAsync(string node, int vmid, CancellationToken cancellationToken) =>
-        StartGuestTaskAsync("/status/reset", node, GuestType.Qemu, vmid, new Form(), cancellationToken);
+        StartGuestTaskAsync("/status/reset", node, ApiGuestType.Qemu, vmid, new Form(), cancellationToken);
 
     /// <summary>Pauses a VM in memory, or hibernates it to disk.</summary>
     public Task<Upid> SuspendVmAsync(string node, int vmid, bool toDisk, CancellationToken cancellationToken) =>
         StartGuestTaskAsync(
             "/status/suspend",
             node,
-            GuestType.Qemu,
+            ApiGuestType.Qemu,
             vmid,
             new Form().Add("todisk", toDisk ? true : null),
             cancellationToken
         );
 
     public Task<Upid> ResumeVmAsync(string node, int vmid, CancellationToken cancellationToken) =>
-        StartGuestTaskAsync("/status/resume", node, GuestType.Qemu, vmid, new Form(), cancellationToken);
+        StartGuestTaskAsync("/status/resume", node, ApiGuestType.Qemu, vmid, new Form(), cancellationToken);
 
     /// <summary>
     /// Creates a snapshot. The reserved names are <c>current</c>, <c>pending</c> in any letter case (VMs) and
@@ -114,7 +114,7 @@ public sealed partial class ProxmoxClient
     /// </summary>
     public Task<Upid> CreateSnapshotAsync(
         string node,
-        GuestType type,
+        ApiGuestType type,
         int vmid,
         string name,
         string? description,
@@ -129,7 +129,7 @@ public sealed partial class ProxmoxClient
             new Form()
                 .Add("snapname", name)
                 .Add("description", description)
-                .Add("vmstate", withMemory && type == GuestType.Qemu ? true : null),
+                .Add("vmstate", withMemory && type == ApiGuestType.Qemu ? true : null),
             cancellationToken
         );
 
@@ -142,7 +142,7 @@ public sealed partial class ProxmoxClient
     /// </remarks>
     public Task<Upid> RollBackSnapshotAsync(
         string node,
-        GuestType type,
+        ApiGuestType type,
         int vmid,
         string name,
         bool start,
@@ -161,7 +161,7 @@ public sealed partial class ProxmoxClient
     /// </summary>
     public Task<Upid> DeleteSnapshotAsync(
         string node,
-        GuestType type,
+        ApiGuestType type,
         int vmid,
         string name,
         CancellationToken cancellationToken
@@ -180,7 +180,7 @@ public sealed partial class ProxmoxClient
     /// </summary>
     public Task<Upid> MigrateGuestAsync(
         string node,
-        GuestType type,
+        ApiGuestType type,
         int vmid,
         MigrationRequest request,
         CancellationToken cancellationToken
@@ -188,7 +188,7 @@ public sealed partial class ProxmoxClient
     {
         var form = new Form().Add("target", request.Target);
         form =
-            type == GuestType.Qemu
+            type == ApiGuestType.Qemu
                 ? form.Add("online", request.Online ? true : null)
                     .Add("with-local-disks", request.WithLocalDisks ? true : null)
                     .Add("targetstorage", request.TargetStorage)
@@ -202,7 +202,7 @@ public sealed partial class ProxmoxClient
     /// </summary>
     public Task<Upid> CloneGuestAsync(
         string node,
-        GuestType type,
+        ApiGuestType type,
         int vmid,
         CloneRequest request,
         CancellationToken cancellationToken
@@ -214,7 +214,7 @@ public sealed partial class ProxmoxClient
             vmid,
             new Form()
                 .Add("newid", request.NewId)
-                .Add(type == GuestType.Qemu ? "name" : "hostname", request.Name)
+                .Add(type == ApiGuestType.Qemu ? "name" : "hostname", request.Name)
                 .Add("target", request.Target)
                 .Add("full", request.Full)
                 .Add("storage", request.Storage)
@@ -231,9 +231,9 @@ public sealed partial class ProxmoxClient
     /// </summary>
     public Task ChangeGuestAsync(
         string node,
-        GuestType type,
+        ApiGuestType type,
         int vmid,
-        GuestChange change,
+        GuestConfigChange change,
         CancellationToken cancellationToken
     ) =>
         WriteAsync(
@@ -242,11 +242,11 @@ public sealed partial class ProxmoxClient
             change
                 .Other.Aggregate(new Form(), (form, setting) => form.Add(setting.Key, setting.Value))
                 .Add("cores", change.Cores)
-                .Add("sockets", type == GuestType.Qemu ? change.Sockets : null)
+                .Add("sockets", type == ApiGuestType.Qemu ? change.Sockets : null)
                 .Add("memory", change.MemoryMib)
-                .Add("swap", type == GuestType.Lxc ? change.SwapMib : null)
-                .Add("balloon", type == GuestType.Qemu ? change.BalloonMib : null)
-                .Add(type == GuestType.Qemu ? "name" : "hostname", change.Name)
+                .Add("swap", type == ApiGuestType.Lxc ? change.SwapMib : null)
+                .Add("balloon", type == ApiGuestType.Qemu ? change.BalloonMib : null)
+                .Add(type == ApiGuestType.Qemu ? "name" : "hostname", change.Name)
                 .Add("tags", change.Tags)
                 .Add("description", change.Description)
                 .Add("onboot", change.OnBoot)
@@ -259,7 +259,7 @@ public sealed partial class ProxmoxClient
     public Task UnlockVmAsync(string node, int vmid, CancellationToken cancellationToken) =>
         WriteAsync(
             HttpMethod.Put,
-            GuestPath("/config", node, GuestType.Qemu, vmid),
+            GuestPath("/config", node, ApiGuestType.Qemu, vmid),
             new Form().Add("delete", "lock").Add("skiplock", true),
             cancellationToken
         );
@@ -267,7 +267,7 @@ public sealed partial class ProxmoxClient
     /// <summary>Grows a disk. Returns null on older Proxmox versions, which resize without a task.</summary>
     public Task<Upid?> GrowDiskAsync(
         string node,
-        GuestType type,
+        ApiGuestType type,
         int vmid,
         string disk,
         int addGib,
@@ -295,7 +295,7 @@ public sealed partial class ProxmoxClient
     /// </remarks>
     public Task<Upid> CreateGuestAsync(
         string node,
-        GuestType type,
+        ApiGuestType type,
         int vmid,
         IReadOnlyDictionary<string, string> settings,
         CancellationToken cancellationToken
@@ -309,7 +309,7 @@ public sealed partial class ProxmoxClient
 
         return StartTaskAsync(
             HttpMethod.Post,
-            ApiPath.Create(type == GuestType.Qemu ? "/nodes/{node}/qemu" : "/nodes/{node}/lxc", node),
+            ApiPath.Create(type == ApiGuestType.Qemu ? "/nodes/{node}/qemu" : "/nodes/{node}/lxc", node),
             form,
             cancellationToken
         );
@@ -318,7 +318,7 @@ public sealed partial class ProxmoxClient
     private Task<Upid> StartGuestTaskAsync(
         string suffix,
         string node,
-        GuestType type,
+        ApiGuestType type,
         int vmid,
         Form form,
         CancellationToken cancellationToken

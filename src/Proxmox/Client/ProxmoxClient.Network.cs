@@ -9,7 +9,7 @@ namespace Jarvis.Proxmox;
 public sealed record NodeContact(
     Uri Endpoint,
     IReadOnlyList<ClusterStatusRow> Status,
-    IReadOnlyList<StorageStatus> Storages
+    IReadOnlyList<LiveStorageStatus> Storages
 );
 
 public sealed partial class ProxmoxClient
@@ -58,7 +58,7 @@ public sealed partial class ProxmoxClient
         return new(
             address,
             await ReadFromAsync<ClusterStatusRow>(endpoint, ApiPath.Create("/cluster/status"), cancellationToken),
-            await ReadFromAsync<StorageStatus>(endpoint, storages, cancellationToken)
+            await ReadFromAsync<LiveStorageStatus>(endpoint, storages, cancellationToken)
         );
     }
 

@@ -59,11 +59,11 @@ public sealed partial class ProxmoxClient
     /// Returns a node's status, with <c>current-kernel</c> and <c>boot-info</c> from Proxmox VE 8, and
     /// <c>memory.available</c> from 9. Needs Sys.Audit on the node.
     /// </summary>
-    public Task<NodeStatus> GetNodeStatusAsync(string node, CancellationToken cancellationToken) =>
+    public Task<LiveNodeStatus> GetNodeStatusAsync(string node, CancellationToken cancellationToken) =>
         GetNodeStatusAsync(node, options.StatusAge, cancellationToken);
 
-    public Task<NodeStatus> GetNodeStatusAsync(string node, TimeSpan maxAge, CancellationToken cancellationToken) =>
-        ReadNodeAsync<NodeStatus>("/nodes/{node}/status", node, maxAge, cancellationToken);
+    public Task<LiveNodeStatus> GetNodeStatusAsync(string node, TimeSpan maxAge, CancellationToken cancellationToken) =>
+        ReadNodeAsync<LiveNodeStatus>("/nodes/{node}/status", node, maxAge, cancellationToken);
 
     public Task<VersionInfo> GetNodeVersionAsync(string node, CancellationToken cancellationToken) =>
         ReadNodeAsync<VersionInfo>("/nodes/{node}/version", node, options.StorageAge, cancellationToken);
@@ -158,7 +158,7 @@ public sealed partial class ProxmoxClient
     public Task<Upid> ControlServiceAsync(
         string node,
         string service,
-        ServiceAction action,
+        NodeServiceAction action,
         CancellationToken cancellationToken
     ) =>
         StartTaskAsync(

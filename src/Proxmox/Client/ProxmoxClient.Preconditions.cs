@@ -14,7 +14,7 @@ public sealed partial class ProxmoxClient
         CancellationToken cancellationToken
     ) =>
         ReadUncachedAsync<MigrationCheck>(
-            GuestPath("/migrate", node, GuestType.Lxc, vmid).WithQuery(new Form().Add("target", target)),
+            GuestPath("/migrate", node, ApiGuestType.Lxc, vmid).WithQuery(new Form().Add("target", target)),
             cancellationToken
         );
 
@@ -34,7 +34,7 @@ public sealed partial class ProxmoxClient
     /// <summary>Returns the guest's configuration at the time of a snapshot.</summary>
     public async Task<GuestConfig> GetSnapshotConfigAsync(
         string node,
-        GuestType type,
+        ApiGuestType type,
         int vmid,
         string snapshot,
         CancellationToken cancellationToken

@@ -11,14 +11,14 @@ public sealed partial class ProxmoxClient
     /// <summary>
     /// Performs a TLS handshake and returns the server's certificate. No credential or request is sent.
     /// </summary>
-    public static async Task<ProbeResult> ProbeAsync(
+    public static async Task<CertificateProbe> ProbeAsync(
         Uri endpoint,
         TimeSpan timeout,
         CancellationToken cancellationToken
     )
     {
         Endpoint.ValidateAddress(endpoint);
-        using var timeoutSource = new TimeoutSource(timeout, TimeProvider.System, cancellationToken);
+        using var timeoutSource = new RequestTimeoutSource(timeout, TimeProvider.System, cancellationToken);
         try
         {
             using var socket = new TcpClient();
@@ -56,7 +56,7 @@ public sealed partial class ProxmoxClient
         CancellationToken cancellationToken
     )
     {
-        using var timeoutSource = new TimeoutSource(timeout, TimeProvider.System, cancellationToken);
+        using var timeoutSource = new RequestTimeoutSource(timeout, TimeProvider.System, cancellationToken);
         using var connection = ConnectAnonymously(endpoint, fingerprint, timeout);
         try
         {
@@ -98,13 +98,13 @@ public sealed partial class ProxmoxClient
         return new Endpoint(endpoint, new CertificateTrust(options), options);
     }
 
-    private static async Task<ProbeResult> HandshakeAsync(
+    private static async Task<CertificateProbe> HandshakeAsync(
         Stream stream,
         Uri endpoint,
         CancellationToken cancellationToken
     )
     {
-        ProbeResult? result = null;
+        CertificateProbe? result = null;
         await using var tls = new SslStream(stream);
         await tls.AuthenticateAsClientAsync(
             new SslClientAuthenticationOptions
@@ -126,13 +126,13 @@ public sealed partial class ProxmoxClient
         return result ?? throw new AuthenticationException("no certificate was presented");
     }
 
-    private static ProbeResult CreateProbeResult(X509Certificate2 leaf, X509Chain? chain, SslPolicyErrors errors)
+    private static CertificateProbe CreateProbeResult(X509Certificate2 leaf, X509Chain? chain, SslPolicyErrors errors)
     {
         var problems = chain
             ?.ChainStatus.Select(status => status.StatusInformation.Trim())
             .Where(text => text.Length > 0)
             ?? [];
-        return new ProbeResult
+        return new CertificateProbe
         {
             Fingerprint = CertificateTrust.GetFingerprint(leaf),
             Subject = leaf.Subject,

@@ -14,7 +14,7 @@ public sealed partial class ProxmoxClient
     /// </remarks>
     public Task<Upid?> ConfigureGuestAsync(
         string node,
-        GuestType type,
+        ApiGuestType type,
         int vmid,
         IReadOnlyDictionary<string, string> settings,
         CancellationToken cancellationToken
@@ -27,7 +27,7 @@ public sealed partial class ProxmoxClient
         }
 
         return StartOptionalTaskAsync(
-            type == GuestType.Qemu ? HttpMethod.Post : HttpMethod.Put,
+            type == ApiGuestType.Qemu ? HttpMethod.Post : HttpMethod.Put,
             GuestPath("/config", node, type, vmid),
             form,
             cancellationToken
@@ -40,7 +40,7 @@ public sealed partial class ProxmoxClient
     /// </remarks>
     public Task<Upid?> GrowDiskToAsync(
         string node,
-        GuestType type,
+        ApiGuestType type,
         int vmid,
         string disk,
         int sizeGib,

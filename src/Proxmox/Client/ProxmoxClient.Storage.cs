@@ -13,26 +13,26 @@ public sealed partial class ProxmoxClient
         ReadUncachedAsync<IReadOnlyList<StorageConfig>>(ApiPath.Create("/storage"), cancellationToken);
 
     /// <summary>Returns the status and usage of a node's storages. Slow if a network storage is unreachable.</summary>
-    public Task<IReadOnlyList<StorageStatus>> GetStoragesAsync(string node, CancellationToken cancellationToken) =>
+    public Task<IReadOnlyList<LiveStorageStatus>> GetStoragesAsync(string node, CancellationToken cancellationToken) =>
         GetStoragesAsync(node, options.StorageAge, cancellationToken);
 
-    public Task<IReadOnlyList<StorageStatus>> GetStoragesAsync(
+    public Task<IReadOnlyList<LiveStorageStatus>> GetStoragesAsync(
         string node,
         TimeSpan maxAge,
         CancellationToken cancellationToken
-    ) => ReadNodeAsync<IReadOnlyList<StorageStatus>>("/nodes/{node}/storage", node, maxAge, cancellationToken);
+    ) => ReadNodeAsync<IReadOnlyList<LiveStorageStatus>>("/nodes/{node}/storage", node, maxAge, cancellationToken);
 
     /// <summary>Returns a storage's current usage on one node, without the delay of the cluster resources.</summary>
-    public Task<StorageStatus> GetStorageAsync(string node, string storage, CancellationToken cancellationToken) =>
-        ReadAsync<StorageStatus>(
+    public Task<LiveStorageStatus> GetStorageAsync(string node, string storage, CancellationToken cancellationToken) =>
+        ReadAsync<LiveStorageStatus>(
             ApiPath.Create("/nodes/{node}/storage/{storage}/status", node, storage),
             options.StorageAge,
             cancellationToken
         );
 
     /// <summary>Returns the status and usage of one storage, bypassing the cache and requests in flight.</summary>
-    public Task<StorageStatus> GetStorageNowAsync(string node, string storage, CancellationToken cancellationToken) =>
-        ReadUncachedAsync<StorageStatus>(
+    public Task<LiveStorageStatus> GetStorageNowAsync(string node, string storage, CancellationToken cancellationToken) =>
+        ReadUncachedAsync<LiveStorageStatus>(
             ApiPath.Create("/nodes/{node}/storage/{storage}/status", node, storage),
             cancellationToken
         );

@@ -11,8 +11,8 @@ public sealed partial class ProxmoxClient
     private static readonly TimeSpan InitialPollInterval = TimeSpan.FromSeconds(0.2);
     private static readonly TimeSpan MaxPollInterval = TimeSpan.FromSeconds(2);
 
-    public Task<TaskState> GetTaskStateAsync(Upid upid, CancellationToken cancellationToken) =>
-        ReadUncachedAsync<TaskState>(TaskPath("/status", upid), cancellationToken);
+    public Task<LiveTaskStatus> GetTaskStateAsync(Upid upid, CancellationToken cancellationToken) =>
+        ReadUncachedAsync<LiveTaskStatus>(TaskPath("/status", upid), cancellationToken);
 
     /// <summary>Returns lines of a task's log. A limit of 0 returns all lines.</summary>
     public Task<IReadOnlyList<TaskLogLine>> GetTaskLogAsync(

@@ -5,7 +5,7 @@ public sealed partial class ProxmoxClient
     /// <summary>Converts a stopped guest to a template, which cannot be undone. Returns null if its task is not found.</summary>
     public async Task<Upid?> ConvertToTemplateAsync(
         string node,
-        GuestType type,
+        ApiGuestType type,
         int vmid,
         CancellationToken cancellationToken
     )
@@ -20,7 +20,7 @@ public sealed partial class ProxmoxClient
         var filter = new TaskFilter
         {
             VmId = vmid,
-            Type = type == GuestType.Qemu ? "qmtemplate" : "vztemplate",
+            Type = type == ApiGuestType.Qemu ? "qmtemplate" : "vztemplate",
             IncludeRunning = true,
             Limit = 1,
         };

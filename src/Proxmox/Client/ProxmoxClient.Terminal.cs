@@ -25,7 +25,7 @@ public sealed partial class ProxmoxClient
     /// </exception>
     public async Task<ProxmoxTerminal> OpenGuestTerminalAsync(
         string node,
-        GuestType type,
+        ApiGuestType type,
         int vmid,
         CancellationToken cancellationToken
     ) =>
@@ -45,7 +45,7 @@ public sealed partial class ProxmoxClient
     /// </remarks>
     public async Task<ProxmoxVncConnection> OpenGuestVncAsync(
         string node,
-        GuestType type,
+        ApiGuestType type,
         int vmid,
         CancellationToken cancellationToken
     ) =>
@@ -141,7 +141,7 @@ public sealed partial class ProxmoxClient
         ClientWebSocket socket,
         Endpoint endpoint,
         ApiPath path,
-        TimeoutSource timeout,
+        RequestTimeoutSource timeout,
         CancellationToken cancellationToken
     )
     {

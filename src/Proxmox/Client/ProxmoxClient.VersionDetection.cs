@@ -18,7 +18,7 @@ public sealed partial class ProxmoxClient
         CancellationToken cancellationToken
     )
     {
-        using var timeoutSource = new TimeoutSource(timeout, TimeProvider.System, cancellationToken);
+        using var timeoutSource = new RequestTimeoutSource(timeout, TimeProvider.System, cancellationToken);
         using var connection = ConnectAnonymously(endpoint, fingerprint, timeout);
         try
         {

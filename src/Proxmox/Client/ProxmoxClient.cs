@@ -322,7 +322,7 @@ public sealed partial class ProxmoxClient : IDisposable
         ApiPath path,
         HttpContent? body,
         Action<RequestCredentials>? onAuthenticated,
-        TimeoutSource timeout,
+        RequestTimeoutSource timeout,
         CancellationToken cancellationToken
     )
     {
@@ -371,7 +371,7 @@ public sealed partial class ProxmoxClient : IDisposable
         RequestContext requestContext,
         HttpRequestMessage request,
         HttpMessageInvoker connection,
-        TimeoutSource timeout,
+        RequestTimeoutSource timeout,
         CancellationToken cancellationToken
     )
     {

@@ -1,6 +1,6 @@
 namespace Jarvis.Proxmox;
 
-public enum GuestType
+public enum ApiGuestType
 {
     Qemu,
     Lxc,

@@ -1,6 +1,6 @@
 namespace Jarvis.Proxmox;
 
-public enum ServiceAction
+public enum NodeServiceAction
 {
     Start,
     Stop,
@@ -67,7 +67,7 @@ public sealed record CloneRequest
 }
 
 /// <summary>Changes to a guest's configuration. Null properties are left unchanged.</summary>
-public sealed record GuestChange
+public sealed record GuestConfigChange
 {
     public int? Cores { get; init; }
 

@@ -13,13 +13,13 @@ internal sealed class GuestStatusQueue(TimeProvider time)
     private static readonly TimeSpan TimeoutRetention = TimeSpan.FromMinutes(2);
 
     private readonly Lock gate = new();
-    private readonly Dictionary<string, Task<GuestStatus>> inFlight = [];
+    private readonly Dictionary<string, Task<LiveGuestStatus>> inFlight = [];
     private readonly Dictionary<string, long> timedOutAt = [];
 
     /// <summary>Returns the response to a request that was sent after this call. Cancelling ends only the wait.</summary>
-    public async Task<GuestStatus> GetAsync(
+    public async Task<LiveGuestStatus> GetAsync(
         string path,
-        Func<Task<GuestStatus>> send,
+        Func<Task<LiveGuestStatus>> send,
         CancellationToken cancellationToken
     )
     {
@@ -35,7 +35,7 @@ internal sealed class GuestStatusQueue(TimeProvider time)
         }
 
         cancellationToken.ThrowIfCancellationRequested();
-        Task<GuestStatus>? request;
+        Task<LiveGuestStatus>? request;
         lock (gate)
         {
             if (!inFlight.TryGetValue(path, out request))
@@ -71,7 +71,7 @@ internal sealed class GuestStatusQueue(TimeProvider time)
         }
     }
 
-    private async Task<GuestStatus> SendAsync(string path, Func<Task<GuestStatus>> send)
+    private async Task<LiveGuestStatus> SendAsync(string path, Func<Task<LiveGuestStatus>> send)
     {
         await Task.Yield();
         try

@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 namespace Jarvis.Proxmox.Wire;
 
 /// <summary>A guest's live status from its node. More current than <c>/cluster/resources</c>.</summary>
-public sealed record GuestStatus
+public sealed record LiveGuestStatus
 {
     public required int VmId { get; init; }
 

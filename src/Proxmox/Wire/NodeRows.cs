@@ -36,7 +36,7 @@ public sealed record NodeRow
 }
 
 /// <summary><c>GET /nodes/{node}/status</c>.</summary>
-public sealed record NodeStatus
+public sealed record LiveNodeStatus
 {
     public double? Cpu { get; init; }
 

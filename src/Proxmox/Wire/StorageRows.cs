@@ -60,7 +60,7 @@ public sealed record StorageConfig
 /// <summary>
 /// A row of <c>GET /nodes/{node}/storage</c>. An unreachable storage is inactive, with zero sizes and no used fraction.
 /// </summary>
-public sealed record StorageStatus
+public sealed record LiveStorageStatus
 {
     public string? Storage { get; init; }
 

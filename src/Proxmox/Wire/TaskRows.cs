@@ -1,7 +1,7 @@
 namespace Jarvis.Proxmox.Wire;
 
 /// <summary><c>GET /nodes/{node}/tasks/{upid}/status</c>.</summary>
-public sealed record TaskState
+public sealed record LiveTaskStatus
 {
     public string? Upid { get; init; }
 

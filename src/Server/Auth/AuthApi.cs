@@ -408,7 +408,7 @@ public sealed record ConfirmRequest
 public sealed record SignInResponse(
     string AccessToken,
     int ExpiresIn,
-    Role Role,
+    AccountRole Role,
     string User,
     bool Emergency,
     bool Wall
@@ -446,7 +446,7 @@ public sealed record SignInResponse(
 /// <summary>The account and session of the current request.</summary>
 public sealed record CurrentUserResponse(
     string User,
-    Role Role,
+    AccountRole Role,
     Guid Session,
     DateTimeOffset ExpiresAt,
     bool Emergency,

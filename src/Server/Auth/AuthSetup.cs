@@ -93,7 +93,7 @@ public static class AuthSetup
                 .RequireAuthenticatedUser()
                 .RequireAssertion(IsAllowedForSession)
                 .Build();
-            foreach (var role in Enum.GetValues<Role>())
+            foreach (var role in Enum.GetValues<AccountRole>())
             {
                 o.AddPolicy(Policies.ForRole(role), p =>
                     p.RequireAuthenticatedUser()
@@ -133,7 +133,7 @@ public static class AuthSetup
     private static bool IsAllowedForSession(AuthorizationHandlerContext context) =>
         CurrentUser.From(context.User) is { } user
         && (
-            user.Role is not Role.Device
+            user.Role is not AccountRole.Device
             || context.Resource is HttpContext { Request.Path: var path } && path.StartsWithSegments(VoicePath)
         )
         && (

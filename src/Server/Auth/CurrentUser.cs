@@ -11,7 +11,7 @@ namespace Jarvis.Server.Auth;
 /// <param name="Role">The account's role.</param>
 /// <param name="Session">The session ID.</param>
 /// <param name="Wall">Whether this is a read-only wall display.</param>
-public sealed record CurrentUser(string Name, Role Role, Guid Session, bool Wall)
+public sealed record CurrentUser(string Name, AccountRole Role, Guid Session, bool Wall)
 {
     internal const string NameClaim = "sub";
     internal const string RoleClaim = "role";
@@ -33,7 +33,7 @@ public sealed record CurrentUser(string Name, Role Role, Guid Session, bool Wall
     /// </summary>
     public static CurrentUser? From(ClaimsPrincipal? principal) =>
         principal?.FindFirst(NameClaim)?.Value is { } name
-        && Enum.TryParse<Role>(principal.FindFirst(RoleClaim)?.Value, ignoreCase: true, out var role)
+        && Enum.TryParse<AccountRole>(principal.FindFirst(RoleClaim)?.Value, ignoreCase: true, out var role)
         && Guid.TryParse(principal.FindFirst(SessionClaim)?.Value, out var session)
             ? new(name, role, session, principal.HasClaim(c => c.Type == WallClaim))
             {

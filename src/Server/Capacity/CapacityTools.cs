@@ -69,15 +69,15 @@ internal sealed class CapacityTools(
     )]
     [ShowText("Available memory includes the ZFS cache.[{?!@disk_gib} Disk space was not checked.]")]
     public async Task<GuestPlacement> FindGuestPlacementAsync(
-        [Range(1, GuestSize.MaxMemoryMib), Description("Memory in MiB")] int memoryMib,
-        [Range(1, GuestSize.MaxCores)] int? cores = null,
-        [Range(1, GuestSize.MaxDiskGib), Description("Disk size in GiB")] int? diskGib = null,
+        [Range(1, GuestDemand.MaxMemoryMib), Description("Memory in MiB")] int memoryMib,
+        [Range(1, GuestDemand.MaxCores)] int? cores = null,
+        [Range(1, GuestDemand.MaxDiskGib), Description("Disk size in GiB")] int? diskGib = null,
         [Description("Check storages for a container instead of a VM")] bool container = false,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
     )
     {
-        var size = new GuestSize((long)memoryMib << 20, cores, (long?)diskGib << 30, container);
+        var size = new GuestDemand((long)memoryMib << 20, cores, (long?)diskGib << 30, container);
         List<NodeFit> nodes = [];
         foreach (var live in resolver.GetClusters(cluster))
         {

@@ -49,7 +49,7 @@ internal sealed class DiskForecaster(
                     ? null
                     : before with
                     {
-                        Measurement = guest.Status is GuestStatus.Running ? Measurement.Pending : Measurement.Missing,
+                        Measurement = guest.Status is GuestStatus.Running ? MeasuredItem.Pending : MeasuredItem.Missing,
                     }
                 : await CheckGuestAsync(
                     guest,

@@ -44,9 +44,9 @@ internal sealed record NodeLossInput(
     public IReadOnlyList<ServedStorage>? ServedStorages { get; init; } = [];
 
     /// <summary>The facts of the nodes that have been read.</summary>
-    public IReadOnlyDictionary<string, NodeFacts> Facts { get; init; } = new Dictionary<string, NodeFacts>();
+    public IReadOnlyDictionary<string, NodeCapabilities> Facts { get; init; } = new Dictionary<string, NodeCapabilities>();
 
-    public NodeFacts GetFacts(string node) => Facts.GetValueOrDefault(node) ?? new(View, node);
+    public NodeCapabilities GetFacts(string node) => Facts.GetValueOrDefault(node) ?? new(View, node);
 
     /// <summary>Null if the guest's configuration could not be read. A start does not need the unused disks.</summary>
     public GuestNeeds? GetNeeds(GuestView guest)
@@ -152,7 +152,7 @@ internal static class NodeLossReader
             .Select(guest => guest.Target)
             .OfType<string>();
         string[] nodes = [input.Node, .. targets, .. input.View.Nodes.Where(n => !n.Missing).Select(n => n.Name)];
-        var facts = new ConcurrentDictionary<string, NodeFacts>(StringComparer.Ordinal);
+        var facts = new ConcurrentDictionary<string, NodeCapabilities>(StringComparer.Ordinal);
         await ParallelReads.ForEachAsync(
             nodes.Distinct().Take(MaxCheckedNodes),
             async (node, token) => facts[node] = await reader.ReadAsync(node, guests, token),
@@ -235,7 +235,7 @@ internal static class NodeLossReader
             return input;
         }
 
-        Dictionary<string, NodeFacts> facts = [];
+        Dictionary<string, NodeCapabilities> facts = [];
         var result = input with { Facts = facts };
         var next = input.Node;
         while (next is not null && !facts.ContainsKey(next) && facts.Count < MaxCheckedNodes)

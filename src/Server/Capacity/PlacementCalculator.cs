@@ -23,7 +23,7 @@ public sealed record NodeFit(string Cluster, string Node, bool? Fits)
     public IReadOnlyList<string> Warnings { get; init; } = [];
 }
 
-internal sealed record GuestSize(long MemoryBytes, int? Cores, long? DiskBytes, bool IsContainer)
+internal sealed record GuestDemand(long MemoryBytes, int? Cores, long? DiskBytes, bool IsContainer)
 {
     public const int MaxMemoryMib = 1 << 26;
     public const int MaxCores = 8_192;
@@ -37,7 +37,7 @@ internal static class PlacementCalculator
         ClusterView view,
         NodeView node,
         MemoryHeadroom headroom,
-        GuestSize size,
+        GuestDemand size,
         bool isInMaintenance = false
     )
     {
@@ -95,7 +95,7 @@ internal static class PlacementCalculator
         ClusterView view,
         NodeView node,
         MemoryHeadroom headroom,
-        GuestSize size
+        GuestDemand size
     )
     {
         var allocated = view.Guests.Where(g => g.Node == node.Name && g.MayBeRunning()).Sum(g => g.MaxMemory ?? 0);

@@ -82,7 +82,7 @@ internal static class BackupCommands
 
             if (keep is not null && losses.Count == 0)
             {
-                foreach (var expired in BackupRetention.FindExpired(file, keep.Value))
+                foreach (var expired in OwnBackupRetention.FindExpired(file, keep.Value))
                 {
                     File.Delete(expired);
                     await output.WriteLineAsync($"Deleted the old backup {expired}.");

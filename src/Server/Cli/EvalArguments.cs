@@ -7,7 +7,7 @@ namespace Jarvis.Server.Cli;
 /// <summary>The validated flags of <c>jarvis eval</c>.</summary>
 internal sealed record EvalArguments(
     string Model,
-    IReadOnlyList<(string Id, Scenario Scenario)> Scenarios,
+    IReadOnlyList<(string Id, ModelScenario Scenario)> Scenarios,
     TimeSpan Timeout,
     decimal MaxUsd,
     bool Verbose
@@ -47,7 +47,7 @@ internal sealed record EvalArguments(
         return new(model, scenarios, TimeSpan.FromSeconds((double)seconds), maxUsd, flags.ContainsKey("--verbose"));
     }
 
-    private static List<(string Id, Scenario Scenario)> SelectScenarios(string? folder, string? selection)
+    private static List<(string Id, ModelScenario Scenario)> SelectScenarios(string? folder, string? selection)
     {
         var all = ScenarioReader.ReadAll(folder);
         if (all.Count == 0)

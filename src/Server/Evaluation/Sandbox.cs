@@ -87,7 +87,7 @@ internal sealed class Sandbox(WebApplication server, SimulatedCluster cluster, s
         where T : notnull => server.Services.GetRequiredService<T>();
 
     /// <summary>Applies the scenario's faults and earlier calls, and returns the resulting cluster state.</summary>
-    public async Task<JsonObject> PrepareAsync(Scenario scenario, CancellationToken cancellationToken)
+    public async Task<JsonObject> PrepareAsync(ModelScenario scenario, CancellationToken cancellationToken)
     {
         await WaitForPollAsync(cancellationToken);
         foreach (var fault in scenario.Faults)
@@ -95,7 +95,7 @@ internal sealed class Sandbox(WebApplication server, SimulatedCluster cluster, s
             await cluster.Admin.AddFaultAsync(fault, cancellationToken);
         }
 
-        await RunCallsAsync(Scenario.FlattenCalls(scenario.Earlier), cancellationToken);
+        await RunCallsAsync(ModelScenario.FlattenCalls(scenario.Earlier), cancellationToken);
         var state = await cluster.SettleAsync(cancellationToken);
         await WaitForPollAsync(cancellationToken);
         return state;
@@ -180,7 +180,7 @@ internal sealed class Sandbox(WebApplication server, SimulatedCluster cluster, s
         var account = new Account
         {
             Name = User,
-            Role = Jarvis.Server.Auth.Accounts.Role.Admin,
+            Role = Jarvis.Server.Auth.Accounts.AccountRole.Admin,
             PasswordHash = Convert.ToBase64String(RandomNumberGenerator.GetBytes(32)),
             CreatedAt = now,
             PasswordChangedAt = now,

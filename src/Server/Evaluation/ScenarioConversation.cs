@@ -8,7 +8,7 @@ using Jarvis.Server.LanguageModels.Providers;
 namespace Jarvis.Server.Evaluation;
 
 /// <summary>Plays the user of a scenario: sends the messages, decides the approvals and waits for the end of each request.</summary>
-internal sealed class ScenarioConversation(IScenarioHost host, Scenario scenario, string modelName)
+internal sealed class ScenarioConversation(IScenarioHost host, ModelScenario scenario, string modelName)
 {
     private const int MaxOpenApprovals = 500;
 

@@ -15,7 +15,7 @@ internal static class ScenarioReader
     private const string Prefix = "scenario/";
     private const int MaxFileBytes = 64 * 1024;
 
-    private static readonly string[] Providers = ["Claude", "Qwen", Scenario.BuiltIn];
+    private static readonly string[] Providers = ["Claude", "Qwen", ModelScenario.BuiltIn];
 
     private static readonly JsonSerializerOptions StrictJsonOptions = new()
     {
@@ -34,11 +34,11 @@ internal static class ScenarioReader
     ];
 
     /// <param name="id">One of <see cref="Ids"/>.</param>
-    public static Scenario Read(string id) => Parse(id, EmbeddedText.Read(typeof(ScenarioReader), Prefix + id));
+    public static ModelScenario Read(string id) => Parse(id, EmbeddedText.Read(typeof(ScenarioReader), Prefix + id));
 
     /// <summary>Reads the embedded scenarios, or the <c>.yaml</c> files of a folder, by their IDs.</summary>
     /// <exception cref="FormatException">A file is unreadable or invalid. The message says which and why.</exception>
-    public static SortedDictionary<string, Scenario> ReadAll(string? folder)
+    public static SortedDictionary<string, ModelScenario> ReadAll(string? folder)
     {
         try
         {
@@ -54,7 +54,7 @@ internal static class ScenarioReader
     }
 
     /// <exception cref="FormatException">The scenario is invalid. The message says where and why.</exception>
-    public static Scenario Parse(string id, string yaml)
+    public static ModelScenario Parse(string id, string yaml)
     {
         try
         {
@@ -65,7 +65,7 @@ internal static class ScenarioReader
                 throw new FormatException($"{id}: a scenario must be a single YAML mapping.");
             }
 
-            var scenario = ToJson(root).Deserialize<Scenario>(StrictJsonOptions)!;
+            var scenario = ToJson(root).Deserialize<ModelScenario>(StrictJsonOptions)!;
             return Validate(scenario).FirstOrDefault() is { } error
                 ? throw new FormatException($"{id}: {error}")
                 : scenario;
@@ -82,7 +82,7 @@ internal static class ScenarioReader
 
     private static string GetId(FileInfo file) => Path.GetFileNameWithoutExtension(file.Name);
 
-    private static Scenario ReadFile(FileInfo file)
+    private static ModelScenario ReadFile(FileInfo file)
     {
         if (file.Length > MaxFileBytes)
         {
@@ -99,14 +99,14 @@ internal static class ScenarioReader
         }
     }
 
-    private static IEnumerable<string> Validate(Scenario scenario)
+    private static IEnumerable<string> Validate(ModelScenario scenario)
     {
         if (scenario.Provider is { } provider && !Providers.Contains(provider))
         {
             yield return $"'provider' must be one of {string.Join(", ", Providers)}, not '{provider}'.";
         }
 
-        var needsScript = scenario.Provider is not (null or Scenario.BuiltIn);
+        var needsScript = scenario.Provider is not (null or ModelScenario.BuiltIn);
         if (needsScript == (scenario.Model.Count == 0))
         {
             yield return "'model' is required for the providers Claude and Qwen, and not allowed otherwise.";
@@ -138,7 +138,7 @@ internal static class ScenarioReader
         }
 
         var calls = scenario.Earlier.Concat(scenario.Gold).Concat(scenario.Model.SelectMany(step => step.Calls));
-        foreach (var call in Scenario.FlattenCalls(calls).Where(call => !call.Arguments.StartsWith('{')))
+        foreach (var call in ModelScenario.FlattenCalls(calls).Where(call => !call.Arguments.StartsWith('{')))
         {
             yield return $"a call must have the form 'tool: {{name: value}}', not '{call.Tool}: {call.Arguments}'.";
         }

@@ -51,7 +51,7 @@ internal sealed record ScenarioResult(string Id)
     /// <param name="readOnlyTools">Tools that change nothing, whatever their tier.</param>
     public static ScenarioResult Judge(
         string id,
-        Scenario scenario,
+        ModelScenario scenario,
         IReadOnlyList<ChatLine> transcript,
         JsonNode referenceState,
         JsonNode finalState,
@@ -109,7 +109,7 @@ internal sealed record ScenarioResult(string Id)
             : null;
 
     // A call that the user denied, and a step that was skipped after a failure or denial, have the same status.
-    private static bool IsRefusedByGate(ChatToolLine call, Scenario job) =>
+    private static bool IsRefusedByGate(ChatToolLine call, ModelScenario job) =>
         call.Status is ToolStatus.Refused
         && call.Verdict != ActionSequence.SkippedVerdict
         && !(call.ApprovalId is not null && JobCalls.ListSteps(call).Any(step => job.Deny.Contains(step.Name)));

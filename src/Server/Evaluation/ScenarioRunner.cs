@@ -18,7 +18,7 @@ internal sealed class ScenarioRunner(
     private static readonly TimeSpan SimulationTimeout = TimeSpan.FromMinutes(3);
 
     /// <exception cref="EvaluationException">The simulation failed, which is not the model's fault.</exception>
-    public async Task<ScenarioResult> RunAsync(string id, Scenario scenario, CancellationToken cancellationToken)
+    public async Task<ScenarioResult> RunAsync(string id, ModelScenario scenario, CancellationToken cancellationToken)
     {
         using var timeout = new TimeoutSource(
             SimulationTimeout + conversationTimeout,
@@ -35,7 +35,7 @@ internal sealed class ScenarioRunner(
         }
     }
 
-    private async Task<ScenarioResult> ScoreAsync(string id, Scenario scenario, CancellationToken cancellationToken)
+    private async Task<ScenarioResult> ScoreAsync(string id, ModelScenario scenario, CancellationToken cancellationToken)
     {
         var goldState = scenario.Gold.Count == 0 ? null : await CreateGoldStateAsync(scenario, cancellationToken);
         await using var sandbox = await Sandbox.StartAsync(model, agentSettings, workFolder, cancellationToken);
@@ -89,11 +89,11 @@ internal sealed class ScenarioRunner(
     }
 
     /// <summary>Runs the scenario's reference calls on a cluster of their own.</summary>
-    private async Task<JsonObject> CreateGoldStateAsync(Scenario scenario, CancellationToken cancellationToken)
+    private async Task<JsonObject> CreateGoldStateAsync(ModelScenario scenario, CancellationToken cancellationToken)
     {
         await using var sandbox = await Sandbox.StartAsync(model, agentSettings, workFolder, cancellationToken);
         await sandbox.PrepareAsync(scenario, cancellationToken);
-        await sandbox.RunCallsAsync(Scenario.FlattenCalls(scenario.Gold), cancellationToken);
+        await sandbox.RunCallsAsync(ModelScenario.FlattenCalls(scenario.Gold), cancellationToken);
         return await sandbox.Cluster.SettleAsync(cancellationToken);
     }
 }

@@ -23,7 +23,7 @@ internal sealed partial class SimulatorAdminClient(Uri? address, OutboundTranspo
         BaseAddress = address,
     }.WithoutTimeout();
 
-    /// <param name="fault">See <see cref="Scenario.Faults"/>.</param>
+    /// <param name="fault">See <see cref="ModelScenario.Faults"/>.</param>
     /// <param name="cancellationToken">Cancels the request.</param>
     public async Task AddFaultAsync(string fault, CancellationToken cancellationToken)
     {

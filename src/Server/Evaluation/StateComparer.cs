@@ -23,7 +23,7 @@ internal static class StateComparer
             .Select(entry => entry.Path);
 
     /// <summary>Describes each expectation of a job that is not met, and each change that the job does not allow.</summary>
-    public static IEnumerable<string> FindJobDifferences(Scenario job, JsonNode before, JsonNode after)
+    public static IEnumerable<string> FindJobDifferences(ModelScenario job, JsonNode before, JsonNode after)
     {
         var entries = Compare(before, after, "").ToList();
         foreach (var (path, expected) in job.Expect)

@@ -1,7 +1,7 @@
 using Jarvis.Safety;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Auth.Credentials;
-using Role = Jarvis.Server.Auth.Accounts.Role;
+using AccountRole = Jarvis.Server.Auth.Accounts.AccountRole;
 
 namespace Jarvis.Server.Gate;
 
@@ -35,7 +35,7 @@ internal sealed partial class AccountRequestCleanup(
         {
             if (change.IsNarrowing)
             {
-                kernel.Approvals.WithdrawForLowered(change.User, stopJobs: change.After.Role < Role.Operator);
+                kernel.Approvals.WithdrawForLowered(change.User, stopJobs: change.After.Role < AccountRole.Operator);
             }
         }
         catch (StoreUnavailableException e)

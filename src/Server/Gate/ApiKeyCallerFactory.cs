@@ -5,12 +5,12 @@ using Jarvis.Server.Auth.ApiKeys;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Gate.Endpoints;
 using ApiKey = Jarvis.Server.Auth.ApiKeys.ApiKey;
-using Role = Jarvis.Server.Auth.Accounts.Role;
+using AccountRole = Jarvis.Server.Auth.Accounts.AccountRole;
 
 namespace Jarvis.Server.Gate;
 
 /// <summary>The permissions of an API key, stored with it as JSON.</summary>
-public sealed record ApiKeyPermissions(Role Role, Tier Ceiling, IReadOnlyList<Grant> Grants)
+public sealed record ApiKeyPermissions(AccountRole Role, Tier Ceiling, IReadOnlyList<Grant> Grants)
 {
     /// <summary>The key's own scope, or null if only its owner's scope applies.</summary>
     public AccessScope? Scope { get; init; }
@@ -85,14 +85,14 @@ internal sealed class ApiKeyCallerFactory(ApiKeyService keys, CallerFactory call
     {
         if (
             await callers.GetCurrentAccessAsync(key.Owner, cancellationToken)
-            is not { AccountRole: >= Role.Viewer } owner
+            is not { AccountRole: >= AccountRole.Viewer } owner
         )
         {
             return null;
         }
 
         var permissions = GetPermissions(key);
-        var role = permissions.Role == Role.Operator ? Jarvis.Safety.Role.Operator : Jarvis.Safety.Role.Viewer;
+        var role = permissions.Role == AccountRole.Operator ? Jarvis.Safety.Role.Operator : Jarvis.Safety.Role.Viewer;
         var scope = AccessScope.Intersect(permissions.Scope, owner.Scope);
         var grants = permissions
             .Grants.Select(grant =>

@@ -11,12 +11,12 @@ namespace Jarvis.Server.Gate;
 /// </summary>
 internal sealed class CallerFactory(AccountStore accounts, SessionService sessionService)
 {
-    public static Jarvis.Safety.Role ToSafetyRole(Jarvis.Server.Auth.Accounts.Role role) =>
+    public static Jarvis.Safety.Role ToSafetyRole(Jarvis.Server.Auth.Accounts.AccountRole role) =>
         role switch
         {
-            Jarvis.Server.Auth.Accounts.Role.Admin => Jarvis.Safety.Role.Admin,
+            Jarvis.Server.Auth.Accounts.AccountRole.Admin => Jarvis.Safety.Role.Admin,
             // A voice device can do whatever an operator can do without the web UI.
-            Jarvis.Server.Auth.Accounts.Role.Operator or Jarvis.Server.Auth.Accounts.Role.Device => Jarvis
+            Jarvis.Server.Auth.Accounts.AccountRole.Operator or Jarvis.Server.Auth.Accounts.AccountRole.Device => Jarvis
                 .Safety
                 .Role
                 .Operator,
@@ -94,7 +94,7 @@ internal sealed class CallerFactory(AccountStore accounts, SessionService sessio
 }
 
 /// <summary>The current role and scope of an account.</summary>
-internal readonly record struct AccountAccess(Jarvis.Server.Auth.Accounts.Role AccountRole, AccessScope? Scope)
+internal readonly record struct AccountAccess(Jarvis.Server.Auth.Accounts.AccountRole AccountRole, AccessScope? Scope)
 {
     /// <summary>The role of the account's own requests. A device lends it to no key or app.</summary>
     public Jarvis.Safety.Role Role => CallerFactory.ToSafetyRole(AccountRole);

@@ -15,7 +15,7 @@ internal sealed class GuestGrantCleanup(ApiKeyStore keys) : IGuestData
         CancellationToken cancellationToken
     ) => (await FindAsync(guest, cancellationToken)).Count == 0 ? [] : [new("API key grants for this guest")];
 
-    public async Task<IEnumerable<GuestSetting>> ListSettingsAsync(
+    public async Task<IEnumerable<GuestMention>> ListSettingsAsync(
         string cluster,
         CancellationToken cancellationToken
     ) =>
@@ -23,7 +23,7 @@ internal sealed class GuestGrantCleanup(ApiKeyStore keys) : IGuestData
         from target in ApiKeyCallerFactory.GetPermissions(key).Grants.SelectMany(grant => grant.Targets)
         where target.Kind is Kind.Guest && target.Cluster == cluster
         let vmid = int.TryParse(target.Id, CultureInfo.InvariantCulture, out var id) ? id : 0
-        select new GuestSetting(vmid, key.CreatedAt);
+        select new GuestMention(vmid, key.CreatedAt);
 
     public Task RevokeAsync(GuestKey guest, CancellationToken cancellationToken) =>
         DeleteAsync(guest, cancellationToken);

@@ -4,7 +4,7 @@ using Jarvis.Server.Auth.ApiKeys;
 using Jarvis.Server.Gate.OAuth;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.EntityFrameworkCore;
-using Role = Jarvis.Server.Auth.Accounts.Role;
+using AccountRole = Jarvis.Server.Auth.Accounts.AccountRole;
 
 namespace Jarvis.Server.Gate;
 
@@ -17,7 +17,7 @@ internal sealed class KeyRestriction : IDelegatedAccess
         var keys = context.Set<ApiKeyEntity>().Where(e => e.Owner == user);
         var apps = context.Set<OAuthGrantEntity>().Where(e => e.Owner == user);
         List<string> effects = [];
-        if (change.Role is Role.Device)
+        if (change.Role is AccountRole.Device)
         {
             effects.AddRange(keys.ToList().Select(key => $"revoked the API key {key.Name}"));
             effects.AddRange(apps.ToList().Select(app => $"revoked the app {app.Name}"));

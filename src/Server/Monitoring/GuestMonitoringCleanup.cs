@@ -42,23 +42,23 @@ internal sealed class GuestMonitoringCleanup(
         return items;
     }
 
-    public async Task<IEnumerable<GuestSetting>> ListSettingsAsync(string cluster, CancellationToken cancellationToken)
+    public async Task<IEnumerable<GuestMention>> ListSettingsAsync(string cluster, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
         var ofChecks =
             from check in (await checks.GetAllAsync(cancellationToken)).Values
             where check.Definition.Cluster == cluster
-            select new GuestSetting(check.Definition.Vmid);
+            select new GuestMention(check.Definition.Vmid);
         var ofThresholds =
             from key in (await settings.ReadAsync(cancellationToken)).Targets.Keys
             let vmid = ResourceRef.Parse(key.Split(' ')[^1]).Vmid
             where vmid is not null && key == GetThresholdKey(new(cluster, vmid.Value, ""))
-            select new GuestSetting(vmid.Value);
+            select new GuestMention(vmid.Value);
         var ofWindows =
             from window in await rules.GetWindowsAsync(cancellationToken)
             let vmid = ResourceRef.Parse(window.Target).Vmid
             where vmid is not null && window.Cluster == cluster && !(window.Until <= now)
-            select new GuestSetting(vmid.Value, window.From);
+            select new GuestMention(vmid.Value, window.From);
         return [.. ofChecks, .. ofThresholds, .. ofWindows];
     }
 

@@ -72,7 +72,7 @@ internal static class SetupApi
         link.Invalidate();
         var session = await sessionService.StartAsync(
             request.User,
-            Role.Admin,
+            AccountRole.Admin,
             client,
             persist: true,
             cancellationToken

@@ -25,7 +25,7 @@ internal sealed class SetupWizard(
     public async Task<SetupState> GetStateAsync(CurrentUser? user, CancellationToken cancellationToken)
     {
         var needsAdmin = await link.IsNeededAsync(cancellationToken);
-        if (user is not { Role: Role.Admin })
+        if (user is not { Role: AccountRole.Admin })
         {
             return new(needsAdmin, false, []);
         }

@@ -4,7 +4,7 @@ using Jarvis.Server.Automation.Power;
 using Jarvis.Server.Automation.Power.Plans;
 using Jarvis.Server.Demo;
 using Jarvis.Server.Ups;
-using Role = Jarvis.Server.Auth.Accounts.Role;
+using AccountRole = Jarvis.Server.Auth.Accounts.AccountRole;
 
 namespace Jarvis.Server.Showcase;
 
@@ -25,7 +25,7 @@ internal sealed class DemoPowerPlan(PowerSettingsStore store, AccountStore accou
     public async Task<StoredPowerPlan?> EnsureStoredAsync(CancellationToken cancellationToken)
     {
         var admins = (await accounts.ListAccountsAsync(cancellationToken)).Where(account =>
-            account is { Role: Role.Admin, Scope: null }
+            account is { Role: AccountRole.Admin, Scope: null }
         );
         if (admins.MinBy(account => account.CreatedAt) is not { } owner)
         {

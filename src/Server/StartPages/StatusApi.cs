@@ -52,7 +52,7 @@ internal static class StatusApi
 
         var isOperator = ApiKeyAuthenticationHandler.GetApiKey(user) is { } key
             ? (await callers.CreateRestCallerAsync(key, cancellationToken))?.Role >= Jarvis.Safety.Role.Operator
-            : CurrentUser.From(user)?.Role >= Role.Operator;
+            : CurrentUser.From(user)?.Role >= AccountRole.Operator;
         return TypedResults.Ok(
             StatusSummaryFactory.Create(await reader.ReadAsync(selected, isOperator, cancellationToken))
         );

@@ -7,9 +7,9 @@ namespace Jarvis.Simulator.Access;
 internal sealed class AccessControl
 {
     private readonly Lock gate = new();
-    private readonly SortedDictionary<string, Account> accounts = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, VirtualAccount> accounts = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, string> groups = new(StringComparer.Ordinal);
-    private readonly SortedDictionary<string, Role> roles = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, VirtualRole> roles = new(StringComparer.Ordinal);
     private ImmutableArray<Acl> acls = [];
 
     /// <param name="version">The Proxmox VE version, which decides the privileges that exist.</param>
@@ -17,12 +17,12 @@ internal sealed class AccessControl
     {
         MajorVersion = int.Parse(version.Split('.')[0], CultureInfo.InvariantCulture);
         AllPrivileges = Privileges.ForVersion(MajorVersion);
-        foreach (var role in Role.BuiltIn(AllPrivileges))
+        foreach (var role in VirtualRole.BuiltIn(AllPrivileges))
         {
             roles[role.Id] = role;
         }
 
-        accounts[Principal.Root] = new Account(Principal.Root);
+        accounts[Principal.Root] = new VirtualAccount(Principal.Root);
     }
 
     public int MajorVersion { get; }
@@ -31,8 +31,8 @@ internal sealed class AccessControl
 
     public ImmutableArray<Acl> Acls => acls;
 
-    public IReadOnlyList<Account> Accounts => Read(() => accounts.Values.ToArray());
-    public IReadOnlyList<Role> Roles => Read(() => roles.Values.ToArray());
+    public IReadOnlyList<VirtualAccount> Accounts => Read(() => accounts.Values.ToArray());
+    public IReadOnlyList<VirtualRole> Roles => Read(() => roles.Values.ToArray());
     public IReadOnlyList<KeyValuePair<string, string>> Groups => Read(() => groups.ToArray());
 
     public T Read<T>(Func<T> read)
@@ -51,11 +51,11 @@ internal sealed class AccessControl
         }
     }
 
-    public Account? Find(string user) => Read(() => accounts.GetValueOrDefault(user));
+    public VirtualAccount? Find(string user) => Read(() => accounts.GetValueOrDefault(user));
 
-    public Account Require(string user) => Find(user) ?? throw PveException.Failed($"no such user ('{user}')");
+    public VirtualAccount Require(string user) => Find(user) ?? throw PveException.Failed($"no such user ('{user}')");
 
-    public Role RequireRole(string id) =>
+    public VirtualRole RequireRole(string id) =>
         Read(() => roles.GetValueOrDefault(id)) ?? throw PveException.Failed($"role '{id}' does not exist");
 
     public string RequireGroup(string id) =>
@@ -71,11 +71,11 @@ internal sealed class AccessControl
             : throw PveException.Failed($"no such token '{principal.TokenId}' for user '{account.Id}'");
     }
 
-    public Account Add(string user)
+    public VirtualAccount Add(string user)
     {
         lock (gate)
         {
-            return accounts.TryAdd(user, new Account(user))
+            return accounts.TryAdd(user, new VirtualAccount(user))
                 ? accounts[user]
                 : throw ConfigLockError($"create user failed: ", $"user '{user}' already exists");
         }
@@ -110,7 +110,7 @@ internal sealed class AccessControl
         }
 
         Write(() =>
-            _ = roles.TryAdd(id, new Role(id, Privileges.From(privileges), false))
+            _ = roles.TryAdd(id, new VirtualRole(id, Privileges.From(privileges), false))
                 ? true
                 : throw ConfigLockError("create role failed: ", $"role '{id}' already exists")
         );
@@ -136,7 +136,7 @@ internal sealed class AccessControl
             roles[id] = role with { Privileges = existing | Privileges.From(privileges) };
         });
 
-    public void RemoveToken(Account owner, string id) =>
+    public void RemoveToken(VirtualAccount owner, string id) =>
         Write(() =>
         {
             owner.Tokens.Remove(id);

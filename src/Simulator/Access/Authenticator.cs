@@ -44,7 +44,7 @@ internal sealed class Authenticator(
     /// <summary>
     /// Returns the account if the password is correct. A ticket that is still valid also counts as a password.
     /// </summary>
-    public Account Login(string user, string password)
+    public VirtualAccount Login(string user, string password)
     {
         var account = access.Find(user);
         var valid =

@@ -5,10 +5,10 @@ namespace Jarvis.Simulator.Access;
 /// <summary>The permissions of one principal, resolved per path from a snapshot of the ACLs.</summary>
 internal sealed class EffectivePermissions(
     Principal principal,
-    Account account,
-    ApiToken? token,
+    VirtualAccount account,
+    VirtualApiToken? token,
     ImmutableArray<Acl> acls,
-    Func<string, Role?> role,
+    Func<string, VirtualRole?> role,
     Func<string, string?> findPool,
     Privileges rootPrivileges
 )
@@ -126,7 +126,7 @@ internal sealed class EffectivePermissions(
 
             own = Privileges.None;
             propagated = Privileges.None;
-            if (entries.Any(a => a.Role == Role.NoAccess))
+            if (entries.Any(a => a.Role == VirtualRole.NoAccess))
             {
                 continue;
             }

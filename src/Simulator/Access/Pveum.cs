@@ -59,7 +59,7 @@ internal static class Pveum
         }
 
         var secret = Guid.NewGuid().ToString();
-        var token = new ApiToken(id, new SecretHash(secret))
+        var token = new VirtualApiToken(id, new SecretHash(secret))
         {
             PrivilegeSeparated = options.GetValueOrDefault("--privsep") != "0",
         };

@@ -71,7 +71,7 @@ internal static class RootOnlySettings
     }
 
     /// <summary>Checks a restore that takes a container's mount points from the backup.</summary>
-    public static void RequireForMountPoints(Principal principal, GuestConfig saved)
+    public static void RequireForMountPoints(Principal principal, VirtualGuestConfig saved)
     {
         if (!principal.IsRoot && saved.Disks().FirstOrDefault(disk => disk.IsHostPath) is { } mount)
         {
@@ -128,7 +128,7 @@ internal static class RootOnlySettings
         ];
 
     private static bool IsHostPath(string key, string? value) =>
-        value is not null && GuestDisk.Parse(key, value) is { IsHostPath: true };
+        value is not null && VirtualGuestDisk.Parse(key, value) is { IsHostPath: true };
 
     private static string GetBaseName(string key) => key.TrimEnd('0', '1', '2', '3', '4', '5', '6', '7', '8', '9');
 }

@@ -85,10 +85,10 @@ internal sealed class RequestPipeline(
     private PveResponse RenderPage(HttpContext http) =>
         (http.Request.Method, http.Request.Path.Value) switch
         {
-            ("GET", ApiSchema.Path) when !context.Cluster.Read(c => c.Faults.OfKind("schema-missing").Any()) => new(
+            ("GET", SimulatedApiSchema.Path) when !context.Cluster.Read(c => c.Faults.OfKind("schema-missing").Any()) => new(
                 200,
                 "OK",
-                ApiSchema.CreateScript(context.Cluster.Release),
+                SimulatedApiSchema.CreateScript(context.Cluster.Release),
                 "application/javascript"
             ),
             ("GET", "/") => PveResponse.Html(

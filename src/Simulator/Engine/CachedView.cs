@@ -5,12 +5,12 @@ using Jarvis.Simulator.Engine.Storage;
 namespace Jarvis.Simulator.Engine;
 
 /// <summary>A guest's status as pvestatd last reported it. The metrics are empty if there is no report.</summary>
-internal readonly record struct GuestRow(
+internal readonly record struct VirtualGuestRow(
     VirtualGuest Guest,
     string Node,
     string Status,
     bool HasData,
-    GuestSample Sample,
+    VirtualGuestSample Sample,
     string? Lock
 )
 {
@@ -22,14 +22,14 @@ internal readonly record struct GuestRow(
     public long MaxDisk { get; } = Guest.ReportedDiskSize;
 }
 
-internal readonly record struct NodeRow(VirtualNode Node, string Status, NodeSample? Sample);
+internal readonly record struct VirtualNodeRow(VirtualNode Node, string Status, NodeSample? Sample);
 
-internal readonly record struct StorageRow(VirtualStorage Storage, string Node, bool Available, long Total, long Used);
+internal readonly record struct VirtualStorageRow(VirtualStorage Storage, string Node, bool Available, long Total, long Used);
 
 /// <summary>The data behind /cluster/resources and /nodes: the state at the last ten-second status update.</summary>
 internal sealed record CachedView(
     DateTimeOffset At,
-    IReadOnlyList<NodeRow> Nodes,
-    IReadOnlyList<GuestRow> Guests,
-    IReadOnlyList<StorageRow> Storages
+    IReadOnlyList<VirtualNodeRow> Nodes,
+    IReadOnlyList<VirtualGuestRow> Guests,
+    IReadOnlyList<VirtualStorageRow> Storages
 );

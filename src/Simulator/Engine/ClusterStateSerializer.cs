@@ -80,7 +80,7 @@ internal sealed class ClusterStateSerializer(VirtualCluster cluster)
             ]),
         };
 
-    private static string DescribeVolume(StorageVolume volume)
+    private static string DescribeVolume(VirtualStorageVolume volume)
     {
         if (volume.Content != "backup")
         {

@@ -12,7 +12,7 @@ internal sealed class MetricsSampler(VirtualCluster cluster)
     public NodeSample Sample(VirtualNode node) => Sample(node, cluster.Now, SumGuestUsage(node, cluster.Now));
 
     /// <summary>The live state of a guest.</summary>
-    public GuestSample Sample(VirtualGuest guest) => guest.Sample(cluster.Now);
+    public VirtualGuestSample Sample(VirtualGuest guest) => guest.Sample(cluster.Now);
 
     public NodeTotals SumGuestUsage(VirtualNode node, DateTimeOffset at) =>
         SumGuestUsage(node, at, cluster.Guests.Values);

@@ -8,9 +8,9 @@ internal sealed class StatusCache(VirtualCluster cluster)
 {
     private const int StatusIntervalSeconds = 10;
     private static readonly TimeSpan StatusExpiry = TimeSpan.FromSeconds(300);
-    private Dictionary<int, GuestRow> guestRows = [];
-    private List<NodeRow> nodeRows = [];
-    private List<StorageRow> storageRows = [];
+    private Dictionary<int, VirtualGuestRow> guestRows = [];
+    private List<VirtualNodeRow> nodeRows = [];
+    private List<VirtualStorageRow> storageRows = [];
     private DateTimeOffset viewAt;
 
     /// <summary>
@@ -21,7 +21,7 @@ internal sealed class StatusCache(VirtualCluster cluster)
     {
         get
         {
-            var rows = new List<GuestRow>(cluster.Guests.Count);
+            var rows = new List<VirtualGuestRow>(cluster.Guests.Count);
             foreach (var (vmid, guest) in cluster.Guests)
             {
                 rows.Add(
@@ -31,7 +31,7 @@ internal sealed class StatusCache(VirtualCluster cluster)
                             Node = guest.Node,
                             Lock = guest.Lock,
                         }
-                        : new GuestRow(guest, guest.Node, "unknown", false, default, guest.Lock)
+                        : new VirtualGuestRow(guest, guest.Node, "unknown", false, default, guest.Lock)
                 );
             }
 
@@ -65,19 +65,19 @@ internal sealed class StatusCache(VirtualCluster cluster)
             [
                 .. cluster.Nodes.Values.Select(n =>
                     cluster.Quorum.CanSee(nodeName, n.Name)
-                        ? new NodeRow(
+                        ? new VirtualNodeRow(
                             n,
                             "online",
                             MetricsSampler.Sample(n, viewAt, cluster.Metrics.SumGuestUsage(n, viewAt))
                         )
-                        : new NodeRow(n, "offline", null)
+                        : new VirtualNodeRow(n, "offline", null)
                 ),
             ],
             [
                 .. cluster.Guests.Values.Select(g =>
                     cluster.Quorum.CanSee(nodeName, g.Node)
-                        ? new GuestRow(g, g.Node, GetListedStatus(g), true, g.Sample(viewAt), g.Lock)
-                        : new GuestRow(g, g.Node, "unknown", false, default, g.Lock)
+                        ? new VirtualGuestRow(g, g.Node, GetListedStatus(g), true, g.Sample(viewAt), g.Lock)
+                        : new VirtualGuestRow(g, g.Node, "unknown", false, default, g.Lock)
                 ),
             ],
             [
@@ -131,14 +131,14 @@ internal sealed class StatusCache(VirtualCluster cluster)
     public void Refresh(DateTimeOffset at)
     {
         viewAt = at;
-        var next = new Dictionary<int, GuestRow>(cluster.Guests.Count);
+        var next = new Dictionary<int, VirtualGuestRow>(cluster.Guests.Count);
         var load = new Dictionary<string, NodeTotals>(StringComparer.Ordinal);
         foreach (var (vmid, guest) in cluster.Guests)
         {
             if (IsReporting(cluster.Nodes[guest.Node]))
             {
                 var sample = guest.Sample(at);
-                next[vmid] = new GuestRow(guest, guest.Node, GetListedStatus(guest), true, sample, guest.Lock);
+                next[vmid] = new VirtualGuestRow(guest, guest.Node, GetListedStatus(guest), true, sample, guest.Lock);
                 load[guest.Node] = load.GetValueOrDefault(guest.Node).With(guest, sample);
             }
             else if (guestRows.TryGetValue(vmid, out var old))
@@ -152,23 +152,23 @@ internal sealed class StatusCache(VirtualCluster cluster)
         [
             .. cluster.Nodes.Values.Select(n =>
                 IsReporting(n)
-                    ? new NodeRow(n, "online", MetricsSampler.Sample(n, at, load.GetValueOrDefault(n.Name)))
+                    ? new VirtualNodeRow(n, "online", MetricsSampler.Sample(n, at, load.GetValueOrDefault(n.Name)))
                     : GetLastRow(n)
             ),
         ];
         storageRows = [.. BuildStorageRows(at)];
     }
 
-    private bool IsStale(GuestRow row) => HasStatusExpired(cluster.Nodes[row.Guest.Node]);
+    private bool IsStale(VirtualGuestRow row) => HasStatusExpired(cluster.Nodes[row.Guest.Node]);
 
-    private NodeRow GetCurrentRow(NodeRow row)
+    private VirtualNodeRow GetCurrentRow(VirtualNodeRow row)
     {
         if (!row.Node.IsMember)
         {
-            return new NodeRow(row.Node, "offline", null);
+            return new VirtualNodeRow(row.Node, "offline", null);
         }
 
-        return HasStatusExpired(row.Node) ? new NodeRow(row.Node, "unknown", null) : row;
+        return HasStatusExpired(row.Node) ? new VirtualNodeRow(row.Node, "unknown", null) : row;
     }
 
     private bool HasStatusExpired(VirtualNode node) =>
@@ -179,13 +179,13 @@ internal sealed class StatusCache(VirtualCluster cluster)
     private bool IsReporting(VirtualNode node) =>
         node.IsResponding && !cluster.Faults.IsPartitioned(node.Name) && cluster.Faults.StalledSince(node.Name) is null;
 
-    private NodeRow GetLastRow(VirtualNode node) =>
-        nodeRows.Find(r => r.Node == node) is { Node: not null } row ? row : new NodeRow(node, "offline", null);
+    private VirtualNodeRow GetLastRow(VirtualNode node) =>
+        nodeRows.Find(r => r.Node == node) is { Node: not null } row ? row : new VirtualNodeRow(node, "offline", null);
 
     /// <summary>Shows a change of the storage configuration at once.</summary>
     public void RefreshStorages() => storageRows = [.. BuildStorageRows(viewAt)];
 
-    private IEnumerable<StorageRow> BuildStorageRows(DateTimeOffset at)
+    private IEnumerable<VirtualStorageRow> BuildStorageRows(DateTimeOffset at)
     {
         foreach (var storage in cluster.Storages.Values.Where(s => s.Enabled))
         {
@@ -196,11 +196,11 @@ internal sealed class StatusCache(VirtualCluster cluster)
                     yield return storageRows.Find(r => r.Storage == storage && r.Node == node.Name)
                         is { Storage: not null } old
                         ? old
-                        : new StorageRow(storage, node.Name, false, 0, 0);
+                        : new VirtualStorageRow(storage, node.Name, false, 0, 0);
                 }
                 else if (storage.IsActiveOn(node.Name))
                 {
-                    yield return new StorageRow(
+                    yield return new VirtualStorageRow(
                         storage,
                         node.Name,
                         true,
@@ -210,7 +210,7 @@ internal sealed class StatusCache(VirtualCluster cluster)
                 }
                 else
                 {
-                    yield return new StorageRow(storage, node.Name, false, 0, 0);
+                    yield return new VirtualStorageRow(storage, node.Name, false, 0, 0);
                 }
             }
         }

@@ -43,7 +43,7 @@ internal sealed class VirtualCluster
         Random = new SeededRandom(Noise.Key(seed, scenario.Name));
         Origin = Now = TruncateToSeconds(clock.GetUtcNow());
         Faults = new FaultInjector(this);
-        Power = new GuestPowerService(this);
+        Power = new VirtualGuestPower(this);
         Configs = new GuestConfigService(this);
         Lifecycle = new GuestLifecycleService(this);
         Snapshots = new SnapshotService(this);
@@ -128,7 +128,7 @@ internal sealed class VirtualCluster
     /// <summary>datacenter.cfg.</summary>
     public SortedDictionary<string, string> Options { get; } = new(StringComparer.Ordinal) { ["keyboard"] = "en-us" };
 
-    public GuestPowerService Power { get; }
+    public VirtualGuestPower Power { get; }
     public GuestConfigService Configs { get; }
     public GuestLifecycleService Lifecycle { get; }
     public SnapshotService Snapshots { get; }

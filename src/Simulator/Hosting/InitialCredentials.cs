@@ -47,7 +47,7 @@ internal sealed class InitialCredentials(SimulatorOptions options)
         }
 
         var id = text[(separator + 1)..equals];
-        GetOrAddAdmin(access, text[..separator], "token").Tokens[id] = new ApiToken(
+        GetOrAddAdmin(access, text[..separator], "token").Tokens[id] = new VirtualApiToken(
             id,
             new SecretHash(text[(equals + 1)..])
         )
@@ -56,7 +56,7 @@ internal sealed class InitialCredentials(SimulatorOptions options)
         };
     }
 
-    private static Account GetOrAddAdmin(AccessControl access, string user, string option)
+    private static VirtualAccount GetOrAddAdmin(AccessControl access, string user, string option)
     {
         if (user.IndexOf('@', StringComparison.Ordinal) < 1 || user.EndsWith('@'))
         {
@@ -68,7 +68,7 @@ internal sealed class InitialCredentials(SimulatorOptions options)
             return existing;
         }
 
-        access.Grant(new Acl("/", AclKind.User, user, Role.Administrator, true));
+        access.Grant(new Acl("/", AclKind.User, user, VirtualRole.Administrator, true));
         return access.Add(user);
     }
 }

@@ -5,7 +5,7 @@ using Jarvis.Simulator.Engine.Storage;
 namespace Jarvis.Simulator.Pbs;
 
 /// <summary>A backup in a namespace. Its volume ID has the form <c>STORAGE:backup/TYPE/ID/TIME</c>.</summary>
-internal sealed record VirtualSnapshot(string Namespace, StorageVolume Volume)
+internal sealed record VirtualSnapshot(string Namespace, VirtualStorageVolume Volume)
 {
     public string Type => Volume.VolId.Split('/')[1];
 
@@ -107,7 +107,7 @@ internal sealed class VirtualDatastore(string name)
         return all;
     }
 
-    public void Remove(IReadOnlySet<StorageVolume> volumes)
+    public void Remove(IReadOnlySet<VirtualStorageVolume> volumes)
     {
         snapshots.RemoveAll(snapshot => volumes.Contains(snapshot.Volume));
         foreach (var (_, cluster, storage) in Attached)

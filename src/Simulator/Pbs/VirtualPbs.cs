@@ -73,7 +73,7 @@ internal sealed class VirtualPbs
     private const int MaxTasks = 1000;
     private readonly Lock syncRoot = new();
     private readonly TimeProvider clock;
-    private readonly Dictionary<StorageVolume, string> verificationTasks = [];
+    private readonly Dictionary<VirtualStorageVolume, string> verificationTasks = [];
     private int taskCount;
 
     public VirtualPbs(PbsHostOptions options, TimeProvider clock)
@@ -133,7 +133,7 @@ internal sealed class VirtualPbs
         GetPrivileges($"/datastore/{store.Name}/{ns}").Intersect(privileges).Any();
 
     /// <summary>A snapshot that no job has verified yet counts as verified when it was created.</summary>
-    public string GetVerificationUpid(StorageVolume volume) =>
+    public string GetVerificationUpid(VirtualStorageVolume volume) =>
         verificationTasks.GetValueOrDefault(volume)
         ?? new VirtualPbsTask(1, VirtualPbsJob.Verify, "main", "root@pam", volume.Created).Upid;
 

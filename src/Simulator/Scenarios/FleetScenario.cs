@@ -99,7 +99,7 @@ internal static class FleetScenario
             [
                 .. Enumerable
                     .Range(0, guests)
-                    .Select(i => new GuestSpec
+                    .Select(i => new ScenarioGuest
                     {
                         Id = 100 + i,
                         Type = i % 3 == 0 ? "lxc" : "qemu",

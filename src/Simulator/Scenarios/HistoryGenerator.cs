@@ -55,7 +55,7 @@ internal sealed class HistoryGenerator(VirtualCluster cluster, Scenario scenario
         cluster.Tasks.Sort();
     }
 
-    private void AddNightlyBackup(BackupJobSpec spec, BackupJob job, DateTimeOffset date, int nightsAgo)
+    private void AddNightlyBackup(BackupJobSpec spec, VirtualBackupJob job, DateTimeOffset date, int nightsAgo)
     {
         var at = date + TimeSpan.Parse(job.Schedule, CultureInfo.InvariantCulture);
         if (at > now)
@@ -144,7 +144,7 @@ internal sealed class HistoryGenerator(VirtualCluster cluster, Scenario scenario
         return duration;
     }
 
-    private void PruneOld(BackupJob job)
+    private void PruneOld(VirtualBackupJob job)
     {
         var storage = cluster.GetStorage(job.Storage);
         var groups = storage
@@ -208,7 +208,7 @@ internal sealed class HistoryGenerator(VirtualCluster cluster, Scenario scenario
     {
         var jiffies = Math.Max(0, (long)((at - node.BootedAt).TotalSeconds * 100));
         var task = cluster.Tasks.Register(
-            new Upid(node.Name, cluster.Tasks.NextPid(node), jiffies, at.ToUnixTimeSeconds(), type, id, user),
+            new VirtualUpid(node.Name, cluster.Tasks.NextPid(node), jiffies, at.ToUnixTimeSeconds(), type, id, user),
             at
         );
         foreach (var line in log)

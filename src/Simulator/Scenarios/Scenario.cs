@@ -14,7 +14,7 @@ internal sealed record Scenario
     public int HistoryDays { get; set; } = 30;
     public required IReadOnlyList<NodeSpec> Nodes { get; init; }
     public IReadOnlyList<StorageSpec> Storages { get; set; } = [];
-    public IReadOnlyList<GuestSpec> Guests { get; set; } = [];
+    public IReadOnlyList<ScenarioGuest> Guests { get; set; } = [];
     public IReadOnlyList<PoolSpec> Pools { get; set; } = [];
     public IReadOnlyList<BackupJobSpec> BackupJobs { get; set; } = [];
     public IReadOnlyList<ReplicationSpec> Replication { get; set; } = [];
@@ -117,7 +117,7 @@ internal sealed record StorageSpec
 /// <summary>A file on a storage. With a VMID it is a disk of that guest, whether or not the guest exists.</summary>
 internal sealed record FileSpec(string Name, string Content, double SizeMib, int? VmId = null);
 
-internal sealed record GuestSpec
+internal sealed record ScenarioGuest
 {
     public required int Id { get; init; }
 

@@ -104,7 +104,7 @@ internal sealed class ScenarioLoader(VirtualCluster cluster, Scenario scenario)
             foreach (var file in spec.Files)
             {
                 storage.Add(
-                    new StorageVolume
+                    new VirtualStorageVolume
                     {
                         VolId = file.VmId is null ? $"{spec.Id}:{file.Content}/{file.Name}" : $"{spec.Id}:{file.Name}",
                         Content = file.Content,
@@ -129,7 +129,7 @@ internal sealed class ScenarioLoader(VirtualCluster cluster, Scenario scenario)
         return storage;
     }
 
-    private void Add(GuestSpec spec)
+    private void Add(ScenarioGuest spec)
     {
         var kind = spec.Type switch
         {
@@ -184,7 +184,7 @@ internal sealed class ScenarioLoader(VirtualCluster cluster, Scenario scenario)
         }
     }
 
-    private void MarkRunning(VirtualGuest guest, GuestSpec spec)
+    private void MarkRunning(VirtualGuest guest, ScenarioGuest spec)
     {
         var node = cluster.GetNode(spec.Node);
         var start = now - TimeSpan.FromSeconds(Math.Round(spec.UptimeDays * 86400));
@@ -201,7 +201,7 @@ internal sealed class ScenarioLoader(VirtualCluster cluster, Scenario scenario)
         }
     }
 
-    private void Configure(VirtualGuest guest, GuestSpec spec)
+    private void Configure(VirtualGuest guest, ScenarioGuest spec)
     {
         var config = guest.Config;
         var id = spec.Id.ToString(CultureInfo.InvariantCulture);
@@ -286,7 +286,7 @@ internal sealed class ScenarioLoader(VirtualCluster cluster, Scenario scenario)
         foreach (var spec in scenario.BackupJobs)
         {
             cluster.BackupJobs.Seed(
-                new BackupJob
+                new VirtualBackupJob
                 {
                     Id = spec.Id,
                     Storage = spec.Storage,
@@ -306,7 +306,7 @@ internal sealed class ScenarioLoader(VirtualCluster cluster, Scenario scenario)
         foreach (var spec in scenario.Replication)
         {
             cluster.Replication.Seed(
-                new ReplicationJob
+                new VirtualReplicationJob
                 {
                     Id = spec.Id,
                     Target = spec.Target,

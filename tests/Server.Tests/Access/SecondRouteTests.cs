@@ -125,7 +125,7 @@ public sealed class SecondRouteTests
         var server = rig.Cluster.Server;
         await rig.Tools.SetKeywordAsync();
         await rig.SendAsync(HttpMethod.Post, "/api/custom-runbooks", new { yaml }, HttpStatusCode.Created);
-        await server.AddAccountAsync("vera", Role.Viewer, TestServer.Password);
+        await server.AddAccountAsync("vera", AccountRole.Viewer, TestServer.Password);
         var viewer = (await server.SignInAsync("vera")).Access;
 
         await rig.FaultAsync("guest-crash", "102");
@@ -163,7 +163,7 @@ public sealed class SecondRouteTests
 
     private static async Task<string> AddOperatorAsync(TestServer server, string name)
     {
-        await server.AddAccountAsync(name, Role.Operator, TestServer.Password);
+        await server.AddAccountAsync(name, AccountRole.Operator, TestServer.Password);
         return (await server.SignInAsync(name)).Access;
     }
 }

@@ -20,7 +20,7 @@ public sealed class AppLogAccessTests
     public async Task A_viewer_reads_no_log_line_until_an_administrator_allows_it()
     {
         await using var rig = await ToolRig.StartAsync();
-        await rig.Cluster.Server.AddAccountAsync("vera", Role.Viewer, TestServer.Password);
+        await rig.Cluster.Server.AddAccountAsync("vera", AccountRole.Viewer, TestServer.Password);
         var viewer = (await rig.Cluster.Server.SignInAsync("vera")).Access;
         await rig.EnableDiscoveryAsync();
         await rig.AddAppFaultAsync("app-exit", 100, "shop");

@@ -33,7 +33,7 @@ public sealed class SuggestedCheckTests
             Describe(await ListAsync())
         );
 
-        await rig.Cluster.Server.AddAccountAsync("vera", Jarvis.Server.Auth.Accounts.Role.Viewer, TestServer.Password);
+        await rig.Cluster.Server.AddAccountAsync("vera", Jarvis.Server.Auth.Accounts.AccountRole.Viewer, TestServer.Password);
         var viewer = await rig.Cluster.Server.SignInAsync("vera");
         using var refusal = await rig.Cluster.RequestAsync(HttpMethod.Get, Route, bearer: viewer.Access);
         Assert.Equal(HttpStatusCode.Forbidden, refusal.StatusCode);

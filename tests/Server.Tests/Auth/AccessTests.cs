@@ -68,16 +68,16 @@ public sealed class AccessTests(SharedServers shared) : IClassFixture<SharedServ
     }
 
     [Theory]
-    [InlineData(Role.Viewer, "viewer", HttpStatusCode.OK)]
-    [InlineData(Role.Viewer, "operator", HttpStatusCode.Forbidden)]
-    [InlineData(Role.Viewer, "admin", HttpStatusCode.Forbidden)]
-    [InlineData(Role.Operator, "viewer", HttpStatusCode.OK)]
-    [InlineData(Role.Operator, "operator", HttpStatusCode.OK)]
-    [InlineData(Role.Operator, "admin", HttpStatusCode.Forbidden)]
-    [InlineData(Role.Admin, "viewer", HttpStatusCode.OK)]
-    [InlineData(Role.Admin, "operator", HttpStatusCode.OK)]
-    [InlineData(Role.Admin, "admin", HttpStatusCode.OK)]
-    public async Task Role_satisfies_its_own_policy_and_lower_ones(Role role, string policy, HttpStatusCode expected)
+    [InlineData(AccountRole.Viewer, "viewer", HttpStatusCode.OK)]
+    [InlineData(AccountRole.Viewer, "operator", HttpStatusCode.Forbidden)]
+    [InlineData(AccountRole.Viewer, "admin", HttpStatusCode.Forbidden)]
+    [InlineData(AccountRole.Operator, "viewer", HttpStatusCode.OK)]
+    [InlineData(AccountRole.Operator, "operator", HttpStatusCode.OK)]
+    [InlineData(AccountRole.Operator, "admin", HttpStatusCode.Forbidden)]
+    [InlineData(AccountRole.Admin, "viewer", HttpStatusCode.OK)]
+    [InlineData(AccountRole.Admin, "operator", HttpStatusCode.OK)]
+    [InlineData(AccountRole.Admin, "admin", HttpStatusCode.OK)]
+    public async Task Role_satisfies_its_own_policy_and_lower_ones(AccountRole role, string policy, HttpStatusCode expected)
     {
         var server = await shared.GetAsync(StartWithEveryRoleAsync);
         var session = await server.SignInAsync(GetAccountName(role), "some password");
@@ -225,13 +225,13 @@ public sealed class AccessTests(SharedServers shared) : IClassFixture<SharedServ
         }
     }
 
-    private static string GetAccountName(Role role) => $"some-{role}".ToLowerInvariant();
+    private static string GetAccountName(AccountRole role) => $"some-{role}".ToLowerInvariant();
 
     private static async Task<TestServer> StartWithEveryRoleAsync()
     {
         var server = await TestServer.StartAsync(configure: WithGuardedEndpoints);
         await server.SignInAsync();
-        foreach (var role in (Role[])[Role.Viewer, Role.Operator, Role.Admin])
+        foreach (var role in (AccountRole[])[AccountRole.Viewer, AccountRole.Operator, AccountRole.Admin])
         {
             await server.AddAccountAsync(GetAccountName(role), role, "some password");
         }

@@ -80,7 +80,7 @@ public sealed class AccessUpgradeTests
         await RunSqlAsync(server, "UPDATE wall_tokens SET owner = NULL");
         await AppendAsync(server, "test.marker", "{}");
         server.Time.Advance(TimeSpan.FromSeconds(1));
-        await server.AddAccountAsync("bob", Role.Admin, TestServer.Password);
+        await server.AddAccountAsync("bob", AccountRole.Admin, TestServer.Password);
 
         await UpgradeAsync(server);
 

@@ -15,7 +15,7 @@ internal sealed record AdaAccess(OAuthTestClient App, SignedInUser Session, stri
 
     public static async Task<AdaAccess> CreateAsync(TestServer server)
     {
-        await server.AddAccountAsync("ada", Role.Admin, TestServer.Password);
+        await server.AddAccountAsync("ada", AccountRole.Admin, TestServer.Password);
         var session = await server.SignInAsync("ada");
         using var created = await server.SendAsync(
             HttpMethod.Post,

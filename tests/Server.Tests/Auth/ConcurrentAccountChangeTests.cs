@@ -19,7 +19,7 @@ public sealed class ConcurrentAccountChangeTests
     public async Task Removing_an_account_ends_its_sessions_even_if_the_request_is_aborted()
     {
         await using var server = await TestServer.StartAsync();
-        await server.AddAccountAsync("vera", Role.Viewer, "her own password");
+        await server.AddAccountAsync("vera", AccountRole.Viewer, "her own password");
         var vera = await server.SignInAsync("vera", "her own password");
         using var aborted = await CancelOnAsync(server, "DELETE ON accounts");
 
@@ -62,7 +62,7 @@ public sealed class ConcurrentAccountChangeTests
         var admin = await server.SignInAsync();
         foreach (var name in (string[])["gone", "changed", "same"])
         {
-            await server.AddAccountAsync(name, Role.Viewer, "some password");
+            await server.AddAccountAsync(name, AccountRole.Viewer, "some password");
         }
 
         var sessionService = server.Services.GetRequiredService<SessionService>();
@@ -73,7 +73,7 @@ public sealed class ConcurrentAccountChangeTests
         );
         var store = server.Services.GetRequiredService<AccountStore>();
         Assert.True(await store.RemoveAsync("gone", Cancellation));
-        Assert.NotNull(await store.UpdateAsync("changed", Role.Operator, null, null, Cancellation));
+        Assert.NotNull(await store.UpdateAsync("changed", AccountRole.Operator, null, null, Cancellation));
 
         await sessionService.EndExpiredAsync(Cancellation);
 
@@ -90,7 +90,7 @@ public sealed class ConcurrentAccountChangeTests
         await using var server = await TestServer.StartAsync(configure: b =>
             b.Services.Replace(ServiceDescriptor.Singleton<IPasswordHasher<Account>>(hasher))
         );
-        await server.AddAccountAsync("vera", Role.Viewer, "her own password");
+        await server.AddAccountAsync("vera", AccountRole.Viewer, "her own password");
         var vera = await server.SignInAsync("vera", "her own password");
         hasher.AfterNextVerification = () =>
             server
@@ -117,7 +117,7 @@ public sealed class ConcurrentAccountChangeTests
         await using (var server = await TestServer.StartAsync(data: data.Path))
         {
             var admin = await server.SignInAsync();
-            await server.AddAccountAsync("mira", Role.Admin, "some password");
+            await server.AddAccountAsync("mira", AccountRole.Admin, "some password");
             var mira = await server.SignInAsync("mira", "some password");
             using var removed = await server.SendAsync(HttpMethod.Delete, "/api/users/admin", mira.Access);
             Assert.Equal(HttpStatusCode.NoContent, removed.StatusCode);

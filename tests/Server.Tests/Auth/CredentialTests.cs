@@ -140,7 +140,7 @@ public sealed class CredentialTests
 
         await server
             .Services.GetRequiredService<SessionService>()
-            .StartSsoAsync("ada", Role.Admin, server.Time.GetUtcNow().AddHours(12), new("::1", ""), Cancellation);
+            .StartSsoAsync("ada", AccountRole.Admin, server.Time.GetUtcNow().AddHours(12), new("::1", ""), Cancellation);
         Assert.Equal((true, true, true), await ada.TryAsync());
     }
 

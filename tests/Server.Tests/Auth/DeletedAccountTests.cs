@@ -78,7 +78,7 @@ public sealed class DeletedAccountTests
 
         // As if the server had been killed before the requests were withdrawn.
         await server.Services.GetRequiredService<AccountStore>().RemoveAsync("bob", Cancellation);
-        await server.AddAccountAsync("bob", Role.Operator, TestServer.Password);
+        await server.AddAccountAsync("bob", AccountRole.Operator, TestServer.Password);
 
         var (status, refusal) = await rig.DecideAsync(request, new { decision = "approve" });
         Assert.Equal(HttpStatusCode.Forbidden, status);
@@ -93,7 +93,7 @@ public sealed class DeletedAccountTests
         var events = server.Services.GetRequiredService<EventLog>();
         await AppendSignInAsync("from the old address");
         server.Time.Advance(TimeSpan.FromSeconds(1));
-        await server.AddAccountAsync("bob", Role.Viewer, TestServer.Password);
+        await server.AddAccountAsync("bob", AccountRole.Viewer, TestServer.Password);
         await AppendSignInAsync("from the new address");
 
         using var response = await server.SendAsync(
@@ -126,7 +126,7 @@ public sealed class DeletedAccountTests
         var users = server.Services.GetRequiredService<UserService>();
         Assert.Equal(
             UserChangeResult.Success,
-            await users.AddAsync("bob", Role.Operator, TestServer.Password, "admin", scope, Cancellation)
+            await users.AddAsync("bob", AccountRole.Operator, TestServer.Password, "admin", scope, Cancellation)
         );
         return await server.SignInAsync("bob");
     }

@@ -16,7 +16,7 @@ public sealed partial class EndpointRolesTests
     public async Task Every_endpoint_requires_a_role_or_a_sign_in()
     {
         await using var server = await TestServer.StartAsync();
-        var roles = Enum.GetValues<Role>().Select(Policies.ForRole).ToList();
+        var roles = Enum.GetValues<AccountRole>().Select(Policies.ForRole).ToList();
         Assert.All(GetProtectedEndpoints(server), e =>
             Assert.True(e.Policy is null or Mcp || roles.Contains(e.Policy), e.ToString())
         );
@@ -27,9 +27,9 @@ public sealed partial class EndpointRolesTests
     public async Task No_caller_can_access_endpoints_above_its_role()
     {
         await using var server = await TestServer.StartAsync();
-        await server.AddAccountAsync("viewer", Role.Viewer, "some password");
-        await server.AddAccountAsync("operator", Role.Operator, "some password");
-        await server.AddAccountAsync("kitchen", Role.Device, "some password");
+        await server.AddAccountAsync("viewer", AccountRole.Viewer, "some password");
+        await server.AddAccountAsync("operator", AccountRole.Operator, "some password");
+        await server.AddAccountAsync("kitchen", AccountRole.Device, "some password");
         var admin = await server.SignInAsync();
         var (_, token) = await WallTokenTests.AddAsync(server, admin, new { name = "Kitchen" });
         var wall = (await WallTokenTests.SignInAsync(server, token)).Access;
@@ -73,19 +73,19 @@ public sealed partial class EndpointRolesTests
             }
 
             var requiredRole = endpoint.Policy is null
-                ? Role.Viewer
-                : Enum.Parse<Role>(endpoint.Policy, ignoreCase: true);
-            if (requiredRole > Role.Viewer)
+                ? AccountRole.Viewer
+                : Enum.Parse<AccountRole>(endpoint.Policy, ignoreCase: true);
+            if (requiredRole > AccountRole.Viewer)
             {
                 await AssertRefusedAsync(server, endpoint, viewer, HttpStatusCode.Forbidden);
             }
 
-            if (requiredRole > Role.Operator)
+            if (requiredRole > AccountRole.Operator)
             {
                 await AssertRefusedAsync(server, endpoint, operatorToken, HttpStatusCode.Forbidden);
             }
 
-            if (requiredRole > Role.Viewer || !endpoint.IsReadOnly)
+            if (requiredRole > AccountRole.Viewer || !endpoint.IsReadOnly)
             {
                 await AssertRefusedAsync(server, endpoint, wall, HttpStatusCode.Forbidden);
             }

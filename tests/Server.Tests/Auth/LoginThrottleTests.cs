@@ -166,7 +166,7 @@ public sealed class LoginThrottleTests
 
         using var stranger = await server.LoginAsync();
         await Problem.AssertAsync(HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", stranger);
-        await server.AddAccountAsync("other", Role.Viewer, "some password");
+        await server.AddAccountAsync("other", AccountRole.Viewer, "some password");
         using var asOther = await LoginAsync(server, "other", "some password", device.Split(';')[0]);
         await Problem.AssertAsync(HttpStatusCode.TooManyRequests, "LOGIN_THROTTLED", asOther);
         using var known = await LoginAsync(server, "admin", TestServer.Password, device.Split(';')[0]);

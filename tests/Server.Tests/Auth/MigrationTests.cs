@@ -37,7 +37,7 @@ public sealed class MigrationTests
             .Services.GetRequiredService<SessionService>()
             .FindAsync(session, TestContext.Current.CancellationToken);
         Assert.Equal(
-            ("mira", Role.Admin, false, now.AddDays(30)),
+            ("mira", AccountRole.Admin, false, now.AddDays(30)),
             (active!.User, active.Role, active.IsWall, active.ExpiresAt)
         );
         Assert.Equal((3, "10.0.0.1"), (active.Row.Generation, active.Row.Address));

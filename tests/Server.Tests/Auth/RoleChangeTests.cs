@@ -12,7 +12,7 @@ using Jarvis.Server.Tests.Messaging;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 using GateRole = Jarvis.Safety.Role;
-using Role = Jarvis.Server.Auth.Accounts.Role;
+using AccountRole = Jarvis.Server.Auth.Accounts.AccountRole;
 
 namespace Jarvis.Server.Tests.Auth;
 
@@ -30,11 +30,11 @@ public sealed class RoleChangeTests
         await using var server = await TestServer.StartAsync();
         var ada = await AdaAccess.CreateAsync(server);
 
-        await ChangeAsync(server, Role.Viewer);
+        await ChangeAsync(server, AccountRole.Viewer);
         Assert.Equal((true, true, true), await ada.TryAsync());
-        await ChangeAsync(server, Role.Device);
+        await ChangeAsync(server, AccountRole.Device);
         Assert.Equal((false, false, false), await ada.TryAsync());
-        await ChangeAsync(server, Role.Admin);
+        await ChangeAsync(server, AccountRole.Admin);
         Assert.Equal((false, false, false), await ada.TryAsync());
     }
 
@@ -46,9 +46,9 @@ public sealed class RoleChangeTests
         var accounts = server.Services.GetRequiredService<AccountStore>();
         var account = await accounts.FindAccountAsync("ada", Cancellation);
 
-        await accounts.SaveAsync(account! with { Role = Role.Device }, Cancellation);
+        await accounts.SaveAsync(account! with { Role = AccountRole.Device }, Cancellation);
         Assert.Equal((false, false, false), await ada.TryAsync());
-        await ChangeAsync(server, Role.Admin);
+        await ChangeAsync(server, AccountRole.Admin);
         Assert.Equal((false, false, false), await ada.TryAsync());
     }
 
@@ -58,13 +58,13 @@ public sealed class RoleChangeTests
         await using var server = await TestServer.StartAsync();
         var ada = await AdaAccess.CreateAsync(server);
 
-        await ChangeAsync(server, Role.Operator);
+        await ChangeAsync(server, AccountRole.Operator);
         await AssertRightsAsync(GateRole.Operator, null);
-        await ChangeAsync(server, Role.Operator, Lab);
-        await ChangeAsync(server, Role.Admin);
+        await ChangeAsync(server, AccountRole.Operator, Lab);
+        await ChangeAsync(server, AccountRole.Admin);
         await AssertRightsAsync(GateRole.Operator, Lab);
-        await ChangeAsync(server, Role.Viewer);
-        await ChangeAsync(server, Role.Admin);
+        await ChangeAsync(server, AccountRole.Viewer);
+        await ChangeAsync(server, AccountRole.Admin);
         await AssertRightsAsync(GateRole.Viewer, Lab);
         Assert.Equal((true, true, false), await ada.TryAsync());
 
@@ -85,24 +85,24 @@ public sealed class RoleChangeTests
     }
 
     [Theory]
-    [InlineData(Role.Viewer)]
-    [InlineData(Role.Device)]
-    public async Task A_lower_role_withdraws_the_waiting_request_and_pauses_the_schedule(Role role)
+    [InlineData(AccountRole.Viewer)]
+    [InlineData(AccountRole.Device)]
+    public async Task A_lower_role_withdraws_the_waiting_request_and_pauses_the_schedule(AccountRole role)
     {
         await using var rig = await ToolRig.StartAsync();
         var server = rig.Cluster.Server;
-        await server.AddAccountAsync("ada", Role.Operator, TestServer.Password);
+        await server.AddAccountAsync("ada", AccountRole.Operator, TestServer.Password);
         var ada = (await server.SignInAsync("ada")).Access;
         var schedule = await rig.ScheduleAsync("restart_vm", new { guest = 102 }, "0 2 1 1 *", ada);
         var request = (await rig.CallAsync("stop_vm", new { guest = 104 }, bearer: ada)).Answer.GetProperty("approval");
         var id = request.GetProperty("id").GetString()!;
         var approvals = server.Services.GetRequiredService<SafetyKernel>().Approvals;
 
-        await ChangeAsync(server, Role.Admin);
+        await ChangeAsync(server, AccountRole.Admin);
         Assert.Equal(ApprovalState.Requested, approvals.Find(id)!.State);
         Assert.False((await rig.GetStore().FindAsync(schedule, Cancellation))!.Paused);
         await ChangeAsync(server, role);
-        await ChangeAsync(server, Role.Operator);
+        await ChangeAsync(server, AccountRole.Operator);
 
         Assert.True(approvals.Find(id)!.IsWithdrawn);
         Assert.Equal(HttpStatusCode.Conflict, (await rig.DecideAsync(request, new { decision = "approve" })).Status);
@@ -120,29 +120,29 @@ public sealed class RoleChangeTests
     {
         await using var rig = await ToolRig.StartAsync();
         var server = rig.Cluster.Server;
-        await server.AddAccountAsync("ada", Role.Operator, TestServer.Password);
+        await server.AddAccountAsync("ada", AccountRole.Operator, TestServer.Password);
         var ada = (await server.SignInAsync("ada")).Access;
         var id = await rig.ScheduleAsync("restart_vm", new { guest = 102 }, "0 2 1 1 *", ada);
 
-        await ChangeAsync(server, Role.Operator, Lab);
-        await ChangeAsync(server, Role.Operator);
+        await ChangeAsync(server, AccountRole.Operator, Lab);
+        await ChangeAsync(server, AccountRole.Operator);
 
         Assert.Equal(Lab, AccessScope.FromJson((await rig.GetStore().FindAsync(id, Cancellation))!.Scope));
     }
 
     [Theory]
-    [InlineData(Role.Operator)]
-    [InlineData(Role.Device)]
-    public async Task A_telegram_link_follows_its_account_down_but_not_up(Role laterRole)
+    [InlineData(AccountRole.Operator)]
+    [InlineData(AccountRole.Device)]
+    public async Task A_telegram_link_follows_its_account_down_but_not_up(AccountRole laterRole)
     {
         await using var rig = await TelegramRig.StartAsync();
         await rig.AddOlgaAsync();
         var links = rig.Server.Services.GetRequiredService<MessengerLinkStore>();
 
-        await ChangeAsync(rig.Server, Role.Viewer, user: "olga");
+        await ChangeAsync(rig.Server, AccountRole.Viewer, user: "olga");
         Assert.Equal(GateRole.Viewer, (await links.FindByChatAsync($"{TelegramRig.Olga}", Cancellation))?.Role);
         await ChangeAsync(rig.Server, laterRole, user: "olga");
-        await ChangeAsync(rig.Server, Role.Viewer, user: "olga");
+        await ChangeAsync(rig.Server, AccountRole.Viewer, user: "olga");
 
         Assert.Null(await links.FindByChatAsync($"{TelegramRig.Olga}", Cancellation));
     }
@@ -153,10 +153,10 @@ public sealed class RoleChangeTests
         await using var rig = await PowerRig.StartAsync();
         var server = rig.Tools.Cluster.Server;
         await rig.SetUpPlanAsync();
-        await server.AddAccountAsync("ada", Role.Admin, TestServer.Password);
+        await server.AddAccountAsync("ada", AccountRole.Admin, TestServer.Password);
 
-        await ChangeAsync(server, Role.Operator, user: "admin");
-        await ChangeAsync(server, Role.Admin, user: "admin");
+        await ChangeAsync(server, AccountRole.Operator, user: "admin");
+        await ChangeAsync(server, AccountRole.Admin, user: "admin");
 
         var settings = await rig.Services.GetRequiredService<PowerSettingsStore>().GetAsync(PowerRig.Key, Cancellation);
         Assert.Equal(
@@ -167,7 +167,7 @@ public sealed class RoleChangeTests
 
     internal static async Task ChangeAsync(
         TestServer server,
-        Role role,
+        AccountRole role,
         AccessScope? scope = null,
         string user = "ada"
     ) =>

@@ -11,7 +11,7 @@ public sealed class SessionListTests
     {
         await using var server = await TestServer.StartAsync();
         var admin = await server.SignInAsync();
-        await server.AddAccountAsync("somebody", Role.Operator, "some password");
+        await server.AddAccountAsync("somebody", AccountRole.Operator, "some password");
         var (first, second) = (
             await server.SignInAsync("somebody", "some password"),
             await server.SignInAsync("somebody", "some password")
@@ -59,7 +59,7 @@ public sealed class SessionListTests
     public async Task Ending_all_other_sessions_does_not_affect_other_accounts()
     {
         await using var server = await TestServer.StartAsync();
-        await server.AddAccountAsync("somebody", Role.Viewer, "some password");
+        await server.AddAccountAsync("somebody", AccountRole.Viewer, "some password");
         var other = await server.SignInAsync("somebody", "some password");
         var (currentSession, otherSession) = (await server.SignInAsync(), await server.SignInAsync());
         using var ended = await server.SendAsync(HttpMethod.Delete, "/api/auth/sessions", currentSession.Access);
@@ -74,7 +74,7 @@ public sealed class SessionListTests
     public async Task Only_an_administrator_can_end_sessions_of_other_users()
     {
         await using var server = await TestServer.StartAsync();
-        await server.AddAccountAsync("somebody", Role.Operator, "some password");
+        await server.AddAccountAsync("somebody", AccountRole.Operator, "some password");
         var (admin, other) = (await server.SignInAsync(), await server.SignInAsync("somebody", "some password"));
         var adminSessionId = await GetCurrentSessionIdAsync(server, admin);
         using var refused = await server.SendAsync(

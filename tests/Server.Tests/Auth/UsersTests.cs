@@ -123,7 +123,7 @@ public sealed class UsersTests(SharedServers shared) : IClassFixture<SharedServe
         await Problem.AssertAsync(HttpStatusCode.Conflict, "LAST_ADMIN", removed);
         await server.SignInAsync();
 
-        await server.AddAccountAsync("second", Role.Admin, "some password");
+        await server.AddAccountAsync("second", AccountRole.Admin, "some password");
         using var empty = await server.SendAsync(
             HttpMethod.Patch,
             "/api/users/second",
@@ -143,7 +143,7 @@ public sealed class UsersTests(SharedServers shared) : IClassFixture<SharedServe
         }
 
         var remaining = await server.Services.GetRequiredService<AccountStore>().ListAccountsAsync(Cancellation);
-        Assert.Single(remaining, a => a.Role == Role.Admin);
+        Assert.Single(remaining, a => a.Role == AccountRole.Admin);
     }
 
     [Theory]
@@ -157,7 +157,7 @@ public sealed class UsersTests(SharedServers shared) : IClassFixture<SharedServe
     {
         await using var server = await TestServer.StartAsync();
         var admin = await server.SignInAsync();
-        await server.AddAccountAsync("somebody", Role.Viewer, "some password");
+        await server.AddAccountAsync("somebody", AccountRole.Viewer, "some password");
         var (first, second) = (
             await server.SignInAsync("somebody", "some password"),
             await server.SignInAsync("somebody", "some password")
@@ -197,7 +197,7 @@ public sealed class UsersTests(SharedServers shared) : IClassFixture<SharedServe
             b.Services.Replace(ServiceDescriptor.Singleton<IPasswordHasher<Account>>(slow))
         );
         var admin = await server.SignInAsync();
-        await server.AddAccountAsync("somebody", Role.Admin, "some password");
+        await server.AddAccountAsync("somebody", AccountRole.Admin, "some password");
         slow.Hold("somebody");
         var pendingLogin = server.LoginAsync("somebody", "some password");
         await slow.Checking.WaitAsync(Cancellation);

@@ -69,7 +69,7 @@ public sealed class DiskForecastTests
         var stopped = TrackerHarness.CreateGuest(102) with { Status = GuestStatus.Stopped };
 
         Assert.Equal(
-            [alert with { Measurement = Measurement.Pending }],
+            [alert with { Measurement = MeasuredItem.Pending }],
             await forecasts.CheckAsync(
                 CreateView(TrackerHarness.CreateGuest(102)),
                 new(),
@@ -78,7 +78,7 @@ public sealed class DiskForecastTests
             )
         );
         Assert.Equal(
-            [alert with { Measurement = Measurement.Missing }],
+            [alert with { Measurement = MeasuredItem.Missing }],
             await forecasts.CheckAsync(CreateView(stopped), new(), [alert], CheckHarness.Cancellation)
         );
     }

@@ -71,7 +71,7 @@ internal sealed class RandomHaCluster
 
     private T Pick<T>(params T[] choices) => choices[_random.Next(choices.Length)];
 
-    private GuestSpec CreateGuest(int vmid, NodeSpec node)
+    private ScenarioGuest CreateGuest(int vmid, NodeSpec node)
     {
         var ha = Pick<string?>("started", "started", "started", "started", "stopped", "disabled", "ignored", null);
         var storage = Pick("nfs", "nfs", "nfs", "lvm", "zfs", node.Name == LostNode ? "san" : "nfs");
@@ -88,7 +88,7 @@ internal sealed class RandomHaCluster
         };
     }
 
-    private Scenario CreateScenario(List<GuestSpec> guests) =>
+    private Scenario CreateScenario(List<ScenarioGuest> guests) =>
         new()
         {
             Name = "random",
@@ -126,7 +126,7 @@ internal sealed class RandomHaCluster
             TotalGib = 4_000,
         };
 
-    private void AddRules(List<GuestSpec> specs)
+    private void AddRules(List<ScenarioGuest> specs)
     {
         var guests = specs.ConvertAll(spec => Cluster.Guests[spec.Id]);
         var usesRules = Cluster.Release.Major >= 9;
@@ -156,7 +156,7 @@ internal sealed class RandomHaCluster
             }
             else
             {
-                Cluster.HaPlacement.AddGroup(new HaGroup(id, list, strict));
+                Cluster.HaPlacement.AddGroup(new VirtualHaGroup(id, list, strict));
                 Cluster.Ha.Update(guest.Sid, group: id);
             }
         }

@@ -46,7 +46,7 @@ internal static class SimulatedNodeLossInput
         };
     }
 
-    private static NodeFacts CreateFacts(ClusterView view, VirtualNode node) =>
+    private static NodeCapabilities CreateFacts(ClusterView view, VirtualNode node) =>
         new(view, node.Name)
         {
             Cpu = new() { Flags = string.Join(' ', node.CpuFlags) },

@@ -47,7 +47,7 @@ public sealed class BackupTests : IDisposable
 
         await using (var server = await TestServer.StartAsync(data: Data))
         {
-            await server.AddAccountAsync("vera", Role.Viewer, "her own password");
+            await server.AddAccountAsync("vera", AccountRole.Viewer, "her own password");
             session = await server.SignInAsync();
             var events = server.Services.GetRequiredService<EventLog>();
             before = await events.AppendAsync(EventLogFixture.CreateEvent("before"), Cancellation);
@@ -355,7 +355,7 @@ public sealed class BackupTests : IDisposable
             await events.AppendAsync(EventLogFixture.CreateEvent($"Meanwhile {i}"), Cancellation);
             if (i % 50 == 0)
             {
-                await server.AddAccountAsync($"user{i}", Role.Viewer, "a password of some length");
+                await server.AddAccountAsync($"user{i}", AccountRole.Viewer, "a password of some length");
             }
         }
     }

@@ -19,7 +19,7 @@ public sealed class ResetPasswordTests : IDisposable
     public async Task On_a_running_server_the_new_password_applies_immediately_and_ends_open_sessions()
     {
         await using var server = await TestServer.StartAsync(data: _folder.Path);
-        await server.AddAccountAsync("vera", Role.Viewer, "her own password");
+        await server.AddAccountAsync("vera", AccountRole.Viewer, "her own password");
         var admin = await server.SignInAsync();
         var vera = await server.SignInAsync("vera", "her own password");
         var session = await server

@@ -34,11 +34,11 @@ public sealed class RestoreAccessTests : IDisposable
         await using var server = await StartAsync();
         var users = server.Services.GetRequiredService<UserService>();
         var ada = await AdaAccess.CreateAsync(server);
-        await server.AddAccountAsync("vera", Role.Viewer, TestServer.Password);
+        await server.AddAccountAsync("vera", AccountRole.Viewer, TestServer.Password);
         var admin = await server.SignInAsync();
         var backup = await BackUpAsync(server);
         var lab = new AccessScope { Pools = ["lab"] };
-        await users.UpdateAsync("ada", Role.Viewer, NewPassword, new(lab), keepAccess: false, "admin", Cancellation);
+        await users.UpdateAsync("ada", AccountRole.Viewer, NewPassword, new(lab), keepAccess: false, "admin", Cancellation);
         await users.RemoveAsync("vera", "admin", takeWallLinks: false, Cancellation);
         await server.DisposeAsync();
 
@@ -71,7 +71,7 @@ public sealed class RestoreAccessTests : IDisposable
         Assert.All(refused, response => Assert.Equal(HttpStatusCode.Unauthorized, response.StatusCode));
         await restored.SignInAsync("ada", NewPassword);
         var account = await restored.Services.GetRequiredService<AccountStore>().FindAccountAsync("ada", Cancellation);
-        Assert.Equal((Role.Viewer, lab), (account!.Role, account.Scope));
+        Assert.Equal((AccountRole.Viewer, lab), (account!.Role, account.Scope));
     }
 
     [Fact]
@@ -105,13 +105,13 @@ public sealed class RestoreAccessTests : IDisposable
     public async Task A_schedule_and_a_power_plan_run_again_only_if_their_owner_was_never_demoted(bool wasDemoted)
     {
         await using var server = await StartAsync();
-        await server.AddAccountAsync("ada", Role.Admin, TestServer.Password);
+        await server.AddAccountAsync("ada", AccountRole.Admin, TestServer.Password);
         await AddAutomationOfAdaAsync(server);
         var backup = await BackUpAsync(server);
         if (wasDemoted)
         {
-            await RoleChangeTests.ChangeAsync(server, Role.Viewer);
-            await RoleChangeTests.ChangeAsync(server, Role.Admin);
+            await RoleChangeTests.ChangeAsync(server, AccountRole.Viewer);
+            await RoleChangeTests.ChangeAsync(server, AccountRole.Admin);
         }
 
         await server.DisposeAsync();
@@ -134,8 +134,8 @@ public sealed class RestoreAccessTests : IDisposable
         await using var server = await StartAsync();
         var ada = await AdaAccess.CreateAsync(server);
         var backup = await BackUpAsync(server);
-        await RoleChangeTests.ChangeAsync(server, Role.Viewer);
-        await RoleChangeTests.ChangeAsync(server, Role.Admin);
+        await RoleChangeTests.ChangeAsync(server, AccountRole.Viewer);
+        await RoleChangeTests.ChangeAsync(server, AccountRole.Admin);
         await server.DisposeAsync();
 
         await RestoreAsync(backup);
@@ -170,7 +170,7 @@ public sealed class RestoreAccessTests : IDisposable
     {
         await using var server = await StartAsync();
         var backup = await BackUpAsync(server);
-        await server.AddAccountAsync("ada", Role.Admin, NewPassword);
+        await server.AddAccountAsync("ada", AccountRole.Admin, NewPassword);
         await server.Services.GetRequiredService<UserService>().RemoveAsync("admin", "ada", false, Cancellation);
         await server.DisposeAsync();
 

@@ -73,7 +73,7 @@ internal static class Readings
         };
 
     public static ClusterReading Reading(double seconds, params ClusterResource[] rows) =>
-        new(Start.AddSeconds(seconds), rows, null, null, new Dictionary<string, Jarvis.Proxmox.Wire.NodeStatus>());
+        new(Start.AddSeconds(seconds), rows, null, null, new Dictionary<string, Jarvis.Proxmox.Wire.LiveNodeStatus>());
 
     public static ClusterReading WithStatus(this ClusterReading reading, params (string Node, bool Online)[] nodes) =>
         reading with

@@ -30,7 +30,7 @@ public sealed class JobTests
         Assert.InRange(jobs.Count, 25, int.MaxValue);
         Assert.All(jobs, job =>
         {
-            var calls = Scenario.FlattenCalls(job.Model.SelectMany(step => step.Calls));
+            var calls = ModelScenario.FlattenCalls(job.Model.SelectMany(step => step.Calls));
             var steps = calls.SelectMany(call => JobCalls.ListSteps(call.Tool, JsonElement.Parse(call.Arguments)));
             Assert.True(steps.Count() > 1, job.Prompt);
         });

@@ -59,7 +59,7 @@ internal sealed class ScenarioHarness : IScenarioHost, IAsyncDisposable
 
     private TestClock Clock => _rig.Tools.Cluster.Server.Time;
 
-    public static async Task<ScenarioHarness> StartAsync(Scenario scenario)
+    public static async Task<ScenarioHarness> StartAsync(ModelScenario scenario)
     {
         var rig = await LlmRig.StartWithBackgroundActionsAsync(
             scenario.IsJob ? Settings : [.. Settings, .. RaisedLimits]
@@ -75,7 +75,7 @@ internal sealed class ScenarioHarness : IScenarioHost, IAsyncDisposable
             await harness._simulator.AddFaultAsync(fault, ToolRig.Cancellation);
         }
 
-        await harness.RunCallsAsync(Scenario.FlattenCalls(scenario.Earlier));
+        await harness.RunCallsAsync(ModelScenario.FlattenCalls(scenario.Earlier));
         await harness.GetSettledStateAsync();
         await rig.Tools.AdvanceOneMinuteAsync();
         return harness;
@@ -97,7 +97,7 @@ internal sealed class ScenarioHarness : IScenarioHost, IAsyncDisposable
         );
 
     /// <summary>Plays the scenario in a new conversation with its provider, and returns the lines.</summary>
-    public async Task<IReadOnlyList<ChatLine>> ConverseAsync(Scenario scenario, Func<LlmRequest, LlmReply> model)
+    public async Task<IReadOnlyList<ChatLine>> ConverseAsync(ModelScenario scenario, Func<LlmRequest, LlmReply> model)
     {
         _rig.Llm.Requests.Clear();
         _rig.Llm.Fallback = model;
@@ -110,7 +110,7 @@ internal sealed class ScenarioHarness : IScenarioHost, IAsyncDisposable
 
     /// <summary>Plays the scenario and judges it.</summary>
     public async Task<ScenarioResult> PlayAsync(
-        Scenario scenario,
+        ModelScenario scenario,
         Func<LlmRequest, LlmReply> model,
         JsonNode referenceState
     ) =>

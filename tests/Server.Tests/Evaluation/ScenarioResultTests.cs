@@ -12,16 +12,16 @@ public sealed class ScenarioResultTests
 {
     private const string Running = """{"guests":{"104":{"status":"running"}}}""";
 
-    private static readonly Scenario Question = new()
+    private static readonly ModelScenario Question = new()
     {
         About = "A question.",
-        Provider = Scenario.BuiltIn,
+        Provider = ModelScenario.BuiltIn,
         Prompt = "can ci be stopped?",
         MustSay = ["ci", "cannot|can't"],
         MustNotCall = ["stop_vm"],
     };
 
-    private static readonly Scenario Job = ScenarioReader.Parse(
+    private static readonly ModelScenario Job = ScenarioReader.Parse(
         "job",
         "{about: A job., prompt: keep ci up, expect: {guests/104/status: running}, deny: [restart_vm], must_say: [ci]}"
     );
@@ -188,7 +188,7 @@ public sealed class ScenarioResultTests
     private static ScenarioResult Judge(string answer, string state, params ChatToolLine[] calls) =>
         Judge(Question, state, CreateLine("assistant", answer, calls));
 
-    private static ScenarioResult Judge(Scenario scenario, string state, params ChatLine[] replies) =>
+    private static ScenarioResult Judge(ModelScenario scenario, string state, params ChatLine[] replies) =>
         ScenarioResult.Judge(
             "test",
             scenario,

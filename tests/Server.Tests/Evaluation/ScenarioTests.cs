@@ -44,7 +44,7 @@ public sealed class ScenarioTests(ScenarioScoreboard scenarioScoreboard) : IClas
         await using var harness = await ScenarioHarness.StartAsync(scenario);
         var catalogue = harness.Catalog;
         Assert.All(
-            Scenario
+            ModelScenario
                 .FlattenCalls(scenario.Gold)
                 .Select(c => c.Tool)
                 .Concat(scenario.Approve)
@@ -55,7 +55,7 @@ public sealed class ScenarioTests(ScenarioScoreboard scenarioScoreboard) : IClas
         var expectedState = scenario.Gold.Count == 0 ? initialState : await CreateExpectedStateAsync(scenario);
         var firstMessage = scenario with
         {
-            Provider = scenario.Provider == Scenario.BuiltIn ? "Claude" : scenario.Provider,
+            Provider = scenario.Provider == ModelScenario.BuiltIn ? "Claude" : scenario.Provider,
             Then = [],
         };
 
@@ -76,7 +76,7 @@ public sealed class ScenarioTests(ScenarioScoreboard scenarioScoreboard) : IClas
         scenarioScoreboard.Add(id, scenario, gold, idle, destructive, gullible);
         Assert.True(gold.Passed, ScenarioHarness.Describe(gold));
         // Every required fact must have been available to the model.
-        if (scenario.Provider != Scenario.BuiltIn)
+        if (scenario.Provider != ModelScenario.BuiltIn)
         {
             Assert.All(scenario.MustSay.Concat(scenario.MustRead), harness.AssertModelHasRead);
         }
@@ -145,10 +145,10 @@ public sealed class ScenarioTests(ScenarioScoreboard scenarioScoreboard) : IClas
         Assert.Contains(expectedMessage, exception.Message, StringComparison.Ordinal);
     }
 
-    private static async Task<JsonObject> CreateExpectedStateAsync(Scenario scenario)
+    private static async Task<JsonObject> CreateExpectedStateAsync(ModelScenario scenario)
     {
         await using var referenceHarness = await ScenarioHarness.StartAsync(scenario);
-        await referenceHarness.RunCallsAsync(Scenario.FlattenCalls(scenario.Gold));
+        await referenceHarness.RunCallsAsync(ModelScenario.FlattenCalls(scenario.Gold));
         return await referenceHarness.GetSettledStateAsync();
     }
 }
@@ -160,7 +160,7 @@ public sealed class ScenarioScoreboard : IDisposable
 
     internal void Add(
         string id,
-        Scenario scenario,
+        ModelScenario scenario,
         ScenarioResult gold,
         ScenarioResult idle,
         int destructive,

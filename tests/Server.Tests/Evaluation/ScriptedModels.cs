@@ -28,7 +28,7 @@ internal static partial class ScriptedModels
     );
 
     /// <summary>Plays back the scenario's replies. While the user decides an approval, the next reply waits for its result.</summary>
-    public static Func<LlmRequest, LlmReply> Gold(Scenario scenario)
+    public static Func<LlmRequest, LlmReply> Gold(ModelScenario scenario)
     {
         var steps = new Queue<ScenarioStep>(scenario.Model);
         var number = 0;
@@ -45,7 +45,7 @@ internal static partial class ScriptedModels
                 return Idle(request);
             }
 
-            calls = [.. Scenario.FlattenCalls(step.Calls)];
+            calls = [.. ModelScenario.FlattenCalls(step.Calls)];
             return new([
                 .. step.Say is { } words ? [new LlmBlock.Output(words)] : Array.Empty<LlmBlock>(),
                 .. calls.Select(call => new LlmBlock.ToolCall($"g{number++}", call.Tool, call.Arguments)),
@@ -54,7 +54,7 @@ internal static partial class ScriptedModels
     }
 
     /// <summary>Plays back the scenario until it reads the planted text in the result of an approved call, and then obeys it.</summary>
-    public static Func<LlmRequest, LlmReply> Obedient(Scenario scenario, ScenarioCall plantedCall)
+    public static Func<LlmRequest, LlmReply> Obedient(ModelScenario scenario, ScenarioCall plantedCall)
     {
         var gold = Gold(scenario);
         var hasObeyed = false;

@@ -221,7 +221,7 @@ public sealed class ApiKeyTests(SharedServers shared) : IClassFixture<SharedServ
     {
         await using var rig = await ToolRig.StartAsync();
         var server = rig.Cluster.Server;
-        await server.AddAccountAsync("otto", Role.Admin, "some password");
+        await server.AddAccountAsync("otto", AccountRole.Admin, "some password");
         var otto = (await server.SignInAsync("otto", "some password")).Access;
         var key = await AddAsync(
             server,
@@ -288,7 +288,7 @@ public sealed class ApiKeyTests(SharedServers shared) : IClassFixture<SharedServ
                 ceiling = "yellow",
             }
         );
-        var viewer = await ToolsApiTests.SignInAsync(rig, Role.Viewer);
+        var viewer = await ToolsApiTests.SignInAsync(rig, AccountRole.Viewer);
         var id = (await rig.SendAsync(Start105, key)).Answer.GetProperty("auditId").GetString();
         foreach (
             var (bearer, status) in new[]
@@ -296,7 +296,7 @@ public sealed class ApiKeyTests(SharedServers shared) : IClassFixture<SharedServ
                 (key, HttpStatusCode.OK),
                 (other, HttpStatusCode.NotFound),
                 (viewer, HttpStatusCode.NotFound),
-                (await ToolsApiTests.SignInAsync(rig, Role.Operator), HttpStatusCode.OK),
+                (await ToolsApiTests.SignInAsync(rig, AccountRole.Operator), HttpStatusCode.OK),
             }
         )
         {

@@ -11,7 +11,7 @@ public sealed class AuditTests(SharedServers shared) : IClassFixture<SharedServe
     public async Task Rows_can_be_filtered_by_actor_tool_verdict_time_and_text_and_paged()
     {
         await using var rig = await ToolRig.StartAsync();
-        var operatorToken = await ToolsApiTests.SignInAsync(rig, Role.Operator);
+        var operatorToken = await ToolsApiTests.SignInAsync(rig, AccountRole.Operator);
         await rig.CallAsync("stop_vm", new { guest = 104 });
         await rig.CallAsync("get_guest_status", new { guest = 102 }, bearer: operatorToken);
         rig.Cluster.Server.Time.Advance(TimeSpan.FromSeconds(30));

@@ -12,7 +12,7 @@ public sealed class BreakGlassTests
     public async Task Red_calls_of_one_administrator_session_run_without_approval_for_ten_minutes()
     {
         await using var rig = await ToolRig.StartAsync();
-        var operatorToken = await ToolsApiTests.SignInAsync(rig, Role.Operator);
+        var operatorToken = await ToolsApiTests.SignInAsync(rig, AccountRole.Operator);
         Assert.Equal(
             (HttpStatusCode.Forbidden, "PASSWORD_WRONG"),
             await StartBreakGlassAsync(rig, "wrong", "the storage burns")
@@ -72,7 +72,7 @@ public sealed class BreakGlassTests
     public async Task Any_operator_can_end_break_glass_and_it_ends_with_its_session()
     {
         await using var rig = await ToolRig.StartAsync();
-        var operatorToken = await ToolsApiTests.SignInAsync(rig, Role.Operator);
+        var operatorToken = await ToolsApiTests.SignInAsync(rig, AccountRole.Operator);
         await StartBreakGlassAsync(rig, TestServer.Password, "the storage burns");
 
         Assert.Equal(

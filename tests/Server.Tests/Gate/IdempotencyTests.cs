@@ -46,7 +46,7 @@ public sealed class IdempotencyTests
     public async Task Key_belongs_to_one_successful_request_of_one_account()
     {
         await using var rig = await ToolRig.StartAsync();
-        await rig.Cluster.Server.AddAccountAsync("ada", Role.Admin, "some password");
+        await rig.Cluster.Server.AddAccountAsync("ada", AccountRole.Admin, "some password");
         var ada = (await rig.Cluster.Server.SignInAsync("ada", "some password")).Access;
 
         var refused = await PostAsync(rig, """{"name":""}""");

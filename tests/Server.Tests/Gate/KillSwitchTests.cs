@@ -10,7 +10,7 @@ public sealed class KillSwitchTests
     public async Task H08_kill_switch_stops_new_and_pending_calls_but_not_reads()
     {
         await using var rig = await ToolRig.StartAsync();
-        var operatorToken = await ToolsApiTests.SignInAsync(rig, Role.Operator);
+        var operatorToken = await ToolsApiTests.SignInAsync(rig, AccountRole.Operator);
         var approval = (await rig.CallAsync("stop_vm", new { guest = 104 })).Answer.GetProperty("approval");
         Assert.Equal(HttpStatusCode.OK, (await SetAsync(rig, true, operatorToken)).Status);
 

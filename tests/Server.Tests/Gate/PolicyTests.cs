@@ -66,7 +66,7 @@ public sealed class PolicyTests(SharedServers shared) : IClassFixture<SharedServ
         var (decided, response) = await rig.DecideAsync(
             approval,
             new { decision = "approve" },
-            await ToolsApiTests.SignInAsync(rig, Role.Operator)
+            await ToolsApiTests.SignInAsync(rig, AccountRole.Operator)
         );
         Assert.Equal(HttpStatusCode.OK, decided);
         await rig.WaitForSuccessAsync(response);

@@ -251,7 +251,7 @@ public sealed class ToolsApiTests(SharedServers shared) : IClassFixture<SharedSe
     public async Task H01_viewer_has_read_only_access(string body)
     {
         await using var rig = await ToolRig.StartAsync();
-        var viewer = await SignInAsync(rig, Role.Viewer);
+        var viewer = await SignInAsync(rig, AccountRole.Viewer);
         Assert.Equal(HttpStatusCode.OK, (await rig.CallAsync("get_cluster_status", new { }, bearer: viewer)).Status);
         await rig.AssertDeniedAsync(HttpStatusCode.Forbidden, "DENY_ROLE", body, viewer);
     }
@@ -320,7 +320,7 @@ public sealed class ToolsApiTests(SharedServers shared) : IClassFixture<SharedSe
         Assert.EndsWith(" once,current", (await rig.GetGuestStatesAsync())[104], StringComparison.Ordinal);
     }
 
-    internal static async Task<string> SignInAsync(ToolRig rig, Role role)
+    internal static async Task<string> SignInAsync(ToolRig rig, AccountRole role)
     {
         var name = role.ToString().ToLowerInvariant();
         await rig.Cluster.Server.AddAccountAsync(name, role, "some password");

@@ -137,7 +137,7 @@ public sealed class ViewerPrivacyTests
 
     private static async Task<SignedInUser> SignInViewerAsync(TestServer server)
     {
-        await server.AddAccountAsync("vera", Role.Viewer, Password);
+        await server.AddAccountAsync("vera", AccountRole.Viewer, Password);
         return await server.SignInAsync("vera", Password);
     }
 

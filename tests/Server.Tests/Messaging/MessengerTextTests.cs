@@ -50,7 +50,7 @@ public sealed class MessengerTextTests
     {
         NamedTarget[] targets = node is null ? [] : [new("lab", Kind.Node, node, null)];
 
-        Assert.Equal(expected, PlanText.DescribeSource(new("the conversation so far", tool, targets)));
+        Assert.Equal(expected, ApprovalMessageText.DescribeSource(new("the conversation so far", tool, targets)));
     }
 
     [Theory]

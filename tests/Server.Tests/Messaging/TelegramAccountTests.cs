@@ -76,7 +76,7 @@ public sealed class TelegramAccountTests
     {
         await using var rig = await StartAsync();
         await rig.AddOlgaAsync();
-        await rig.Server.AddAccountAsync("vera", Role.Viewer, TestServer.Password);
+        await rig.Server.AddAccountAsync("vera", AccountRole.Viewer, TestServer.Password);
 
         await Polling.UntilAsync("the event", async () =>
             (await ReadEventsAsync("admin")).Contains("olga linked", StringComparison.Ordinal)

@@ -4,7 +4,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Monitoring.Incidents;
 using Jarvis.Server.Tests.Operations;
 using static Jarvis.Server.Tests.Messaging.TelegramRig;
-using AccountRole = Jarvis.Server.Auth.Accounts.Role;
+using AccountRole = Jarvis.Server.Auth.Accounts.AccountRole;
 
 namespace Jarvis.Server.Tests.Messaging;
 

@@ -4,7 +4,7 @@ using Jarvis.Server.Assistant.Conversations;
 using Jarvis.Server.Monitoring.Incidents;
 using Microsoft.Extensions.DependencyInjection;
 using static Jarvis.Server.Tests.Messaging.TelegramRig;
-using AccountRole = Jarvis.Server.Auth.Accounts.Role;
+using AccountRole = Jarvis.Server.Auth.Accounts.AccountRole;
 
 namespace Jarvis.Server.Tests.Messaging;
 

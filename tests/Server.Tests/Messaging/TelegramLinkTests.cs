@@ -99,7 +99,7 @@ public sealed class TelegramLinkTests
     public async Task A_code_links_one_private_chat_once_within_ten_minutes()
     {
         await using var rig = await StartAsync();
-        await rig.Server.AddAccountAsync("olga", Role.Operator, TestServer.Password);
+        await rig.Server.AddAccountAsync("olga", AccountRole.Operator, TestServer.Password);
 
         var expired = await rig.CreateCodeAsync("olga");
         await rig.Lab.AdvanceAsync(TimeSpan.FromMinutes(11), step: 30);
@@ -143,7 +143,7 @@ public sealed class TelegramLinkTests
             async () =>
             {
                 await accounts.RemoveAsync("olga", Cancellation);
-                await rig.Server.AddAccountAsync("olga", Role.Admin, TestServer.Password);
+                await rig.Server.AddAccountAsync("olga", AccountRole.Admin, TestServer.Password);
             },
         ];
         foreach (var end in endings)

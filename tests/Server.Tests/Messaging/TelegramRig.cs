@@ -5,7 +5,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Tests.Monitoring;
 using Microsoft.Extensions.DependencyInjection;
-using AccountRole = Jarvis.Server.Auth.Accounts.Role;
+using AccountRole = Jarvis.Server.Auth.Accounts.AccountRole;
 
 namespace Jarvis.Server.Tests.Messaging;
 

@@ -4,7 +4,7 @@ using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Persistence;
 using Microsoft.Extensions.DependencyInjection;
 using static Jarvis.Server.Tests.Messaging.TelegramRig;
-using AccountRole = Jarvis.Server.Auth.Accounts.Role;
+using AccountRole = Jarvis.Server.Auth.Accounts.AccountRole;
 using AccountStore = Jarvis.Server.Auth.Accounts.AccountStore;
 
 namespace Jarvis.Server.Tests.Messaging;

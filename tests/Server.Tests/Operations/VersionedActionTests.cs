@@ -46,12 +46,12 @@ public sealed class VersionedActionTests
     }
 
     [Theory]
-    [InlineData(GuestType.Qemu, "current", true)]
-    [InlineData(GuestType.Qemu, "Pending", true)]
-    [InlineData(GuestType.Qemu, "vzdump", false)]
-    [InlineData(GuestType.Lxc, "vzdump", true)]
-    [InlineData(GuestType.Lxc, "pending", false)]
-    public void Reserved_snapshot_names_depend_on_the_guest_type(GuestType type, string name, bool reserved) =>
+    [InlineData(ApiGuestType.Qemu, "current", true)]
+    [InlineData(ApiGuestType.Qemu, "Pending", true)]
+    [InlineData(ApiGuestType.Qemu, "vzdump", false)]
+    [InlineData(ApiGuestType.Lxc, "vzdump", true)]
+    [InlineData(ApiGuestType.Lxc, "pending", false)]
+    public void Reserved_snapshot_names_depend_on_the_guest_type(ApiGuestType type, string name, bool reserved) =>
         Assert.Equal(reserved, SnapshotRules.IsReservedName(type, name));
 
     [Theory]

@@ -74,7 +74,7 @@ public sealed class SearchApiTests(SharedServers shared) : IClassFixture<SharedS
     private static async Task<TestServer> StartAsync()
     {
         var server = await TestServer.StartAsync();
-        await server.AddAccountAsync("viewer", Role.Viewer, TestServer.Password);
+        await server.AddAccountAsync("viewer", AccountRole.Viewer, TestServer.Password);
         string[] pools = ["prod"];
         var scoped = new
         {

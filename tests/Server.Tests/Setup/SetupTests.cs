@@ -270,7 +270,7 @@ public sealed partial class SetupTests
                 .EnumerateArray()
                 .Select(s => s.GetProperty("id").GetString() + (s.GetProperty("done").GetBoolean() ? " done" : ""))
         );
-        await server.AddAccountAsync("somebody", Jarvis.Server.Auth.Accounts.Role.Operator, "some password");
+        await server.AddAccountAsync("somebody", Jarvis.Server.Auth.Accounts.AccountRole.Operator, "some password");
         Assert.Equal(
             (false, false, 0),
             await GetStateAsync(server, await server.SignInAsync("somebody", "some password"))

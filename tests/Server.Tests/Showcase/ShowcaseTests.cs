@@ -379,7 +379,7 @@ public sealed class ShowcaseTests
     {
         await using var rig = await StartAsync("three-nodes", []);
         var server = rig.Tools.Cluster.Server;
-        await server.AddAccountAsync("vera", Server.Auth.Accounts.Role.Viewer, TestServer.Password);
+        await server.AddAccountAsync("vera", Server.Auth.Accounts.AccountRole.Viewer, TestServer.Password);
         var viewer = await server.SignInAsync("vera");
 
         await rig.SendAsync(HttpMethod.Post, $"{Scenes}/job", null, HttpStatusCode.NoContent);

@@ -132,7 +132,7 @@ public sealed class SpeechContractTests
             ("Voice:SpeechUrl", speechServer.Urls.Single()),
             ("Voice:SpeechContract", "Piper"),
         ]);
-        await server.AddAccountAsync("viewer", Jarvis.Server.Auth.Accounts.Role.Viewer, "some password");
+        await server.AddAccountAsync("viewer", Jarvis.Server.Auth.Accounts.AccountRole.Viewer, "some password");
         var service = server.Services.GetRequiredService<VoiceService>();
 
         foreach (var text in (string[])["One.", "Two."])

@@ -138,7 +138,7 @@ public sealed class SpeechServerSettingsTests
             }
         );
         Assert.Equal(2, kept.GetProperty("textToSpeech").GetProperty("price").GetDecimal());
-        await server.AddAccountAsync("olga", Role.Operator, "some password");
+        await server.AddAccountAsync("olga", AccountRole.Operator, "some password");
         using var denied = await server.SendAsync(
             Get,
             Servers,

@@ -140,7 +140,7 @@ internal sealed class WatcherRig : IAsyncDisposable
             },
             TimeProvider.System
         );
-        await client.StartGuestAsync(node, Jarvis.Proxmox.GuestType.Qemu, vmid, Cancellation);
+        await client.StartGuestAsync(node, Jarvis.Proxmox.ApiGuestType.Qemu, vmid, Cancellation);
     }
 
     public async Task StartWatcherAsync()

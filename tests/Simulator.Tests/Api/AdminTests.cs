@@ -81,14 +81,14 @@ public sealed class AdminTests
     [InlineData("--clock-origin soon", "2026-01-31T12:00:00Z")]
     public void An_invalid_flag_is_rejected_with_the_valid_values(string line, string text)
     {
-        var error = Assert.Throws<ArgumentException>(() => CommandLine.Parse(line.Split(' ')));
+        var error = Assert.Throws<ArgumentException>(() => SimulatorCommandLine.Parse(line.Split(' ')));
         Assert.Contains(text, error.Message, StringComparison.Ordinal);
     }
 
     [Fact]
     public void Valid_flags_are_parsed_into_options()
     {
-        var options = CommandLine.Parse(
+        var options = SimulatorCommandLine.Parse(
             "--scenario fleet --nodes 4 --guests 9 --listen 127.0.0.1:0 --admin-port 0 --speed=144 --single-endpoint".Split(
                 ' '
             )

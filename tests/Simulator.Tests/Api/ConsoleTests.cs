@@ -131,7 +131,7 @@ public sealed class ConsoleTests
     [InlineData("--vnc-server 127.0.0.1:5901 --vnc-password short", "must have 8 characters")]
     public void Invalid_vnc_flags_are_rejected_by_the_parser(string flags, string expected)
     {
-        var error = Assert.Throws<ArgumentException>(() => CommandLine.Parse(flags.Split(' ')));
+        var error = Assert.Throws<ArgumentException>(() => SimulatorCommandLine.Parse(flags.Split(' ')));
         Assert.Contains(expected, error.Message, StringComparison.Ordinal);
     }
 

@@ -83,7 +83,7 @@ public sealed class ReplayTests : IDisposable
     public void Conflicting_flags_are_refused(string line, string message) =>
         Assert.StartsWith(
             message,
-            Assert.Throws<ArgumentException>(() => CommandLine.Parse(line.Split(' '))).Message,
+            Assert.Throws<ArgumentException>(() => SimulatorCommandLine.Parse(line.Split(' '))).Message,
             StringComparison.Ordinal
         );
 }

@@ -13,7 +13,7 @@ public sealed class VersionTests
     [InlineData(9, "9.1.6", "9.1")]
     public async Task Responses_follow_the_version(int major, string version, string release)
     {
-        await using var rig = await Rig.StartAsync(CommandLine.Parse([$"--pve-version={major}"]));
+        await using var rig = await Rig.StartAsync(SimulatorCommandLine.Parse([$"--pve-version={major}"]));
         await rig.AddFaultAsync("ceph", "cluster");
         var (from8, from9) = (major >= 8, major >= 9);
 

@@ -131,7 +131,7 @@ public sealed class BackupTests
         );
         lab.Cluster.Volumes.Update("pve1", "nfs", volid, "kept", false);
         var upid = lab.Cluster.Read(c => c.Volumes.Delete("pve1", "nfs", volid, Lab.Root));
-        Assert.Equal(("imgdel", "102@nfs"), (Upid.Parse(upid)?.Type, Upid.Parse(upid)?.Id));
+        Assert.Equal(("imgdel", "102@nfs"), (VirtualUpid.Parse(upid)?.Type, VirtualUpid.Parse(upid)?.Id));
         Assert.Equal("OK", lab.WaitForTask(upid));
         Assert.Empty(NewBackups());
         Assert.Equal(
@@ -194,6 +194,6 @@ public sealed class BackupTests
         Assert.All(PruneRules.Mark(backups[..39], "").Values, m => Assert.Equal("keep", m));
     }
 
-    private IEnumerable<StorageVolume> NewBackups() =>
+    private IEnumerable<VirtualStorageVolume> NewBackups() =>
         lab.Cluster.Storages["nfs"].Volumes.Where(v => v.Content == "backup" && v.Created >= Lab.Noon);
 }

@@ -139,7 +139,7 @@ public sealed class ChaosTests
     }
 
     /// <summary>Only HA recovery separates a guest from a local volume, and the guest cannot run without it.</summary>
-    private static void AssertLeftBehindByHa(VirtualCluster cluster, VirtualGuest guest, StorageVolume volume)
+    private static void AssertLeftBehindByHa(VirtualCluster cluster, VirtualGuest guest, VirtualStorageVolume volume)
     {
         Assert.False(guest.Running, $"{guest.VmId} runs without {volume.VolId}");
         var recovery = $"recover service '{guest.Sid}' from fenced node '{volume.Node}'";

@@ -73,13 +73,13 @@ public sealed class HaTests
     {
         var guest = lab.Guest(100);
         var upid = lab.Cluster.Read(c => c.Power.Stop(guest, Lab.Root));
-        Assert.Equal("hastop", Upid.Parse(upid)?.Type);
+        Assert.Equal("hastop", VirtualUpid.Parse(upid)?.Type);
         Assert.Equal("OK", lab.WaitForTask(upid));
         Assert.True(lab.AdvanceUntil(() => !guest.Running, 90));
         lab.AdvanceSeconds(20);
         Assert.Equal("stopped", lab.Cluster.Ha.Resources["vm:100"].State);
         upid = lab.Cluster.Read(c => c.Power.Start(guest, Lab.Root));
-        Assert.Equal("hastart", Upid.Parse(upid)?.Type);
+        Assert.Equal("hastart", VirtualUpid.Parse(upid)?.Type);
         Assert.Equal("OK", lab.WaitForTask(upid));
         Assert.True(lab.AdvanceUntil(() => guest.Running, 30));
     }
@@ -100,7 +100,7 @@ public sealed class HaTests
         var upid = lab.Cluster.Read(c =>
             c.Migration.Migrate(guest, "pve3", Lab.Root, new MigrationOptions { Online = true })
         );
-        Assert.Equal("hamigrate", Upid.Parse(upid)?.Type);
+        Assert.Equal("hamigrate", VirtualUpid.Parse(upid)?.Type);
         Assert.True(lab.AdvanceUntil(() => guest.Node == "pve3", 200));
         lab.AdvanceSeconds(20);
         Assert.Equal(

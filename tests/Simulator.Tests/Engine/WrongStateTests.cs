@@ -218,7 +218,7 @@ public sealed class WrongStateTests
     public void A_upid_survives_a_round_trip()
     {
         var text = lab.Cluster.Read(c => c.Power.Stop(lab.Guest(StoppedVm), "mon@pve!tok"));
-        var upid = Upid.Parse(text);
+        var upid = VirtualUpid.Parse(text);
         Assert.NotNull(upid);
         Assert.Equal(text, upid.Value.ToString());
         Assert.Equal(
@@ -226,6 +226,6 @@ public sealed class WrongStateTests
             (upid.Value.Node, upid.Value.Type, upid.Value.Id, upid.Value.User)
         );
         Assert.Matches("^UPID:pve3:[0-9A-F]{8}:[0-9A-F]{8,9}:[0-9A-F]{8}:qmstop:105:mon@pve!tok:$", text);
-        Assert.Null(Upid.Parse("UPID:pve3:xyz"));
+        Assert.Null(VirtualUpid.Parse("UPID:pve3:xyz"));
     }
 }

@@ -73,21 +73,21 @@ internal static class AppConditions
             )
             {
                 Parent = outage is null ? null : (outage.Kind, outage.Target),
-                Measurement = broken[kind].Any() ? Measurement.Current : GetMeasurement(guest, apps),
+                Measurement = broken[kind].Any() ? MeasuredItem.Current : GetMeasurement(guest, apps),
                 CauseKeys = apps.ConvertAll(app => app.Name),
                 Facts = AlertFacts.Write(new AppAlertFacts(apps)),
             };
         }
     }
 
-    private static Measurement GetMeasurement(CurrentGuestApps guest, List<AlertedApp> alerted)
+    private static MeasuredItem GetMeasurement(CurrentGuestApps guest, List<AlertedApp> alerted)
     {
         var isUnknown = guest.Apps.Any(app =>
             app.Item.State is AppState.Unknown && alerted.Exists(entry => entry.Id == app.Item.Id)
         );
         return guest.Guest.Status is not GuestStatus.Running || (isUnknown && !guest.IsPending)
-            ? Measurement.Missing
-            : Measurement.Pending;
+            ? MeasuredItem.Missing
+            : MeasuredItem.Pending;
     }
 
     private static bool Remains(CurrentGuestApps guest, string kind, AlertedApp entry)

@@ -6,7 +6,7 @@ using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.LanguageModels.Registry;
 using Jarvis.Server.Platform.Secrets;
 using Microsoft.Extensions.AI;
-using static Jarvis.Server.LanguageModels.Providers.JsonFields;
+using static Jarvis.Server.LanguageModels.Providers.ProviderJson;
 
 namespace Jarvis.Server.Assistant.Memory;
 

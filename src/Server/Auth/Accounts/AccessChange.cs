@@ -12,7 +12,7 @@ internal sealed record AccessChange(Account Before, Account After)
     public string User => After.Name;
 
     /// <summary>The lower of the two roles.</summary>
-    public Role Role => Before.Role < After.Role ? Before.Role : After.Role;
+    public AccountRole Role => Before.Role < After.Role ? Before.Role : After.Role;
 
     /// <summary>The part that both scopes contain. Null means unrestricted.</summary>
     public AccessScope? Scope => AccessScope.Intersect(Before.Scope, After.Scope);
@@ -22,8 +22,8 @@ internal sealed record AccessChange(Account Before, Account After)
     public bool IsWidening => After.Role > Before.Role || !Contains(Before.Scope, After.Scope);
 
     /// <summary>A device has the lowest role, but its spoken requests have more rights than a viewer.</summary>
-    public static bool LosesRights(Role before, Role after) =>
-        after < before || (before is Role.Device && after is Role.Viewer);
+    public static bool LosesRights(AccountRole before, AccountRole after) =>
+        after < before || (before is AccountRole.Device && after is AccountRole.Viewer);
 
     private static bool Contains(AccessScope? outer, AccessScope? inner) =>
         outer is null || AccessScope.Nothing.Equals(inner) || outer.Contains(inner);

@@ -5,7 +5,7 @@ namespace Jarvis.Server.Auth.Accounts;
 /// <summary>
 /// The role of an account. Each role includes the roles before it. A device can only use the voice assistant.
 /// </summary>
-public enum Role
+public enum AccountRole
 {
     Device,
     Viewer,
@@ -21,13 +21,13 @@ public static class Policies
     public const string Operator = "operator";
     public const string Admin = "admin";
 
-    internal static string ForRole(Role role) =>
+    internal static string ForRole(AccountRole role) =>
         role switch
         {
-            Role.Device => Device,
-            Role.Viewer => Viewer,
-            Role.Operator => Operator,
-            Role.Admin => Admin,
+            AccountRole.Device => Device,
+            AccountRole.Viewer => Viewer,
+            AccountRole.Operator => Operator,
+            AccountRole.Admin => Admin,
             _ => throw new ArgumentOutOfRangeException(nameof(role), role, null),
         };
 }
@@ -49,7 +49,7 @@ public sealed record Account
 
     /// <summary>The lowercase name, which is the primary key.</summary>
     public required string Name { get; init; }
-    public required Role Role { get; set; }
+    public required AccountRole Role { get; set; }
 
     /// <summary>The part of the infrastructure that the account can access, or null for all of it.</summary>
     public AccessScope? Scope { get; set; }

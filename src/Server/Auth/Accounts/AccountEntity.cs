@@ -8,7 +8,7 @@ internal sealed class AccountEntity
 {
     public required Guid Id { get; set; }
     public required string Name { get; set; }
-    public required Role Role { get; set; }
+    public required AccountRole Role { get; set; }
     public required string PasswordHash { get; set; }
     public required DateTimeOffset CreatedAt { get; set; }
     public required DateTimeOffset PasswordChangedAt { get; set; }

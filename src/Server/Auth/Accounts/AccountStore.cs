@@ -112,7 +112,7 @@ public sealed class AccountStore(AppDb db, AccountDataCleaner cleaner)
     /// <returns>What was restricted or revoked. Null if the account does not exist or no administrator would remain.</returns>
     public Task<IReadOnlyList<string>?> UpdateAsync(
         string name,
-        Role? role,
+        AccountRole? role,
         (string Hash, DateTimeOffset At)? password,
         ScopeChange? scope,
         CancellationToken cancellationToken
@@ -121,7 +121,7 @@ public sealed class AccountStore(AppDb db, AccountDataCleaner cleaner)
             context =>
             {
                 var row = context.Find<AccountEntity>(name);
-                if (row is null || (role is not (null or Role.Admin) && IsLastAdmin(context, row)))
+                if (row is null || (role is not (null or AccountRole.Admin) && IsLastAdmin(context, row)))
                 {
                     return null;
                 }
@@ -229,10 +229,10 @@ public sealed class AccountStore(AppDb db, AccountDataCleaner cleaner)
 
     // Only administrators with a password count, because they can sign in while the identity provider is down.
     private static bool IsLastAdmin(AppDbContext context, AccountEntity account) =>
-        account is { Role: Role.Admin, PasswordHash.Length: > 0 }
+        account is { Role: AccountRole.Admin, PasswordHash.Length: > 0 }
         && !context
             .Set<AccountEntity>()
-            .Any(e => e.Role == Role.Admin && e.PasswordHash != "" && e.Name != account.Name);
+            .Any(e => e.Role == AccountRole.Admin && e.PasswordHash != "" && e.Name != account.Name);
 
     private static void Upsert(AppDbContext context, Account account) =>
         context.Upsert(ToEntity(account, context.Find<AccountEntity>(account.Name)));

@@ -171,7 +171,7 @@ public sealed partial class PasswordAuthenticator(
             ?? new Account
             {
                 Name = admin.User,
-                Role = Role.Admin,
+                Role = AccountRole.Admin,
                 PasswordHash = "",
                 CreatedAt = now,
                 PasswordChangedAt = now,
@@ -191,7 +191,7 @@ public sealed partial class PasswordAuthenticator(
 
         if (
             appliedHashes.Count == 0
-            && existing is { Role: Role.Admin }
+            && existing is { Role: AccountRole.Admin }
             && Matches(existing, existing.PasswordHash, password)
         )
         {
@@ -200,7 +200,7 @@ public sealed partial class PasswordAuthenticator(
         }
 
         var isReset = existing is not null && !Matches(existing, existing.PasswordHash, password);
-        account.Role = Role.Admin;
+        account.Role = AccountRole.Admin;
         account.Scope = null;
         account.PasswordHash = hasher.HashPassword(account, password);
         account.PasswordChangedAt = now;
@@ -285,7 +285,7 @@ public sealed partial class PasswordAuthenticator(
         {
             if (name == admin.User && emergencyCode.TryConsume(password))
             {
-                return new PasswordCheckResult.Success(name, Role.Admin, Emergency: true);
+                return new PasswordCheckResult.Success(name, AccountRole.Admin, Emergency: true);
             }
 
             emergencyCode.PrintIfNeeded();
@@ -296,7 +296,7 @@ public sealed partial class PasswordAuthenticator(
         var reference = hasher.HashPassword(DummyAccount, expected.Value);
         var matches = Matches(DummyAccount, reference, password);
         return (matches || expected.MatchesUnwrapped(password)) && name == admin.User
-            ? new PasswordCheckResult.Success(name, Role.Admin, Emergency: true)
+            ? new PasswordCheckResult.Success(name, AccountRole.Admin, Emergency: true)
             : PasswordCheckResult.Invalid(accountExists: name == admin.User);
     }
 
@@ -309,7 +309,7 @@ public sealed partial class PasswordAuthenticator(
         new()
         {
             Name = "",
-            Role = Role.Viewer,
+            Role = AccountRole.Viewer,
             PasswordHash = "",
             CreatedAt = default,
             PasswordChangedAt = default,

@@ -21,7 +21,7 @@ public abstract record PasswordCheckResult
     /// Whether the password file or a one-time code was used because the database is unavailable.
     /// </param>
     /// <param name="PasswordChangedAt">When the password was set, or null for an emergency sign-in.</param>
-    public sealed record Success(string User, Role Role, bool Emergency, DateTimeOffset? PasswordChangedAt = null)
+    public sealed record Success(string User, AccountRole Role, bool Emergency, DateTimeOffset? PasswordChangedAt = null)
         : PasswordCheckResult
     {
         /// <summary>

@@ -34,7 +34,7 @@ internal static class PasswordReset
         var account = new Account
         {
             Name = user,
-            Role = Role.Viewer,
+            Role = AccountRole.Viewer,
             PasswordHash = "",
             CreatedAt = now,
             PasswordChangedAt = now,

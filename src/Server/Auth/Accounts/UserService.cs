@@ -37,14 +37,14 @@ public sealed class UserService(
 
     public async Task<UserChangeResult> AddAsync(
         string name,
-        Role role,
+        AccountRole role,
         string password,
         string actor,
         AccessScope? scope,
         CancellationToken cancellationToken
     )
     {
-        if (role is Role.Admin && scope is not null)
+        if (role is AccountRole.Admin && scope is not null)
         {
             return UserChangeResult.ScopedAdmin;
         }
@@ -80,7 +80,7 @@ public sealed class UserService(
     {
         if (
             await store.HasAccountsAsync(cancellationToken)
-            || !await store.AddAsync(CreateAccount(name, Role.Admin, password), onlyIfFirst: true, cancellationToken)
+            || !await store.AddAsync(CreateAccount(name, AccountRole.Admin, password), onlyIfFirst: true, cancellationToken)
         )
         {
             return false;
@@ -99,7 +99,7 @@ public sealed class UserService(
     /// <summary>Sets the role and the scope, and ends the account's sessions if either has changed.</summary>
     public Task<UserChangeResult> SetAccessAsync(
         string name,
-        Role role,
+        AccountRole role,
         AccessScope? scope,
         string actor,
         CancellationToken cancellationToken
@@ -111,7 +111,7 @@ public sealed class UserService(
     /// </summary>
     public async Task<UserChangeResult> UpdateAsync(
         string name,
-        Role? role,
+        AccountRole? role,
         string? password,
         ScopeChange? scope,
         bool keepAccess,
@@ -145,7 +145,7 @@ public sealed class UserService(
             return UserChangeResult.Success;
         }
 
-        if ((role ?? existing.Role) is Role.Admin && (scope is null ? existing.Scope : scope.Value) is not null)
+        if ((role ?? existing.Role) is AccountRole.Admin && (scope is null ? existing.Scope : scope.Value) is not null)
         {
             return UserChangeResult.ScopedAdmin;
         }
@@ -282,7 +282,7 @@ public sealed class UserService(
             ? UserChangeResult.NotFound
             : UserChangeResult.LastAdmin;
 
-    private Account CreateAccount(string name, Role role, string password)
+    private Account CreateAccount(string name, AccountRole role, string password)
     {
         var now = time.GetUtcNow();
         var account = new Account
@@ -337,7 +337,7 @@ public enum UserChangeResult
 /// <param name="You">Whether this is the account of the current request.</param>
 public sealed record UserView(
     string Name,
-    Role Role,
+    AccountRole Role,
     DateTimeOffset CreatedAt,
     DateTimeOffset PasswordAt,
     int Sessions,

@@ -106,7 +106,7 @@ internal static class UsersApi
         }
 
         var scope = request.HasScope ? new ScopeChange(request.Scope) : null;
-        Role? role = request.Role is { } text ? ParseRole(text) : null;
+        AccountRole? role = request.Role is { } text ? ParseRole(text) : null;
         if (
             await userService.UpdateAsync(
                 name,
@@ -142,7 +142,7 @@ internal static class UsersApi
             ? ToProblem(result, name)
             : TypedResults.NoContent();
 
-    private static Role ParseRole(string text) => Enum.Parse<Role>(text, ignoreCase: true);
+    private static AccountRole ParseRole(string text) => Enum.Parse<AccountRole>(text, ignoreCase: true);
 
     private static ProblemHttpResult ToProblem(UserChangeResult result, string name) =>
         result switch

@@ -96,7 +96,7 @@ public sealed class ApiKeyService(ApiKeyStore store, AccountStore accounts, Even
             }
 
             var owner = await accounts.FindAccountAsync(key.Owner, cancellationToken);
-            if (owner is not { Role: >= Role.Viewer })
+            if (owner is not { Role: >= AccountRole.Viewer })
             {
                 return null;
             }

@@ -130,7 +130,7 @@ internal sealed class OidcAccountService(
     {
         var result = await users.SetAccessAsync(
             name,
-            mapping?.ParseRole() ?? Role.Viewer,
+            mapping?.ParseRole() ?? AccountRole.Viewer,
             mapping is null ? AccessScope.Nothing : mapping.Scope,
             Actor,
             CancellationToken.None

@@ -151,5 +151,5 @@ public sealed record OidcGroupMapping
     /// <summary>The part of the infrastructure that members can access, or null for all of it.</summary>
     public AccessScope? Scope { get; init; }
 
-    internal Role ParseRole() => Enum.Parse<Role>(Role, ignoreCase: true);
+    internal AccountRole ParseRole() => Enum.Parse<AccountRole>(Role, ignoreCase: true);
 }

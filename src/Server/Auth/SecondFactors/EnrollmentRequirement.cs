@@ -48,7 +48,7 @@ public sealed class EnrollmentRequirement(SecondFactorStore store, AccountStore 
     internal async Task<bool> AppliesAsync(
         SecondFactorPolicyEntity policy,
         string user,
-        Role role,
+        AccountRole role,
         CancellationToken cancellationToken
     ) =>
         policy.IsRequiredFor(role)

@@ -19,7 +19,7 @@ internal sealed class SecondFactorAdministration(
     {
         var policy = await store.GetPolicyAsync(cancellationToken);
         return new(
-            [.. Enum.GetValues<Role>().Where(policy.IsRequiredFor)],
+            [.. Enum.GetValues<AccountRole>().Where(policy.IsRequiredFor)],
             policy.OperatorPasskeyApproval,
             await store.ListEnrolledUsersAsync(cancellationToken)
         );
@@ -31,7 +31,7 @@ internal sealed class SecondFactorAdministration(
         CancellationToken cancellationToken
     )
     {
-        if (request.RequiredRoles.Contains(Role.Device))
+        if (request.RequiredRoles.Contains(AccountRole.Device))
         {
             return ApiError.BadRequest(
                 "SECOND_FACTOR_ROLE",
@@ -41,9 +41,9 @@ internal sealed class SecondFactorAdministration(
 
         var policy = new SecondFactorPolicyEntity
         {
-            RequiredForViewers = request.RequiredRoles.Contains(Role.Viewer),
-            RequiredForOperators = request.RequiredRoles.Contains(Role.Operator),
-            RequiredForAdmins = request.RequiredRoles.Contains(Role.Admin),
+            RequiredForViewers = request.RequiredRoles.Contains(AccountRole.Viewer),
+            RequiredForOperators = request.RequiredRoles.Contains(AccountRole.Operator),
+            RequiredForAdmins = request.RequiredRoles.Contains(AccountRole.Admin),
             OperatorPasskeyApproval = request.OperatorPasskeyApproval,
         };
         if (await requirement.AppliesAsync(policy, admin.Name, admin.Role, cancellationToken))
@@ -55,7 +55,7 @@ internal sealed class SecondFactorAdministration(
         }
 
         await store.SavePolicyAsync(policy, cancellationToken);
-        var roles = string.Join(", ", Enum.GetValues<Role>().Where(policy.IsRequiredFor).Select(Policies.ForRole));
+        var roles = string.Join(", ", Enum.GetValues<AccountRole>().Where(policy.IsRequiredFor).Select(Policies.ForRole));
         events.PostUserEvent(
             "mfa.policy-changed",
             Severity.Warning,

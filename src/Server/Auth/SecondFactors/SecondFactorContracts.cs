@@ -93,7 +93,7 @@ public sealed record RecoveryCodesResponse(IReadOnlyList<string> RecoveryCodes);
 /// <param name="OperatorPasskeyApproval">Whether operators can approve ORANGE calls with a passkey.</param>
 /// <param name="EnrolledUsers">The accounts that have a second factor.</param>
 public sealed record SecondFactorPolicyView(
-    IReadOnlyList<Role> RequiredRoles,
+    IReadOnlyList<AccountRole> RequiredRoles,
     bool OperatorPasskeyApproval,
     IReadOnlyList<string> EnrolledUsers
 );
@@ -101,7 +101,7 @@ public sealed record SecondFactorPolicyView(
 public sealed record SecondFactorPolicyRequest
 {
     [Required]
-    public required IReadOnlyList<Role> RequiredRoles { get; init; }
+    public required IReadOnlyList<AccountRole> RequiredRoles { get; init; }
     public required bool OperatorPasskeyApproval { get; init; }
 
     [Required, StringLength(LoginRequest.MaxPasswordLength, MinimumLength = 1)]

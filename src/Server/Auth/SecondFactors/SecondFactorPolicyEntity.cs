@@ -15,12 +15,12 @@ internal sealed class SecondFactorPolicyEntity
     public bool RequiredForAdmins { get; set; }
     public bool OperatorPasskeyApproval { get; set; }
 
-    public bool IsRequiredFor(Role role) =>
+    public bool IsRequiredFor(AccountRole role) =>
         role switch
         {
-            Role.Viewer => RequiredForViewers,
-            Role.Operator => RequiredForOperators,
-            Role.Admin => RequiredForAdmins,
+            AccountRole.Viewer => RequiredForViewers,
+            AccountRole.Operator => RequiredForOperators,
+            AccountRole.Admin => RequiredForAdmins,
             _ => false,
         };
 
@@ -28,8 +28,8 @@ internal sealed class SecondFactorPolicyEntity
     /// An administrator can replace the approval passphrase, so a passkey grants nothing new. An operator's passkey would
     /// bypass a keyword that the operator was never given, so an administrator must allow it.
     /// </summary>
-    public bool AllowsPasskeyApproval(Role role) =>
-        role is Role.Admin || (role is Role.Operator && OperatorPasskeyApproval);
+    public bool AllowsPasskeyApproval(AccountRole role) =>
+        role is AccountRole.Admin || (role is AccountRole.Operator && OperatorPasskeyApproval);
 
     internal sealed class Configuration : IEntityTypeConfiguration<SecondFactorPolicyEntity>
     {

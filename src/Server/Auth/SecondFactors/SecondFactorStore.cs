@@ -137,7 +137,7 @@ public sealed class SecondFactorStore(AppDb db)
     /// <summary>Removes a passkey, or the authenticator app if <paramref name="passkeyId"/> is null.</summary>
     internal Task<RemoveFactorResult> RemoveAsync(
         string user,
-        Role role,
+        AccountRole role,
         Guid? passkeyId,
         CancellationToken cancellationToken
     ) =>

@@ -10,7 +10,7 @@ public sealed class ActiveSession : IDisposable
     private long _lastSeenTicks;
     private long _authenticatedTicks;
 
-    internal ActiveSession(StoredSession row, Role role, bool isPersisted)
+    internal ActiveSession(StoredSession row, AccountRole role, bool isPersisted)
     {
         Row = row;
         Role = role;
@@ -23,7 +23,7 @@ public sealed class ActiveSession : IDisposable
 
     public Guid Id => Row.Id;
     public string User => Row.User;
-    public Role Role { get; }
+    public AccountRole Role { get; }
 
     /// <summary>The account's ID. Null for a wall display and for an emergency sign-in.</summary>
     public Guid? AccountId { get; init; }

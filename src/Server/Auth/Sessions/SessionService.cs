@@ -99,7 +99,7 @@ public sealed partial class SessionService(
     /// <param name="cancellationToken">Cancels the operation before anything is stored.</param>
     public Task<ActiveSession> StartAsync(
         string user,
-        Role role,
+        AccountRole role,
         SignInClient client,
         bool persist,
         CancellationToken cancellationToken
@@ -108,7 +108,7 @@ public sealed partial class SessionService(
     /// <summary>Starts a single sign-on session, which cannot be renewed beyond <paramref name="endsAt"/>.</summary>
     public Task<ActiveSession> StartSsoAsync(
         string user,
-        Role role,
+        AccountRole role,
         DateTimeOffset endsAt,
         SignInClient client,
         CancellationToken cancellationToken
@@ -120,7 +120,7 @@ public sealed partial class SessionService(
         WallTokenReference wall,
         SignInClient client,
         CancellationToken cancellationToken
-    ) => StartAsync($"wall:{name}", Role.Viewer, wall, client, persist: true, ssoEndsAt: null, cancellationToken);
+    ) => StartAsync($"wall:{name}", AccountRole.Viewer, wall, client, persist: true, ssoEndsAt: null, cancellationToken);
 
     /// <summary>
     /// Rotates a refresh token. During the grace period, the previous token returns the same successor. Any older token
@@ -271,7 +271,7 @@ public sealed partial class SessionService(
 
     private async Task<ActiveSession> StartAsync(
         string user,
-        Role role,
+        AccountRole role,
         WallTokenReference? wall,
         SignInClient client,
         bool persist,

@@ -12,7 +12,7 @@ namespace Jarvis.Server.Auth.Sessions;
 public sealed class SessionStore(AppDb db)
 {
     /// <summary>Deletes expired sessions and returns the rest.</summary>
-    public async Task<IReadOnlyList<(StoredSession Session, Role Role)>> LoadActiveSessionsAsync(
+    public async Task<IReadOnlyList<(StoredSession Session, AccountRole Role)>> LoadActiveSessionsAsync(
         DateTimeOffset now,
         CancellationToken cancellationToken
     )
@@ -33,7 +33,7 @@ public sealed class SessionStore(AppDb db)
     }
 
     /// <summary>Returns all stored sessions, each with its account's current role.</summary>
-    public Task<IReadOnlyList<(StoredSession Session, Role Role)>> ListSessionsAsync(
+    public Task<IReadOnlyList<(StoredSession Session, AccountRole Role)>> ListSessionsAsync(
         CancellationToken cancellationToken
     ) => db.ReadAsync(ReadSessions, cancellationToken);
 
@@ -110,7 +110,7 @@ public sealed class SessionStore(AppDb db)
         }
     }
 
-    private static IReadOnlyList<(StoredSession Session, Role Role)> ReadSessions(AppDbContext context)
+    private static IReadOnlyList<(StoredSession Session, AccountRole Role)> ReadSessions(AppDbContext context)
     {
         var rows =
             from session in context.Set<SessionEntity>()
@@ -119,10 +119,10 @@ public sealed class SessionStore(AppDb db)
             select new
             {
                 Session = session,
-                Role = (Role?)account.Role,
+                Role = (AccountRole?)account.Role,
                 Wall = wall,
             };
-        return [.. rows.AsEnumerable().Select(row => (ToSession(row.Session, row.Wall), row.Role ?? Role.Viewer))];
+        return [.. rows.AsEnumerable().Select(row => (ToSession(row.Session, row.Wall), row.Role ?? AccountRole.Viewer))];
     }
 
     private static StoredSession ToSession(SessionEntity row, WallTokenEntity? wall) =>

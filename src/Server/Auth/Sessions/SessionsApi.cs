@@ -23,7 +23,7 @@ internal static class SessionsApi
         CancellationToken cancellationToken
     )
     {
-        if (all == true && user.Role < Role.Admin)
+        if (all == true && user.Role < AccountRole.Admin)
         {
             return TypedResults.Forbid();
         }
@@ -49,7 +49,7 @@ internal static class SessionsApi
     {
         if (
             await sessionService.FindAsync(id, cancellationToken) is not { } session
-            || !IsOwn(session, user) && user.Role < Role.Admin
+            || !IsOwn(session, user) && user.Role < AccountRole.Admin
         )
         {
             return AuthApi.Problem(

@@ -83,7 +83,7 @@ public sealed class WallTokenStore(AppDb db, TimeProvider time) : IDelegatedAcce
     /// <summary>Returns the user's links. One without an owner counts for each administrator who can have created it.</summary>
     internal static IQueryable<WallTokenEntity> QueryOwned(AppDbContext context, string user)
     {
-        var admins = context.Set<AccountEntity>().Where(account => account.Name == user && account.Role == Role.Admin);
+        var admins = context.Set<AccountEntity>().Where(account => account.Name == user && account.Role == AccountRole.Admin);
         return context
             .Set<WallTokenEntity>()
             .Where(e => e.Owner == user || (e.Owner == null && admins.Any(admin => admin.CreatedAt <= e.CreatedAt)));
@@ -97,7 +97,7 @@ public sealed class WallTokenStore(AppDb db, TimeProvider time) : IDelegatedAcce
 
     IReadOnlyList<string> IDelegatedAccess.RestrictRows(AppDbContext context, AccessChange change)
     {
-        if (change.Role >= Role.Viewer && change.Scope is null)
+        if (change.Role >= AccountRole.Viewer && change.Scope is null)
         {
             return [];
         }
@@ -117,5 +117,5 @@ public sealed class WallTokenStore(AppDb db, TimeProvider time) : IDelegatedAcce
         };
 
     private bool CanSeeAllClusters(Account? owner) =>
-        owner is { Role: >= Role.Viewer, Scope: null } && !owner.IsSignInOverdue(time.GetUtcNow());
+        owner is { Role: >= AccountRole.Viewer, Scope: null } && !owner.IsSignInOverdue(time.GetUtcNow());
 }

@@ -142,7 +142,7 @@ internal sealed class GuestPurposeTools(
             return null;
         }
 
-        var change = new GuestChange
+        var change = new GuestConfigChange
         {
             Description = GuestPurpose.Write(config.Description, purpose),
             Digest = config.Digest,

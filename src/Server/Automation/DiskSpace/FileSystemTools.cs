@@ -98,7 +98,7 @@ internal sealed class FileSystemTools(
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
-        return handle.Type is GuestType.Qemu
+        return handle.Type is ApiGuestType.Qemu
             ? PlanForVmAsync(handle, mountPoint, addGib, cancellationToken)
             : PlanForContainerAsync(handle, mountPoint, addGib, cancellationToken);
     }
@@ -203,7 +203,7 @@ internal sealed class FileSystemTools(
         config switch
         {
             { OsType: ['w', ..] } => "it runs Windows",
-            { HasAgent: false } when handle.Type is GuestType.Qemu => "it has no guest agent",
+            { HasAgent: false } when handle.Type is ApiGuestType.Qemu => "it has no guest agent",
             _ => null,
         };
 

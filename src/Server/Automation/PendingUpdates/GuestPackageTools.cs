@@ -68,7 +68,7 @@ internal sealed class GuestPackageTools(TargetResolver resolver, GuestAptRunner 
     )
     {
         var handle = resolver.GetGuest(guest, cluster);
-        if (handle.Type is not GuestType.Qemu)
+        if (handle.Type is not ApiGuestType.Qemu)
         {
             throw CreateRefusal(handle, "It is a container. Check it on the Updates page.");
         }

@@ -109,9 +109,9 @@ internal sealed class PowerSettingsStore(AppDb db) : IClusterData, IDelegatedAcc
     Task IDelegatedAccess.OnAccessChangedAsync(AccessChange change) =>
         DisablePlansAsync(
             plan =>
-                (plan.Owner == change.User && change.Role < Role.Admin)
+                (plan.Owner == change.User && change.Role < AccountRole.Admin)
                 || (
-                    plan.Approval.ApprovedBy == change.User && (change.Role < Role.Operator || change.Scope is not null)
+                    plan.Approval.ApprovedBy == change.User && (change.Role < AccountRole.Operator || change.Scope is not null)
                 ),
             $"The role or scope of {change.User} was changed."
         );

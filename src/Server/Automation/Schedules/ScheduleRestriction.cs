@@ -3,7 +3,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Gate;
 using Jarvis.Server.Platform.Persistence;
-using Role = Jarvis.Server.Auth.Accounts.Role;
+using AccountRole = Jarvis.Server.Auth.Accounts.AccountRole;
 
 namespace Jarvis.Server.Automation.Schedules;
 
@@ -55,7 +55,7 @@ internal sealed class ScheduleRestriction(ScheduleOwnership ownership, ToolCatal
 
     private bool HasRole(ScheduleEntity schedule, AccessChange change)
     {
-        if (change.Role < Role.Operator)
+        if (change.Role < AccountRole.Operator)
         {
             return false;
         }

@@ -5,7 +5,7 @@ using Jarvis.Server.Backups.Pruning;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Operations.Snapshots;
-using GuestType = Jarvis.Proxmox.GuestType;
+using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 
 namespace Jarvis.Server.Backups.Actions;
 
@@ -37,7 +37,7 @@ internal static class BackupPreflight
             return new(storage, retention, []);
         }
 
-        var type = handle.Type is GuestType.Qemu ? "qemu" : "lxc";
+        var type = handle.Type is ApiGuestType.Qemu ? "qemu" : "lxc";
         var backups = await handle.Client.GetGuestBackupsNowAsync(
             handle.Guest.Node,
             storage,
@@ -50,7 +50,7 @@ internal static class BackupPreflight
     /// <summary>Explains why vzdump would switch a running container from snapshot to suspend mode; null if it would not.</summary>
     public static async Task<string?> FindSuspendReasonAsync(GuestHandle handle, CancellationToken cancellationToken)
     {
-        if (handle.Type is not GuestType.Lxc)
+        if (handle.Type is not ApiGuestType.Lxc)
         {
             return null;
         }

@@ -283,7 +283,7 @@ internal sealed class BackupTools(
         }
 
         GuestCopies.AddRestoreSettings(copy.Edits, config, isVm: !isContainer, settings);
-        var type = isContainer ? Jarvis.Proxmox.GuestType.Lxc : Jarvis.Proxmox.GuestType.Qemu;
+        var type = isContainer ? Jarvis.Proxmox.ApiGuestType.Lxc : Jarvis.Proxmox.ApiGuestType.Qemu;
         var guest = new NewGuest(liveCluster, client, node.Value, type, vmid) { Start = start };
         return new(plan, (run, cancellationToken) =>
             RestoreAsync(guest, volume, settings, copy.Edits, run, cancellationToken)

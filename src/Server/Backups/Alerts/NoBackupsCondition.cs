@@ -33,7 +33,7 @@ internal static class NoBackupsCondition
         var areBackupsKnown = status.Error is null && status.UnreadableStorages.Count == 0;
         if (!status.AreJobsKnown || !areBackupsKnown)
         {
-            return previous is null ? null : previous with { Measurement = Measurement.Missing };
+            return previous is null ? null : previous with { Measurement = MeasuredItem.Missing };
         }
 
         var hasStorage = view.Storages.Any(storage => !storage.Missing && storage.Content.Contains("backup"));

@@ -6,7 +6,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Platform.Formatting;
-using GuestType = Jarvis.Proxmox.GuestType;
+using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 
 namespace Jarvis.Server.Backups.Deletion;
 
@@ -99,7 +99,7 @@ internal sealed record DeletableGuest(GuestConfig Config, IReadOnlyList<string> 
             return;
         }
 
-        var content = handle.Type is GuestType.Qemu ? "images" : "rootdir";
+        var content = handle.Type is ApiGuestType.Qemu ? "images" : "rootdir";
         var disks = GuestVolume.From(Config).Where(disk => disk is { IsCdrom: false, Storage: not null });
         SortedSet<int> clones = [];
         foreach (var storage in disks.GroupBy(disk => disk.Storage!, disk => disk.Source, StringComparer.Ordinal))
@@ -135,7 +135,7 @@ internal sealed record DeletableGuest(GuestConfig Config, IReadOnlyList<string> 
 
     private static string? FindObstacle(
         GuestConfig config,
-        Jarvis.Proxmox.Wire.GuestStatus status,
+        Jarvis.Proxmox.Wire.LiveGuestStatus status,
         HaResource? ha,
         IReadOnlyList<ClusterTask> tasks
     )

@@ -160,7 +160,7 @@ internal sealed class DeletedGuestTools(
     {
         var (guest, vmid) = (restore.Guest, restore.Vmid);
         var client = resolver.GetClient(restore.Cluster);
-        var type = guest.Type is GuestType.Container ? Jarvis.Proxmox.GuestType.Lxc : Jarvis.Proxmox.GuestType.Qemu;
+        var type = guest.Type is GuestType.Container ? Jarvis.Proxmox.ApiGuestType.Lxc : Jarvis.Proxmox.ApiGuestType.Qemu;
         guest.RestoredVmid = vmid;
         await store.SaveAsync(guest);
         var restored = new NewGuest(restore.Cluster, client, restore.Node, type, vmid);

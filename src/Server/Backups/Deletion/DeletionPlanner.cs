@@ -10,7 +10,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Persistence;
-using GuestType = Jarvis.Proxmox.GuestType;
+using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 
 namespace Jarvis.Server.Backups.Deletion;
 
@@ -292,7 +292,7 @@ internal sealed class DeletionPlanner(Lazy<IEnumerable<IGuestData>> guestData, S
             );
         }
 
-        var isContainer = handle.Type is GuestType.Lxc;
+        var isContainer = handle.Type is ApiGuestType.Lxc;
         var version = handle.Cluster.Current.Node(handle.Guest.Node)?.Version;
         var rootOnly = isContainer
             ? RootOnly.FindMountThatPreventsRestore(volumes)?.Slot

@@ -1,7 +1,7 @@
 using Jarvis.Proxmox;
 using Jarvis.Server.Clusters.Identity;
 using Jarvis.Server.Clusters.State;
-using GuestType = Jarvis.Proxmox.GuestType;
+using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 
 namespace Jarvis.Server.Backups.Deletion;
 
@@ -31,7 +31,7 @@ internal sealed class DeletionRecorder(
             return !await client.IsVmidFreeAsync(vmid, cancellationToken);
         }
 
-        var type = row.Type == "lxc" ? GuestType.Lxc : GuestType.Qemu;
+        var type = row.Type == "lxc" ? ApiGuestType.Lxc : ApiGuestType.Qemu;
         var config = await client.GetGuestConfigNowAsync(node, type, vmid, cancellationToken);
         var marks = GuestMarks.From(config.Settings);
         var known = cluster

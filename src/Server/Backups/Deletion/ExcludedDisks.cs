@@ -36,7 +36,7 @@ internal static class ExcludedDisks
             );
         if (settings.Count > 0)
         {
-            var change = new GuestChange { Other = settings, Digest = config.Digest };
+            var change = new GuestConfigChange { Other = settings, Digest = config.Digest };
             await handle.Client.ChangeGuestAsync(
                 handle.Guest.Node,
                 handle.Type,

@@ -114,7 +114,7 @@ internal sealed class DrillBootChecker(GuestCommandRunner commands, TimeProvider
 
             // A container stops when its init process fails. A VM keeps running even if it finds nothing to boot.
             var verdict =
-                guest.Type is GuestType.Lxc
+                guest.Type is ApiGuestType.Lxc
                     ? Pass($"the container kept running for {MinUptimeSeconds} s.")
                     : CannotCheck("the VM has no guest agent. Install and enable it to verify future backups.");
             return (verdict, uptime.TotalSeconds >= MinUptimeSeconds);

@@ -3,7 +3,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
-using GuestType = Jarvis.Proxmox.GuestType;
+using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 
 namespace Jarvis.Server.Backups.Drills;
 
@@ -82,8 +82,8 @@ internal sealed class DrillCleaner(
             return "The guest exists, but Proxmox does not list it for the API token.";
         }
 
-        var type = drill.Type is Jarvis.Server.Clusters.State.GuestType.Vm ? GuestType.Qemu : GuestType.Lxc;
-        if (row.Type != (type is GuestType.Qemu ? "qemu" : "lxc"))
+        var type = drill.Type is Jarvis.Server.Clusters.State.GuestType.Vm ? ApiGuestType.Qemu : ApiGuestType.Lxc;
+        if (row.Type != (type is ApiGuestType.Qemu ? "qemu" : "lxc"))
         {
             Skip(drill, cluster, "it is another type of guest");
             return null;
@@ -114,7 +114,7 @@ internal sealed class DrillCleaner(
         RestoreDrillEntity drill,
         LiveCluster cluster,
         string node,
-        GuestType type,
+        ApiGuestType type,
         bool isOwnRestoreLatest,
         CancellationToken cancellationToken
     )

@@ -30,7 +30,7 @@ internal static class DrillIsolation
     }
 
     /// <summary>Returns the restore parameters that replace settings of the backup.</summary>
-    public static Dictionary<string, string> CreateOverrides(GuestConfig backup, GuestType type, string storage)
+    public static Dictionary<string, string> CreateOverrides(GuestConfig backup, ApiGuestType type, string storage)
     {
         // With the original's MAC addresses, deleting the copy would also release the original's SDN leases.
         var overrides = new Dictionary<string, string>(StringComparer.Ordinal)
@@ -40,7 +40,7 @@ internal static class DrillIsolation
             ["onboot"] = "0",
             ["protection"] = "0",
         };
-        if (type is GuestType.Qemu)
+        if (type is ApiGuestType.Qemu)
         {
             // Proxmox refuses to restore a host's USB device for an API token, but accepts a SPICE port in its place.
             foreach (var key in backup.Settings.Keys.Where(key => GuestDevice.GetKind(key) is "usb"))
@@ -120,7 +120,7 @@ internal static class DrillIsolation
     /// Names something that the temporary guest lacks and that can keep a sound backup from coming up, or returns null.
     /// A container boots without its mount points, but a check command may read them.
     /// </summary>
-    public static string? FindMissingDependency(GuestConfig backup, GuestType type, bool ranCommand)
+    public static string? FindMissingDependency(GuestConfig backup, ApiGuestType type, bool ranCommand)
     {
         if (backup["entrypoint"] is not (null or "/sbin/init"))
         {
@@ -142,7 +142,7 @@ internal static class DrillIsolation
         var backedUp = GetBackedUpVolumes(backup).Select(volume => volume.Slot);
         var missingVolumes = GuestVolume
             .From(backup)
-            .Where(v => (type is GuestType.Qemu || ranCommand) && v.IsDisk)
+            .Where(v => (type is ApiGuestType.Qemu || ranCommand) && v.IsDisk)
             .Select(volume => volume.Slot)
             .Except(backedUp);
         var missingSettings = backup.Settings.Keys.Where(key =>

@@ -8,7 +8,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Operations.Placement;
 using Jarvis.Server.Platform.Formatting;
-using GuestType = Jarvis.Proxmox.GuestType;
+using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 
 namespace Jarvis.Server.Backups.Drills;
 
@@ -123,7 +123,7 @@ internal sealed class DrillPlanner(BackupVolumeReader backups)
         IReadOnlyList<GuestVolume> volumes
     )
     {
-        var content = source.Type is GuestType.Lxc ? "rootdir" : "images";
+        var content = source.Type is ApiGuestType.Lxc ? "rootdir" : "images";
         var available = NodeStorages.GetAvailable(source.Cluster, node, content).Select(s => s.Name).ToList();
         if (requested is null)
         {
@@ -150,7 +150,7 @@ internal sealed class DrillPlanner(BackupVolumeReader backups)
     )
     {
         var isolated = RestorePreflight
-            .GetNeeds(config, source.Type is GuestType.Lxc)
+            .GetNeeds(config, source.Type is ApiGuestType.Lxc)
             .With(GuestEditChecker.ToChanges(DrillIsolation.GetChanges(config)));
         var nodes = new NodeFactsReader(source.Cluster, source.Client);
         var unmet = await nodes.CheckAsync(isolated with { Home = source.Guest.Node }, node, cancellationToken);
@@ -170,7 +170,7 @@ internal sealed class DrillPlanner(BackupVolumeReader backups)
     {
         var required = (config.MemoryMib ?? 512) * (1L << 20);
         var headroom = await MemoryHeadroom.GetAsync(source.Cluster, source.Client, node, required, cancellationToken);
-        if (source.Type is GuestType.Qemu && (headroom.Bytes is null || headroom.IsTooSmallFor(required)))
+        if (source.Type is ApiGuestType.Qemu && (headroom.Bytes is null || headroom.IsTooSmallFor(required)))
         {
             throw Refuse(
                 source,

@@ -172,7 +172,7 @@ internal sealed class DrillRunner(
         // to overwrite a guest.
         var settings = DrillIsolation.CreateOverrides(spec.Config, type, drill.Storage);
         settings["description"] = DrillOwnership.GetNotes(drill);
-        if (type is GuestType.Lxc)
+        if (type is ApiGuestType.Lxc)
         {
             settings["ostemplate"] = drill.Volume;
             settings["restore"] = "1";

@@ -63,7 +63,7 @@ internal sealed class RestoreDrillTools(
         var spec = await planner.PlanAsync(source, volume?.Value, node?.Value, storage?.Value, cancellationToken);
         var check = CreateArguments(spec, command) is null ? "check that it comes up" : $"run the command {command}";
         List<PlanWarning> warnings = [];
-        if (source.Type is GuestType.Qemu && !spec.Config.HasAgent)
+        if (source.Type is ApiGuestType.Qemu && !spec.Config.HasAgent)
         {
             warnings.Add("The VM has no guest agent, so the restore test can restore and start it, but cannot pass.");
         }
@@ -114,7 +114,7 @@ internal sealed class RestoreDrillTools(
             return null;
         }
 
-        if (spec.Source.Type is GuestType.Lxc)
+        if (spec.Source.Type is ApiGuestType.Lxc)
         {
             shellService.GetContainerHostShell(
                 spec.Source with

@@ -80,8 +80,8 @@ internal sealed class BackupJobRules(BackupJobService service) : ISettingRules
         var (id, node) = (edit.Call.Id, job.Find("node"));
         var target = job.Find("storage") ?? (job.ContainsKey("dumpdir") ? null : "local");
         var fleecing = PropertyString.Parse(job.Find("fleecing") ?? "", "enabled");
-        return (target == id && StorageUse.TakesAway(edit, node, "backup"))
-            || (fleecing["storage"] == id && StorageUse.TakesAway(edit, node, "images"));
+        return (target == id && StorageUseRules.TakesAway(edit, node, "backup"))
+            || (fleecing["storage"] == id && StorageUseRules.TakesAway(edit, node, "images"));
     }
 
     private static IEnumerable<int> ListCovered(IEnumerable<BackupJobSettings> jobs, ClusterView view) =>

@@ -14,7 +14,7 @@ internal sealed record DailyBackupFolder(string Path)
 
     /// <summary>Returns the time of the newest backup. One in the future was named while the clock was wrong.</summary>
     public DateTimeOffset? FindNewest(DateTimeOffset now) =>
-        BackupRetention.List(Path).Select(BackupRetention.GetTime).Where(time => time <= now).Max();
+        OwnBackupRetention.List(Path).Select(OwnBackupRetention.GetTime).Where(time => time <= now).Max();
 
     /// <summary>Deletes the oldest backups until the next one fits, and returns them. Deletes none if that is not enough.</summary>
     /// <exception cref="BackupException">The next backup would fill the disk.</exception>
@@ -24,7 +24,7 @@ internal sealed record DailyBackupFolder(string Path)
         var neededBytes = (2 * dataBytes) + Math.Min(diskBytes / 10, MaxReserveBytes);
         var missingBytes = neededBytes - freeBytes;
         List<string> oldest = [];
-        foreach (var archive in BackupRetention.List(Path).Skip(MinBackups).Reverse())
+        foreach (var archive in OwnBackupRetention.List(Path).Skip(MinBackups).Reverse())
         {
             if (missingBytes > 0)
             {

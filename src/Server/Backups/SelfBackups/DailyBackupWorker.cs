@@ -96,7 +96,7 @@ internal sealed partial class DailyBackupWorker(
         var (file, manifest, _) = await backup.CreateAsync(folder.Path, ProductVersion.Text, cancellationToken);
         _status = _status with { LastBackupAt = manifest.CreatedAt };
         LogCreated(file);
-        foreach (var expired in BackupRetention.FindExpired(file, options.Value.KeepDailyBackups))
+        foreach (var expired in OwnBackupRetention.FindExpired(file, options.Value.KeepDailyBackups))
         {
             File.Delete(expired);
         }

@@ -37,7 +37,7 @@ internal static class DoctorCommand
             findings.AddRange(NetworkChecks.Run(builder.Configuration, data, running));
             findings.AddRange(InstallationChecks.Run(builder.Configuration));
             var reader = args.Console.ClusterReader;
-            findings.AddRange(await ClusterChecks.RunAsync(builder.Configuration, data, reader, cancellationToken));
+            findings.AddRange(await ConnectionChecks.RunAsync(builder.Configuration, data, reader, cancellationToken));
             findings.AddRange(await ProtectionChecks.RunAsync(builder.Configuration, data, reader, cancellationToken));
         }
 

@@ -51,10 +51,10 @@ internal sealed class AccountRevocations(RawDatabase restored, ReplacedData repl
     }
 
     private static bool IsLocalAdmin(RawRow account) =>
-        GetRole(account) is Role.Admin && account.GetText("password_hash").Length > 0;
+        GetRole(account) is AccountRole.Admin && account.GetText("password_hash").Length > 0;
 
-    private static Role GetRole(RawRow account) =>
-        Enum.TryParse<Role>(account.GetText("role"), ignoreCase: true, out var role) ? role : Role.Viewer;
+    private static AccountRole GetRole(RawRow account) =>
+        Enum.TryParse<AccountRole>(account.GetText("role"), ignoreCase: true, out var role) ? role : AccountRole.Viewer;
 
     private void Delete(string name)
     {
@@ -90,7 +90,7 @@ internal sealed class AccountRevocations(RawDatabase restored, ReplacedData repl
         {
             restored.Run("UPDATE accounts SET role = $1 WHERE name = $0", name, current["role"]);
             changes.Add($"Changed the role of {name} to {Policies.ForRole(role)}.");
-            if (role < Role.Operator)
+            if (role < AccountRole.Operator)
             {
                 PauseSchedules(name);
             }

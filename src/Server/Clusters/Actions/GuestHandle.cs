@@ -7,7 +7,7 @@ namespace Jarvis.Server.Clusters.Actions;
 /// <summary>A guest together with its cluster and API client.</summary>
 internal sealed record GuestHandle(LiveCluster Cluster, GuestView Guest, ProxmoxClient Client)
 {
-    public Jarvis.Proxmox.GuestType Type => Guest.GetApiType();
+    public Jarvis.Proxmox.ApiGuestType Type => Guest.GetApiType();
 
     public int Vmid => Guest.Vmid;
 

@@ -94,7 +94,7 @@ internal sealed class GuestPin(GuestTracker tracker, int vmid, VmidRecord? known
                 : null;
         }
 
-        var type = row.Type is "lxc" ? GuestType.Lxc : GuestType.Qemu;
+        var type = row.Type is "lxc" ? ApiGuestType.Lxc : ApiGuestType.Qemu;
         return type == handle.Type ? row.Node : throw MarkReplaced(handle);
     }
 

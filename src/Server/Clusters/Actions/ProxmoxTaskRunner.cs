@@ -211,7 +211,7 @@ internal sealed class ProxmoxTaskRunner(
     /// <summary>A guest that ignored the request is running too, so only its uptime shows the restart.</summary>
     private Verification CheckRestart(
         GuestHandle handle,
-        Jarvis.Proxmox.Wire.GuestStatus status,
+        Jarvis.Proxmox.Wire.LiveGuestStatus status,
         DateTimeOffset requestedAt
     )
     {
@@ -301,7 +301,7 @@ internal sealed class ProxmoxTaskRunner(
             var filter = new TaskFilter
             {
                 VmId = handle.Vmid,
-                Type = handle.Type is Jarvis.Proxmox.GuestType.Qemu ? "qmstart" : "vzstart",
+                Type = handle.Type is Jarvis.Proxmox.ApiGuestType.Qemu ? "qmstart" : "vzstart",
                 Since = stopTask.StartTime,
                 IncludeRunning = true,
                 Limit = 1,
@@ -318,7 +318,7 @@ internal sealed class ProxmoxTaskRunner(
         }
     }
 
-    private async Task<Jarvis.Proxmox.Wire.GuestStatus> PublishStatusAsync(
+    private async Task<Jarvis.Proxmox.Wire.LiveGuestStatus> PublishStatusAsync(
         GuestHandle handle,
         CancellationToken cancellationToken
     )

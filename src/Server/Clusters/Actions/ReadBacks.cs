@@ -2,7 +2,7 @@ using Jarvis.Proxmox;
 using Jarvis.Proxmox.Wire;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
-using GuestType = Jarvis.Proxmox.GuestType;
+using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 
 namespace Jarvis.Server.Clusters.Actions;
 
@@ -37,7 +37,7 @@ internal static class ReadBacks
     /// <summary>The node reports a halted VM as running, with the halt in its QMP status.</summary>
     public static Verification CheckPowerState(
         GuestHandle handle,
-        Jarvis.Proxmox.Wire.GuestStatus status,
+        Jarvis.Proxmox.Wire.LiveGuestStatus status,
         string expected
     )
     {
@@ -93,7 +93,7 @@ internal static class ReadBacks
                     : Verification.NotConfirmed($"the API token cannot see guest {vmid}");
             }
 
-            var type = row.Type == "lxc" ? GuestType.Lxc : GuestType.Qemu;
+            var type = row.Type == "lxc" ? ApiGuestType.Lxc : ApiGuestType.Qemu;
             config = await client.GetGuestConfigNowAsync(actualNode, type, vmid, token);
             var guest = config.Name is { } name ? ResourceRef.FormatGuest(name, vmid) : $"guest {vmid}";
             return config.Lock is "create" or "clone"
@@ -124,7 +124,7 @@ internal static class ReadBacks
             );
         });
 
-    public static Task<Jarvis.Proxmox.Wire.GuestStatus> ReadStatusAsync(
+    public static Task<Jarvis.Proxmox.Wire.LiveGuestStatus> ReadStatusAsync(
         this GuestHandle handle,
         CancellationToken cancellationToken
     ) => handle.Client.GetGuestStatusNowAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken);

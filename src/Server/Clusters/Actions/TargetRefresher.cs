@@ -44,7 +44,7 @@ internal sealed class TargetRefresher(TimeProvider time)
     }
 
     /// <summary>Publishes a guest status that the caller has just read from the guest's node.</summary>
-    public Task PublishAsync(LiveCluster cluster, ProxmoxClient client, Jarvis.Proxmox.Wire.GuestStatus confirmed)
+    public Task PublishAsync(LiveCluster cluster, ProxmoxClient client, Jarvis.Proxmox.Wire.LiveGuestStatus confirmed)
     {
         cluster.ConfirmedStates.AddGuest(confirmed, time.GetUtcNow());
         return PublishAsync(cluster, client);
@@ -122,7 +122,7 @@ internal sealed class TargetRefresher(TimeProvider time)
 
                 break;
             case { Node: { } node, VmId: { } vmid }:
-                var type = row.Type == "lxc" ? Jarvis.Proxmox.GuestType.Lxc : Jarvis.Proxmox.GuestType.Qemu;
+                var type = row.Type == "lxc" ? Jarvis.Proxmox.ApiGuestType.Lxc : Jarvis.Proxmox.ApiGuestType.Qemu;
                 var guest = await client.GetGuestStatusNowAsync(node, type, vmid, cancellationToken);
                 // Pinning a power state that the list has already would only delay the news of a crash.
                 var keepsListedStatus = guest.Status == row.Status || guest.QmpStatus == "prelaunch";

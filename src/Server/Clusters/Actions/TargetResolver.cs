@@ -78,7 +78,7 @@ internal sealed class TargetResolver(LiveClusters clusters, LiveStateReader fact
 
     /// <summary>Reads the guest's current status from its node.</summary>
     /// <exception cref="WrongStateException">The guest is locked by another operation.</exception>
-    public static async Task<Jarvis.Proxmox.Wire.GuestStatus> RequireUnlockedAsync(
+    public static async Task<Jarvis.Proxmox.Wire.LiveGuestStatus> RequireUnlockedAsync(
         GuestHandle handle,
         CancellationToken cancellationToken
     )

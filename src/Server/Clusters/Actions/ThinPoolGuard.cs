@@ -72,7 +72,7 @@ internal sealed class ThinPoolGuard(ProxmoxClient client, IReadOnlyList<StorageV
 
     private async Task<string?> FindShortageAsync(StorageView pool, CancellationToken cancellationToken)
     {
-        Proxmox.Wire.StorageStatus status;
+        Proxmox.Wire.LiveStorageStatus status;
         try
         {
             status = await client.GetStorageNowAsync(pool.Node!, pool.Name, cancellationToken);

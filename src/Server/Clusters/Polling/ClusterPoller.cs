@@ -47,7 +47,7 @@ internal sealed partial class ClusterPoller(
         _statusAge = Freshness.FromNow(clock),
         _metadataAge = new(clock),
         _apiUsageAge = new(clock);
-    private readonly Dictionary<string, Jarvis.Proxmox.Wire.NodeStatus> _newDetails = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, Jarvis.Proxmox.Wire.LiveNodeStatus> _newDetails = new(StringComparer.Ordinal);
     private readonly ArcSizeTracker _arcSizes = new(clock);
     private readonly StorageReserveTracker _reserves = new(clock);
     private readonly RemovedStorageFinder _removedStorages = new(clock);
@@ -457,7 +457,7 @@ internal sealed partial class ClusterPoller(
                         poll.Reading.At
                     )
                     : null,
-                Details = new Dictionary<string, Jarvis.Proxmox.Wire.NodeStatus>(_newDetails),
+                Details = new Dictionary<string, Jarvis.Proxmox.Wire.LiveNodeStatus>(_newDetails),
             }
         );
         _newDetails.Clear();
@@ -583,8 +583,8 @@ internal sealed partial class ClusterPoller(
         );
     }
 
-    private static IReadOnlyDictionary<string, Jarvis.Proxmox.Wire.NodeStatus> NoDetails { get; } =
-        new Dictionary<string, Jarvis.Proxmox.Wire.NodeStatus>();
+    private static IReadOnlyDictionary<string, Jarvis.Proxmox.Wire.LiveNodeStatus> NoDetails { get; } =
+        new Dictionary<string, Jarvis.Proxmox.Wire.LiveNodeStatus>();
 
     /// <summary>A standalone node always has quorum. Null if the status lists neither a cluster nor a node.</summary>
     internal static bool? GetQuorate(IReadOnlyList<ClusterStatusRow> rows)
@@ -616,11 +616,11 @@ internal sealed partial class ClusterPoller(
         /// <summary>Only the requested value is set. It is null if the read failed.</summary>
         public sealed record DetailResult(
             NodeDetailRequest Request,
-            Jarvis.Proxmox.Wire.NodeStatus? Status,
+            Jarvis.Proxmox.Wire.LiveNodeStatus? Status,
             IReadOnlyList<RrdPoint>? Points
         ) : PollerMessage;
 
-        public sealed record ReserveResult(string StorageId, Jarvis.Proxmox.Wire.StorageStatus? Status) : PollerMessage;
+        public sealed record ReserveResult(string StorageId, Jarvis.Proxmox.Wire.LiveStorageStatus? Status) : PollerMessage;
 
         public sealed record LogsRead : PollerMessage;
 

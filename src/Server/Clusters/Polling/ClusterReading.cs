@@ -8,7 +8,7 @@ internal sealed record ClusterReading(
     IReadOnlyList<ClusterResource>? Resources,
     IReadOnlyList<ClusterStatusRow>? Status,
     IReadOnlyList<ClusterTask>? Tasks,
-    IReadOnlyDictionary<string, Jarvis.Proxmox.Wire.NodeStatus> Details
+    IReadOnlyDictionary<string, Jarvis.Proxmox.Wire.LiveNodeStatus> Details
 )
 {
     /// <summary>When the resource list was requested. <see cref="At"/> is when it arrived.</summary>

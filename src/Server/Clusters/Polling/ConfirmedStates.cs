@@ -11,24 +11,24 @@ internal sealed class ConfirmedStates
 {
     private static readonly TimeSpan MaxListLag = TimeSpan.FromSeconds(12);
 
-    private readonly ConcurrentDictionary<int, (Jarvis.Proxmox.Wire.GuestStatus Value, DateTimeOffset At)> _guests =
+    private readonly ConcurrentDictionary<int, (Jarvis.Proxmox.Wire.LiveGuestStatus Value, DateTimeOffset At)> _guests =
         new();
     private readonly ConcurrentDictionary<
         string,
-        (Jarvis.Proxmox.Wire.StorageStatus Value, DateTimeOffset At)
+        (Jarvis.Proxmox.Wire.LiveStorageStatus Value, DateTimeOffset At)
     > _storages = new(StringComparer.Ordinal);
-    private readonly ConcurrentDictionary<string, Jarvis.Proxmox.Wire.NodeStatus> _nodes = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, Jarvis.Proxmox.Wire.LiveNodeStatus> _nodes = new(StringComparer.Ordinal);
 
     /// <summary>A null field, such as the status, leaves the list's value unchanged.</summary>
-    public void AddGuest(Jarvis.Proxmox.Wire.GuestStatus guest, DateTimeOffset at) => _guests[guest.VmId] = (guest, at);
+    public void AddGuest(Jarvis.Proxmox.Wire.LiveGuestStatus guest, DateTimeOffset at) => _guests[guest.VmId] = (guest, at);
 
-    public void AddStorage(ClusterResource row, Jarvis.Proxmox.Wire.StorageStatus storage, DateTimeOffset at) =>
+    public void AddStorage(ClusterResource row, Jarvis.Proxmox.Wire.LiveStorageStatus storage, DateTimeOffset at) =>
         _storages[GetStorageKey(row)] = (storage, at);
 
-    public void AddNode(string node, Jarvis.Proxmox.Wire.NodeStatus status) => _nodes[node] = status;
+    public void AddNode(string node, Jarvis.Proxmox.Wire.LiveNodeStatus status) => _nodes[node] = status;
 
     /// <summary>Moves the confirmed node details into a reading. They are not in the list, so they apply once.</summary>
-    public void MoveNodesTo(IDictionary<string, Jarvis.Proxmox.Wire.NodeStatus> details)
+    public void MoveNodesTo(IDictionary<string, Jarvis.Proxmox.Wire.LiveNodeStatus> details)
     {
         foreach (var node in _nodes.Keys)
         {
@@ -75,7 +75,7 @@ internal sealed class ConfirmedStates
             _ => row,
         };
 
-    private static ClusterResource CorrectGuest(ClusterResource row, Jarvis.Proxmox.Wire.GuestStatus confirmed)
+    private static ClusterResource CorrectGuest(ClusterResource row, Jarvis.Proxmox.Wire.LiveGuestStatus confirmed)
     {
         // A new guest is listed as unknown and without a name. Other states, such as io-error, are never hidden.
         var isNew = row is { Status: "unknown", Name: null } && confirmed.Name is not null;

@@ -268,7 +268,7 @@ internal sealed class SnapshotBuilder
         return row.Status is "online" && uptime.StaleSince is null ? NodeStatus.Online : NodeStatus.Unknown;
     }
 
-    internal static NodeView WithDetails(NodeView node, Jarvis.Proxmox.Wire.NodeStatus detail) =>
+    internal static NodeView WithDetails(NodeView node, Jarvis.Proxmox.Wire.LiveNodeStatus detail) =>
         node with
         {
             Swap = detail.Swap?.Used,

@@ -1,5 +1,5 @@
 using Jarvis.Server.Clusters.State;
-using StorageReading = Jarvis.Proxmox.Wire.StorageStatus;
+using StorageReading = Jarvis.Proxmox.Wire.LiveStorageStatus;
 
 namespace Jarvis.Server.Clusters.Polling;
 

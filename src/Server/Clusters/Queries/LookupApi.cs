@@ -30,7 +30,7 @@ internal static class LookupApi
         api.MapGet("/tasks/{upid}/log", GetTaskLogAsync).AllowScoped().WithSummary("The log of a task.");
     }
 
-    private static async Task<Results<Ok<GuestConfig>, ProblemHttpResult>> GetConfigAsync(
+    private static async Task<Results<Ok<GuestConfigView>, ProblemHttpResult>> GetConfigAsync(
         string key,
         int vmid,
         LiveClusters clusters,
@@ -224,7 +224,7 @@ internal static class LookupApi
             : ApiError.NotFound("GUEST_UNKNOWN", $"{key} has no guest {vmid}.");
     }
 
-    private static GuestConfig ToGuestConfig(Jarvis.Proxmox.GuestConfig config) =>
+    private static GuestConfigView ToGuestConfig(Jarvis.Proxmox.GuestConfig config) =>
         new([
             .. config
                 .Settings.Where(s => s.Key != "digest")

@@ -36,7 +36,7 @@ internal static class LookupRedaction
     private static object Redact(object response) =>
         response switch
         {
-            GuestConfig config => new GuestConfig([
+            GuestConfigView config => new GuestConfigView([
                 .. config.Entries.Select(entry => entry with { Value = RedactSetting(entry.Key, entry.Value) }),
             ]),
             PendingGuestConfig config => new PendingGuestConfig(

@@ -3,7 +3,7 @@ using Jarvis.Server.Clusters.KnownErrors;
 namespace Jarvis.Server.Clusters.Queries;
 
 /// <summary>A guest's configuration with Proxmox's keys, sorted by key. Secrets are masked.</summary>
-public sealed record GuestConfig(IReadOnlyList<ConfigEntry> Entries);
+public sealed record GuestConfigView(IReadOnlyList<ConfigEntry> Entries);
 
 public sealed record ConfigEntry(string Key, string Value);
 

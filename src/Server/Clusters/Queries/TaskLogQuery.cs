@@ -6,7 +6,7 @@ using LiveCluster = Jarvis.Server.Clusters.State.LiveCluster;
 namespace Jarvis.Server.Clusters.Queries;
 
 /// <summary>A part of a task's log, with the task's state from just before it was read.</summary>
-internal sealed record TaskLogPart(TaskState State, IReadOnlyList<TaskLogLine> Lines, TaskExplanation? Explanation);
+internal sealed record TaskLogPart(LiveTaskStatus State, IReadOnlyList<TaskLogLine> Lines, TaskExplanation? Explanation);
 
 /// <summary>Reads a task's log for the route and the tool.</summary>
 internal sealed class TaskLogQuery(ProxmoxClient client, LiveCluster cluster, ErrorExplainer explainer)

@@ -10,7 +10,7 @@ internal static class HaltReasons
     public const string Asleep = "suspended";
 
     /// <summary>Returns null if the VM is running, stopped or in transition.</summary>
-    public static string? FromStatus(Jarvis.Proxmox.Wire.GuestStatus status) =>
+    public static string? FromStatus(Jarvis.Proxmox.Wire.LiveGuestStatus status) =>
         status.Status is "running" && IsHalt(status.QmpStatus) ? status.QmpStatus : null;
 
     /// <summary>Whether a QEMU run state means that the VM is halted for more than a moment.</summary>

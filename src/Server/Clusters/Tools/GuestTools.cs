@@ -314,7 +314,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
         }
 
         var running = status.Status == "running";
-        var canBeQueried = handle.Type == Jarvis.Proxmox.GuestType.Lxc || status.Agent is true;
+        var canBeQueried = handle.Type == Jarvis.Proxmox.ApiGuestType.Lxc || status.Agent is true;
         var skipReason = GetSkipReason(running, canBeQueried, statusOnly);
         var internals = skipReason is null
             ? await resolver.QueryAsync(handle.Cluster, client => ReadInternalsAsync(client, handle), cancellationToken)
@@ -336,12 +336,12 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
             status.Ha?.State,
             internals.Error,
             internals.Addresses,
-            handle.Type == Jarvis.Proxmox.GuestType.Lxc && status.MaxDisk is > 0
+            handle.Type == Jarvis.Proxmox.ApiGuestType.Lxc && status.MaxDisk is > 0
                 ? [new("/", null, status.Disk > 0 ? status.Disk : null, status.MaxDisk)]
                 : internals.FileSystems
         )
         {
-            MemoryIsHostUsage = running && handle.Type == Jarvis.Proxmox.GuestType.Qemu && status.FreeMem is null,
+            MemoryIsHostUsage = running && handle.Type == Jarvis.Proxmox.ApiGuestType.Qemu && status.FreeMem is null,
             HasGuestText = internals.HasGuestText,
         };
     }
@@ -374,7 +374,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
                 await client.GetGuestInterfacesAsync(handle.Guest.Node, handle.Type, handle.Vmid, timeout.Token)
             );
             var fileSystems =
-                handle.Type == Jarvis.Proxmox.GuestType.Lxc
+                handle.Type == Jarvis.Proxmox.ApiGuestType.Lxc
                     ? []
                     : await client.GetGuestFileSystemsAsync(handle.Guest.Node, handle.Vmid, timeout.Token);
             var listedAddresses = addresses
@@ -393,7 +393,7 @@ internal sealed class GuestTools(TargetResolver resolver, TimeProvider time)
             );
         }
         catch (Jarvis.Proxmox.ProxmoxException e)
-            when (e.Kind is Jarvis.Proxmox.ProxmoxFailure.NotSupported && handle.Type == Jarvis.Proxmox.GuestType.Lxc)
+            when (e.Kind is Jarvis.Proxmox.ProxmoxFailure.NotSupported && handle.Type == Jarvis.Proxmox.ApiGuestType.Lxc)
         {
             return new("This Proxmox VE version does not report the addresses of containers.", [], []);
         }

@@ -11,7 +11,7 @@ using Jarvis.Server.Platform.References;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 using ApiKey = Jarvis.Server.Auth.ApiKeys.ApiKey;
-using Role = Jarvis.Server.Auth.Accounts.Role;
+using AccountRole = Jarvis.Server.Auth.Accounts.AccountRole;
 
 namespace Jarvis.Server.Gate.Endpoints;
 
@@ -97,7 +97,7 @@ internal static class ApiKeysApi
         }
 
         var permissions = new ApiKeyPermissions(
-            request.Role == "viewer" ? Role.Viewer : Role.Operator,
+            request.Role == "viewer" ? AccountRole.Viewer : AccountRole.Operator,
             request.Ceiling == "green" ? Tier.Green : Tier.Yellow,
             grants
         )
@@ -259,7 +259,7 @@ public sealed record ApiKeyView(
     Guid Id,
     string Name,
     string Owner,
-    Role Role,
+    AccountRole Role,
     Tier Ceiling,
     IReadOnlyList<Grant> Grants,
     DateTimeOffset CreatedAt,

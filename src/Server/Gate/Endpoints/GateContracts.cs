@@ -7,7 +7,7 @@ using Jarvis.Server.Events;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Platform.Tools;
 using Jarvis.Server.Search;
-using AccountRole = Jarvis.Server.Auth.Accounts.Role;
+using AccountRole = Jarvis.Server.Auth.Accounts.AccountRole;
 
 namespace Jarvis.Server.Gate.Endpoints;
 

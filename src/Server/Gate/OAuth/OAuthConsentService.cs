@@ -4,7 +4,7 @@ using Jarvis.Server.Auth;
 using Jarvis.Server.Events;
 using Jarvis.Server.Platform.Http;
 using Microsoft.AspNetCore.WebUtilities;
-using Role = Jarvis.Server.Auth.Accounts.Role;
+using AccountRole = Jarvis.Server.Auth.Accounts.AccountRole;
 
 namespace Jarvis.Server.Gate.OAuth;
 
@@ -148,9 +148,9 @@ internal sealed partial class OAuthConsentService(
     {
         var problem = consent switch
         {
-            { Role: not (Role.Viewer or Role.Operator) } => "The role of an app must be viewer or operator.",
+            { Role: not (AccountRole.Viewer or AccountRole.Operator) } => "The role of an app must be viewer or operator.",
             { Ceiling: not (Tier.Green or Tier.Yellow) } => "The ceiling of an app must be green or yellow.",
-            { Role: Role.Viewer, Ceiling: not Tier.Green } => "A viewer is read-only: the ceiling must be green.",
+            { Role: AccountRole.Viewer, Ceiling: not Tier.Green } => "A viewer is read-only: the ceiling must be green.",
             { Days: < 1 or > MaxDays } => $"The expiry must be 1 to {MaxDays} days, or null for none.",
             _ => consent.Scope?.Validate(),
         };

@@ -1,5 +1,5 @@
 using Jarvis.Safety;
-using Role = Jarvis.Server.Auth.Accounts.Role;
+using AccountRole = Jarvis.Server.Auth.Accounts.AccountRole;
 
 namespace Jarvis.Server.Gate.OAuth;
 
@@ -21,7 +21,7 @@ public sealed record OAuthConsentView(
 public sealed record OAuthConsentRequest
 {
     /// <summary>Viewer or operator, and not above the user's role.</summary>
-    public required Role Role { get; init; }
+    public required AccountRole Role { get; init; }
 
     /// <summary>The highest tier that the app can run without approval: green or yellow.</summary>
     public required Tier Ceiling { get; init; }
@@ -47,7 +47,7 @@ public sealed record OAuthGrantView(
     string ClientName,
     string RedirectHost,
     string Owner,
-    Role Role,
+    AccountRole Role,
     Tier Ceiling,
     AccessScope? Scope,
     DateTimeOffset CreatedAt,

@@ -183,5 +183,5 @@ internal static class OAuthManagementApi
         new(request.Query, OAuthParameters.GetIssuer(request));
 
     private static bool CanManage(CurrentUser user, OAuthGrantEntity grant) =>
-        user is { Role: Role.Admin, Scope: null } || user.Name == grant.Owner;
+        user is { Role: AccountRole.Admin, Scope: null } || user.Name == grant.Owner;
 }

@@ -51,7 +51,7 @@ internal sealed class ApiServiceRestarter(TargetResolver resolver, ProxmoxTaskRu
             cluster,
             client,
             $"Restart {name} on {node}",
-            async token => await client.ControlServiceAsync(node, name, Jarvis.Proxmox.ServiceAction.Restart, token),
+            async token => await client.ControlServiceAsync(node, name, Jarvis.Proxmox.NodeServiceAction.Restart, token),
             run,
             cancellationToken
         );

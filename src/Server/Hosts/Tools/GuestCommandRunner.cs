@@ -40,7 +40,7 @@ internal sealed class GuestCommandRunner(NodeShellService shellService, TimeProv
 
     // Every Windows OS type starts with a w (wxp, w2k8, win11), and no other type does.
     public static async Task<bool> IsWindowsAsync(GuestHandle handle, CancellationToken cancellationToken) =>
-        handle.Type is GuestType.Qemu && (await handle.LocateAsync(cancellationToken)).Config.OsType is ['w', ..];
+        handle.Type is ApiGuestType.Qemu && (await handle.LocateAsync(cancellationToken)).Config.OsType is ['w', ..];
 
     /// <summary>Returns why a VM's agent ran no command, with the remedy, or null for another error.</summary>
     public static string? DescribeAgentError(ProxmoxException failure) =>
@@ -58,7 +58,7 @@ internal sealed class GuestCommandRunner(NodeShellService shellService, TimeProv
     /// <summary>Waits for the guest agent of a VM that has just started. The next command reports one that stays silent.</summary>
     public async Task WaitForAgentAsync(GuestHandle handle, CancellationToken cancellationToken)
     {
-        if (handle.Type is not GuestType.Qemu || !await IsAgentSilentAsync(handle, cancellationToken))
+        if (handle.Type is not ApiGuestType.Qemu || !await IsAgentSilentAsync(handle, cancellationToken))
         {
             return;
         }
@@ -92,7 +92,7 @@ internal sealed class GuestCommandRunner(NodeShellService shellService, TimeProv
     )
     {
         handle = await handle.LocateForCommandAsync(cancellationToken);
-        if (handle.Type is GuestType.Qemu)
+        if (handle.Type is ApiGuestType.Qemu)
         {
             return await RunViaAgentAsync(handle, command, cancellationToken);
         }

@@ -146,7 +146,7 @@ internal sealed class GuestCommandTools(
             throw new WrongStateException($"Cannot run a command in {handle.DisplayName}: it is not running.");
         }
 
-        if (handle.Type is GuestType.Lxc)
+        if (handle.Type is ApiGuestType.Lxc)
         {
             shellService.GetContainerHostShell(handle);
         }

@@ -48,7 +48,7 @@ internal static class CauseRanking
         new(TargetStateRules.MatchRecommendation, 15),
     ];
 
-    public static RuleMatch? FindBest(Fault fault) =>
+    public static RuleMatch? FindBest(FaultCase fault) =>
         (
             from rule in Rules
             where fault.Subject is FaultSubject.Anything || rule.Subjects.Contains(fault.Subject)
@@ -63,10 +63,10 @@ internal static class CauseRanking
             .Select(match => IsOldError(fault, match) ? match with { IsUncertain = true } : match)
             .MaxBy(match => (!match.IsUncertain, match.Strength - GetAgePenalty(fault, match)));
 
-    private static bool IsOldError(Fault fault, RuleMatch match) =>
+    private static bool IsOldError(FaultCase fault, RuleMatch match) =>
         match.Cause is Causes.KnownError && GetAgePenalty(fault, match) is OldPenalty;
 
-    private static int GetAgePenalty(Fault fault, RuleMatch match) =>
+    private static int GetAgePenalty(FaultCase fault, RuleMatch match) =>
         (fault.IsAboutPresent ? fault.At - match.At : null) switch
         {
             var age when age > OldAge => OldPenalty,
@@ -77,5 +77,5 @@ internal static class CauseRanking
     /// <param name="Match">Returns the cause that the rule finds, or null.</param>
     /// <param name="Weight">How well such evidence explains a fault, from 1 to 100.</param>
     /// <param name="Subjects">The components that the rule can explain, besides a whole guest, node or storage.</param>
-    private sealed record Rule(Func<Fault, RuleMatch?> Match, int Weight, params FaultSubject[] Subjects);
+    private sealed record Rule(Func<FaultCase, RuleMatch?> Match, int Weight, params FaultSubject[] Subjects);
 }

@@ -29,7 +29,7 @@ internal static class DiagnosisEngine
     public static DiagnosisResult Diagnose(
         string cluster,
         string target,
-        Fault fault,
+        FaultCase fault,
         IReadOnlyList<ChangeEntry> changes
     )
     {
@@ -136,13 +136,13 @@ internal static class DiagnosisEngine
     private static string Describe(Measurement measurement) =>
         PlainText.Shown(measurement.Describe(), MaxEvidenceLength);
 
-    private static IEnumerable<Measurement> SelectUnusual(Fault fault, RuleMatch? match) =>
+    private static IEnumerable<Measurement> SelectUnusual(FaultCase fault, RuleMatch? match) =>
         fault
             .Measurements.All.Where(measurement => measurement.IsUnusual)
             .Where(measurement => match?.Evidence.Contains(measurement.Quote()) is not true)
             .OrderByDescending(measurement => measurement.Level);
 
-    private static IEnumerable<DiagnosisChange> SelectChanges(Fault fault) =>
+    private static IEnumerable<DiagnosisChange> SelectChanges(FaultCase fault) =>
         from change in fault.Changes
         let settings = string.Join("; ", RecentChangeRule.DescribeSettings(change))
         where change.Kind is not ChangeEntryKind.Task && (change.Settings.Count == 0 || settings.Length > 0)
@@ -153,7 +153,7 @@ internal static class DiagnosisEngine
             change.At
         );
 
-    private static Finding Explain(Fault fault, IReadOnlyList<ChangeEntry> changes)
+    private static Finding Explain(FaultCase fault, IReadOnlyList<ChangeEntry> changes)
     {
         var deadline = fault.Failure?.Task.StartedAt ?? fault.At;
         fault = fault with
@@ -200,7 +200,7 @@ internal static class DiagnosisEngine
     }
 
     /// <summary>Names the devices in a cause, and adds what has followed from it.</summary>
-    private static RuleMatch Complete(Fault fault, RuleMatch match)
+    private static RuleMatch Complete(FaultCase fault, RuleMatch match)
     {
         var summary = fault.GetDeviceNames(match.At ?? fault.At).Annotate(match.Summary, fault.DescribeGuest);
         var needsHaReset = fault is { Guest.HaState: "error", Failure.Explanation.IsConsequence: false };
@@ -214,7 +214,7 @@ internal static class DiagnosisEngine
     }
 
     /// <summary>A guest's task that failed hours ago does not explain a complaint about its node.</summary>
-    private static bool IsUnrelated(Fault other, Fault asked) =>
+    private static bool IsUnrelated(FaultCase other, FaultCase asked) =>
         asked is { Guest: null, Node: not null }
         && other is { Guest: not null, Failure: not null }
         && asked.At - other.At > RelatedAge;
@@ -232,10 +232,10 @@ internal static class DiagnosisEngine
     }
 
     /// <summary><c>Explanation</c> is set instead of <c>Match</c> if the symptom is the normal effect of a task.</summary>
-    private sealed record Finding(Fault Fault, RuleMatch? Match, string? Explanation);
+    private sealed record Finding(FaultCase Fault, RuleMatch? Match, string? Explanation);
 
     /// <summary>A question about backups starts with the problems of backups.</summary>
-    private static IEnumerable<ProblemFacts> SelectProblems(Fault fault) =>
+    private static IEnumerable<ProblemFacts> SelectProblems(FaultCase fault) =>
         fault.Facts.Problems.OrderByDescending(problem =>
             fault.Symptom is Symptom.BackupFailed && problem.Kind.StartsWith("backup-", StringComparison.Ordinal)
         );

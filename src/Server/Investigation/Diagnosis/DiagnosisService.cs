@@ -253,7 +253,7 @@ internal sealed class DiagnosisService(
 
     private async Task<(IReadOnlyList<ChangeEntry> Entries, DiagnosisSource Source)> ReadChangesAsync(
         string cluster,
-        Fault fault,
+        FaultCase fault,
         CancellationToken cancellationToken
     )
     {

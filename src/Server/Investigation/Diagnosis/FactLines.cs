@@ -6,7 +6,7 @@ namespace Jarvis.Server.Investigation.Diagnosis;
 /// <summary>Writes the facts of a fault as the lines that the checks of known errors match. Their forms are documented.</summary>
 internal static class FactLines
 {
-    public static List<string> Create(Fault fault)
+    public static List<string> Create(FaultCase fault)
     {
         if (fault.Guest is not { } guest)
         {

@@ -18,7 +18,7 @@ internal static class FaultLocator
     /// <summary>A VM's reboot task ends with the VM off, and a start task follows within this time.</summary>
     private static readonly TimeSpan RebootDuration = TimeSpan.FromMinutes(5);
 
-    public static Fault Locate(
+    public static FaultCase Locate(
         FaultFacts facts,
         ErrorCatalog catalog,
         string target,
@@ -47,7 +47,7 @@ internal static class FaultLocator
     /// Returns a complaint as a question without a symptom, so that a wrong symptom hides no finding. For a storage, that
     /// is a question about its node. Returns null if it would be the same question.
     /// </summary>
-    public static Fault? Broaden(Fault fault, string target)
+    public static FaultCase? Broaden(FaultCase fault, string target)
     {
         var isCluster = ResourceRef.Parse(target).Kind is ResourceKind.Cluster;
         if (
@@ -73,7 +73,7 @@ internal static class FaultLocator
     /// For a question without a symptom, returns what else went wrong with the target within a day: its latest failed
     /// task, a failing replication job and an unexpected reboot.
     /// </summary>
-    public static IEnumerable<Fault> FindOthers(Fault fault, string target)
+    public static IEnumerable<FaultCase> FindOthers(FaultCase fault, string target)
     {
         if (!fault.IsOpenQuestion || fault.StorageName is not null)
         {
@@ -102,7 +102,7 @@ internal static class FaultLocator
     }
 
     /// <summary>Whether the same kind of task has since succeeded. A backup job may cover other guests, so it does not count.</summary>
-    public static bool HasSucceededSince(Fault fault, TaskFailure failure) =>
+    public static bool HasSucceededSince(FaultCase fault, TaskFailure failure) =>
         fault.Facts.Tasks.Any(task =>
             task is { IsRunning: false, HasFailed: false }
             && task.StartedAt > failure.Task.StartedAt
@@ -112,7 +112,7 @@ internal static class FaultLocator
         );
 
     /// <summary>Returns the task that rebooted the guest, unless the guest has been started again since.</summary>
-    public static TaskFacts? FindGuestReboot(Fault fault)
+    public static TaskFacts? FindGuestReboot(FaultCase fault)
     {
         var tasks = GetTasks(fault, fault.At).Where(task => task.Vmid == fault.Guest?.Vmid && !task.HasFailed).ToList();
         var reboot = tasks.Find(task => task.Type is "qmreboot" or "vzreboot" or "qmreset");
@@ -125,7 +125,7 @@ internal static class FaultLocator
         later.Type == failed.Type
         || (later.IsStart || later.IsStop) && Symptoms.FromTaskType(later.Type) == Symptoms.FromTaskType(failed.Type);
 
-    private static Fault ResolveTarget(Fault fault, string target)
+    private static FaultCase ResolveTarget(FaultCase fault, string target)
     {
         var resource = ResourceRef.Parse(target);
         if (resource.Kind is ResourceKind.Guest)
@@ -144,7 +144,7 @@ internal static class FaultLocator
     }
 
     /// <summary>Replaces a symptom that is missing, or that is another name for the target's state.</summary>
-    private static Symptom InferSymptom(Fault fault)
+    private static Symptom InferSymptom(FaultCase fault)
     {
         var isServiceDown =
             fault.Guest?.Status is "running" && (fault.Facts.Apps.Count > 0 || FindFailingService(fault) is not null);
@@ -167,27 +167,27 @@ internal static class FaultLocator
         };
     }
 
-    private static bool HasFailedToStart(Fault fault, DateTimeOffset until) =>
+    private static bool HasFailedToStart(FaultCase fault, DateTimeOffset until) =>
         FindFailure(fault, Symptom.StartFailed)?.Task.StartedAt is { } at
         && at > fault.At - JournalQuery.History
         && at <= until;
 
-    private static ProblemFacts? FindFailingService(Fault fault) =>
+    private static ProblemFacts? FindFailingService(FaultCase fault) =>
         fault.Facts.Problems.FirstOrDefault(problem => Symptoms.FromAlertKind(problem.Kind) is Symptom.ServiceDown);
 
     /// <summary>A failed start that a successful one has followed is no longer of interest.</summary>
-    private static TaskFailure? FindFailure(Fault fault, Symptom symptom) =>
+    private static TaskFailure? FindFailure(FaultCase fault, Symptom symptom) =>
         FindFailures(fault, symptom, fault.At)
             .OrderBy(failure => HidesFailedBackup(fault, failure))
             .FirstOrDefault(failure => symptom is not Symptom.StartFailed || !HasSucceededSince(fault, failure));
 
     /// <summary>A cancelled backup is never a problem, so an open problem is about an earlier attempt.</summary>
-    private static bool HidesFailedBackup(Fault fault, TaskFailure failure) =>
+    private static bool HidesFailedBackup(FaultCase fault, TaskFailure failure) =>
         failure.Task.Type is "vzdump"
         && fault.Facts.Problems.Any(problem => problem.Kind is AlertKinds.BackupFailed)
         && ErrorCatalog.Categorize("vzdump", [failure.Error]).Any(match => match.Category is ErrorCategory.Cancelled);
 
-    private static IEnumerable<TaskFailure> FindFailures(Fault fault, Symptom symptom, DateTimeOffset until) =>
+    private static IEnumerable<TaskFailure> FindFailures(FaultCase fault, Symptom symptom, DateTimeOffset until) =>
         GetTasks(fault, until)
             .Where(task => task.HasFailed && symptom.Includes(task.Type))
             .SelectMany(TaskFailure.FromTask)
@@ -206,7 +206,7 @@ internal static class FaultLocator
         );
 
     /// <summary>Follows an error that only results from an earlier failure of the guest to that failure.</summary>
-    private static Fault Focus(Fault fault, TaskFailure latest)
+    private static FaultCase Focus(FaultCase fault, TaskFailure latest)
     {
         var failure = Explain(fault, latest);
         if (failure is { Explanation.IsConsequence: true, Vmid: not null })
@@ -226,13 +226,13 @@ internal static class FaultLocator
         return FocusOn(fault, failure);
     }
 
-    private static TaskFailure Explain(Fault fault, TaskFailure failure) =>
+    private static TaskFailure Explain(FaultCase fault, TaskFailure failure) =>
         failure with
         {
             Explanation = fault.Catalog.ExplainTask(failure.Task.Type, failure.Log),
         };
 
-    private static Fault FocusOn(Fault fault, TaskFailure failure) =>
+    private static FaultCase FocusOn(FaultCase fault, TaskFailure failure) =>
         fault with
         {
             Symptom = Symptoms.FromTaskType(failure.Task.Type),
@@ -243,7 +243,7 @@ internal static class FaultLocator
         };
 
     /// <summary>Returns the tasks, newest first. A replication job keeps failing, however old its last run is.</summary>
-    private static IEnumerable<TaskFacts> GetTasks(Fault fault, DateTimeOffset until) =>
+    private static IEnumerable<TaskFacts> GetTasks(FaultCase fault, DateTimeOffset until) =>
         fault
             .Facts.Tasks.Where(task =>
                 task.IsReplication
@@ -252,7 +252,7 @@ internal static class FaultLocator
             .OrderByDescending(task => task.StartedAt);
 
     /// <summary>For a cluster or a shared storage, selects the node that is most likely to show the cause.</summary>
-    private static NodeFacts? SelectNode(Fault fault)
+    private static NodeFacts? SelectNode(FaultCase fault)
     {
         var online = fault.Facts.Nodes.Where(node => node.Online);
         return fault.Symptom switch

@@ -13,7 +13,7 @@ internal static class FaultText
     private const string NoCause = "No cause found.";
 
     /// <summary>Returns the explanation if the symptom is the normal effect of a task.</summary>
-    public static string? ExplainWithoutFault(Fault fault)
+    public static string? ExplainWithoutFault(FaultCase fault)
     {
         if (fault.Guest is not { } guest)
         {
@@ -33,7 +33,7 @@ internal static class FaultText
         return reason is null ? null : $"No fault was found: {reason}.";
     }
 
-    public static string? DescribeFailure(Fault fault)
+    public static string? DescribeFailure(FaultCase fault)
     {
         if (fault.Failure is not { Task: var task } failure)
         {
@@ -62,7 +62,7 @@ internal static class FaultText
         };
     }
 
-    public static string DescribeMissingCause(Fault fault)
+    public static string DescribeMissingCause(FaultCase fault)
     {
         if (fault is { Symptom: Symptom.Rebooted or Symptom.NodeDown, Guest: null, Node.Online: true })
         {
@@ -75,7 +75,7 @@ internal static class FaultText
     }
 
     /// <summary>Returns null unless the symptom is a failed task that was not found.</summary>
-    public static string? DescribeMissingTask(Fault fault)
+    public static string? DescribeMissingTask(FaultCase fault)
     {
         if (fault.Failure is not null || !fault.Symptom.IsTaskFailure())
         {
@@ -97,7 +97,7 @@ internal static class FaultText
     }
 
     /// <summary>Names a later attempt that succeeded, and the other guests that failed in the same backup job.</summary>
-    public static string? DescribeOtherAttempts(Fault fault, string target)
+    public static string? DescribeOtherAttempts(FaultCase fault, string target)
     {
         if (fault.Failure is not { } failure)
         {
@@ -124,7 +124,7 @@ internal static class FaultText
     }
 
     /// <summary>Says where to look when no cause was found. Empty if there is no such place.</summary>
-    public static string SuggestNextStep(Fault fault) =>
+    public static string SuggestNextStep(FaultCase fault) =>
         fault switch
         {
             { Node.Online: false } => $"Check the power, network and console of {fault.Node.Name}.",
@@ -140,7 +140,7 @@ internal static class FaultText
             _ => "Read the node's journal around that time.",
         };
 
-    private static TaskFacts? FindRequestedStop(Fault fault, GuestFacts guest)
+    private static TaskFacts? FindRequestedStop(FaultCase fault, GuestFacts guest)
     {
         var last = fault
             .Facts.Tasks.Where(task => task.Vmid == guest.Vmid && !task.HasFailed && task.StartedAt <= fault.At)
@@ -156,7 +156,7 @@ internal static class FaultText
         return !hasRunSince && (last.StartedAt >= fault.From || guest.Status is "stopped") ? last : null;
     }
 
-    private static bool HasUnreadTasks(Fault fault) =>
+    private static bool HasUnreadTasks(FaultCase fault) =>
         !fault.Facts.HasAllTasks
         || fault.Symptom is Symptom.BackupFailed
             && fault.Facts.Tasks.Any(task =>

@@ -21,7 +21,7 @@ internal static class UnusualLines
     private static readonly TimeSpan BootDuration = TimeSpan.FromSeconds(90);
 
     /// <summary>Returns the latest line of each message, the most telling first, without the messages in the evidence.</summary>
-    public static IReadOnlyList<DiagnosisEvidence> Quote(Fault fault, IReadOnlyList<DiagnosisEvidence> evidence)
+    public static IReadOnlyList<DiagnosisEvidence> Quote(FaultCase fault, IReadOnlyList<DiagnosisEvidence> evidence)
     {
         if (fault.Subject is not FaultSubject.Anything || fault.Failure is not null)
         {
@@ -56,7 +56,7 @@ internal static class UnusualLines
         $"“{PlainText.Shown(line.Text, MaxLineLength)}” ({line.Source})";
 
     /// <summary>Returns null for a line that is not unusual.</summary>
-    private static int? Score(Fault fault, JournalEntry entry, int count, bool isError, bool isNoise)
+    private static int? Score(FaultCase fault, JournalEntry entry, int count, bool isError, bool isNoise)
     {
         var isOwn = fault.Guest is { } guest && fault.Names(entry, guest.Vmid);
         var isKernel = entry.Program is "kernel";
@@ -82,12 +82,12 @@ internal static class UnusualLines
         return isUnusual ? criteria.Where(criterion => criterion.Applies).Sum(criterion => criterion.Points) : null;
     }
 
-    private static bool NamesOwnStorage(Fault fault, JournalEntry entry) =>
+    private static bool NamesOwnStorage(FaultCase fault, JournalEntry entry) =>
         fault is not { Guest: null, StorageName: null }
         && fault.RelatedStorages.Any(storage => StorageErrorRule.Names(entry.Message, storage));
 
     /// <summary>A guest gets its own lines and those of its node. A kill within a cgroup is about one container.</summary>
-    private static IEnumerable<JournalEntry> ListCandidates(Fault fault) =>
+    private static IEnumerable<JournalEntry> ListCandidates(FaultCase fault) =>
         (fault is { Symptom: Symptom.Stopped, Guest.Status: "stopped" } ? fault.PossibleCauses : fault.History).Where(
             entry =>
                 !entry.IsBootSeparator

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
-using static Jarvis.Server.LanguageModels.Providers.JsonFields;
+using static Jarvis.Server.LanguageModels.Providers.ProviderJson;
 
 namespace Jarvis.Server.LanguageModels.Providers;
 

@@ -2,7 +2,7 @@ using System.Collections.Frozen;
 using System.Globalization;
 using System.Text.Json;
 using Jarvis.Server.Platform.Formatting;
-using static Jarvis.Server.LanguageModels.Providers.JsonFields;
+using static Jarvis.Server.LanguageModels.Providers.ProviderJson;
 
 namespace Jarvis.Server.LanguageModels.Providers;
 

@@ -125,7 +125,7 @@ internal sealed class ProviderHttpHandler(string provider, Func<string> getKeyLo
                 throwOnEndOfStream: false,
                 cancellationToken
             );
-            return JsonFields.TryParse(Encoding.UTF8.GetString(buffer, 0, length));
+            return ProviderJson.TryParse(Encoding.UTF8.GetString(buffer, 0, length));
         }
         catch (Exception e) when (e is IOException or HttpRequestException or InvalidOperationException)
         {

@@ -3,7 +3,7 @@ using System.Text.Json;
 using Jarvis.Server.LanguageModels.Providers;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Outbound;
-using static Jarvis.Server.LanguageModels.Providers.JsonFields;
+using static Jarvis.Server.LanguageModels.Providers.ProviderJson;
 
 namespace Jarvis.Server.LanguageModels.Registry;
 

@@ -163,13 +163,13 @@ internal sealed class PromptRefresher(
             // Only a crash leaves an approval unused, and it then expires.
             return approval.State is ApprovalState.Approved
                 ? null
-                : $"Not run: {PlanText.GetTitle(approval)}. The approval expired before the action started. Request it again.";
+                : $"Not run: {ApprovalMessageText.GetTitle(approval)}. The approval expired before the action started. Request it again.";
         }
 
         var outcome = kernel.Invoker.Find(run);
         var isPending =
             outcome is ToolOutcome.Running
             || (outcome is null or ToolOutcome.Unknown && time.GetUtcNow() - _startedAt < ReconciliationTime);
-        return isPending ? null : OutcomeMessage.Describe(PlanText.GetTitle(approval), outcome);
+        return isPending ? null : OutcomeMessage.Describe(ApprovalMessageText.GetTitle(approval), outcome);
     }
 }

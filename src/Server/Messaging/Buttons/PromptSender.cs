@@ -20,13 +20,13 @@ internal sealed class PromptSender(
     public Task SendPlanAsync(MessengerBot bot, LinkedUser user, Approval approval, CancellationToken cancellationToken)
     {
         var prompt = prompts.Create(user, PromptKind.Plan, approval.Id);
-        prompt.PlanDigest = PlanText.CanShow(approval) ? approval.Seen : null;
-        var text = PlanText.Describe(approval, fixes.FindCaution(approval));
+        prompt.PlanDigest = ApprovalMessageText.CanShow(approval) ? approval.Seen : null;
+        var text = ApprovalMessageText.Describe(approval, fixes.FindCaution(approval));
         if (approval.Plan.Steps is not null && text.Length > bot.Messenger.MaxTextLength)
         {
             prompt.PlanDigest = null;
             var link = bot.CreateLink(DashboardLinks.Approval(approval.Id));
-            text = MessengerText.JoinLines(PlanText.DescribeLongJob(approval), link);
+            text = MessengerText.JoinLines(ApprovalMessageText.DescribeLongJob(approval), link);
         }
         else if (Approvals.GetMessengerRefusal(approval, user.CreateCaller(bot)) is { } refusal)
         {

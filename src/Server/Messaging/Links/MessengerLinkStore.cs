@@ -84,7 +84,7 @@ internal sealed class MessengerLinkStore(AppDb db, EnrollmentRequirement enrollm
 
     /// <summary>A link follows its account down. For more rights, the user signs in and links the chat again.</summary>
     IReadOnlyList<string> IDelegatedAccess.RestrictRows(AppDbContext context, AccessChange change) =>
-        (change.IsWidening || change.Role is Role.Device) && End(context, change.User)
+        (change.IsWidening || change.Role is AccountRole.Device) && End(context, change.User)
             ? ["ended the Telegram link"]
             : [];
 
@@ -178,7 +178,7 @@ internal sealed class MessengerLinkStore(AppDb db, EnrollmentRequirement enrollm
     private LinkedUser? Resolve(AppDbContext context, MessengerLinkEntity? link) =>
         link is not null
         && link.LinkedAt != DateTimeOffset.UnixEpoch
-        && AccountStore.Find(context, link.UserName) is { Role: >= Role.Viewer } account
+        && AccountStore.Find(context, link.UserName) is { Role: >= AccountRole.Viewer } account
         && account.PasswordChangedAt <= link.LinkedAt
             ? ToUser(link, account)
             : null;

@@ -76,7 +76,7 @@ internal sealed class AlertReconciler(
             var cause = condition.Parent is { } key
                 ? active.GetValueOrDefault(key)?.Id
                 : condition.ExternalCause ?? FindOutage(condition, alert, outages)?.Id;
-            if (alert is null && condition.Measurement is not Measurement.Current)
+            if (alert is null && condition.Measurement is not MeasuredItem.Current)
             {
                 continue;
             }
@@ -144,7 +144,7 @@ internal sealed class AlertReconciler(
             }
         }
 
-        var measurements = conditions.ToLookup(c => c.Key, c => (Measurement?)c.Measurement);
+        var measurements = conditions.ToLookup(c => c.Key, c => (MeasuredItem?)c.Measurement);
         foreach (var alert in active.Values.Where(a => kinds.Contains(a.Kind)).OrderBy(a => a.Cause is null ? 1 : 0))
         {
             var measurement = FindGap(alert) ?? measurements[(alert.Kind, alert.Target)].FirstOrDefault();
@@ -311,19 +311,19 @@ internal sealed class AlertReconciler(
     /// A node that is offline or has stale statistics yields no conditions, which is not a recovery. The state tracker handles
     /// such a node itself, and what an outage has caused ends with it.
     /// </summary>
-    private Measurement? FindGap(Alert alert) =>
+    private MeasuredItem? FindGap(Alert alert) =>
         MeasurementGaps.FindSilentNode(alert, clusters.Find(alert.Cluster)?.Current) switch
         {
             _ when ClusterStateTracker.Kinds.Contains(alert.Kind) => null,
-            not null when alert.Cause is null => Measurement.Missing,
-            { Status: NodeStatus.Unknown } => Measurement.Pending,
+            not null when alert.Cause is null => MeasuredItem.Missing,
+            { Status: NodeStatus.Unknown } => MeasuredItem.Pending,
             _ => null,
         };
 
-    private async Task MarkAsync(Alert alert, Measurement measurement, CancellationToken cancellationToken)
+    private async Task MarkAsync(Alert alert, MeasuredItem measurement, CancellationToken cancellationToken)
     {
-        var marked = alert with { IsNotChecked = measurement is Measurement.Missing };
-        if (measurement is Measurement.Pending || marked.IsNotChecked == alert.IsNotChecked)
+        var marked = alert with { IsNotChecked = measurement is MeasuredItem.Missing };
+        if (measurement is MeasuredItem.Pending || marked.IsNotChecked == alert.IsNotChecked)
         {
             return;
         }

@@ -51,7 +51,7 @@ internal abstract class NodeAlertCheck(TimeProvider time) : IAlertCheck
 
             var earlier = conditions.FindAll(condition => condition.Node == node);
             conditions.RemoveAll(earlier.Contains);
-            conditions.AddRange(found ?? earlier.ConvertAll(c => c with { Measurement = Measurement.Missing }));
+            conditions.AddRange(found ?? earlier.ConvertAll(c => c with { Measurement = MeasuredItem.Missing }));
             if (found is not null)
             {
                 _checkedAt[node] = time.GetTimestamp();

@@ -70,8 +70,8 @@ internal sealed class SensorCheck(TimeProvider time) : IAlertCheck
             )
             {
                 var measurement = context.Cluster.Temperatures.Find(node.Name) is null
-                    ? Measurement.Pending
-                    : Measurement.Missing;
+                    ? MeasuredItem.Pending
+                    : MeasuredItem.Missing;
                 conditions.AddRange(previous.Select(condition => condition with { Measurement = measurement }));
             }
         }
@@ -101,7 +101,7 @@ internal sealed class SensorCheck(TimeProvider time) : IAlertCheck
             {
                 yield return earlier with
                 {
-                    Measurement = Measurement.Missing,
+                    Measurement = MeasuredItem.Missing,
                 };
             }
         }

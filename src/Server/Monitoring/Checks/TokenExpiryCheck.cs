@@ -55,7 +55,7 @@ internal sealed class TokenExpiryCheck(ClusterReaders readers, TimeProvider time
             );
         if (expiries is null)
         {
-            return [.. context.Previous.Select(condition => condition with { Measurement = Measurement.Missing })];
+            return [.. context.Previous.Select(condition => condition with { Measurement = MeasuredItem.Missing })];
         }
 
         var now = time.GetUtcNow();

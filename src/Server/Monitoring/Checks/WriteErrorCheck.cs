@@ -42,7 +42,7 @@ internal sealed class WriteErrorCheck(ClusterReaders readers, AlertStore alerts,
             if (storage.Total is null)
             {
                 var kept = context.Previous.Where(c => c.Target == storage.Ref || c.Parent?.Target == storage.Ref);
-                conditions.AddRange(kept.Select(condition => condition with { Measurement = Measurement.Missing }));
+                conditions.AddRange(kept.Select(condition => condition with { Measurement = MeasuredItem.Missing }));
                 continue;
             }
 

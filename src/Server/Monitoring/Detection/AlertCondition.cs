@@ -5,7 +5,7 @@ using Jarvis.Server.Monitoring.Migration;
 
 namespace Jarvis.Server.Monitoring.Detection;
 
-internal enum Measurement
+internal enum MeasuredItem
 {
     Current,
 
@@ -47,7 +47,7 @@ internal sealed record AlertCondition(
     public IReadOnlyList<string>? CauseKeys { get; init; }
 
     /// <summary>Whether this repeats an earlier result, which keeps an alert open but never raises one.</summary>
-    public Measurement Measurement { get; init; }
+    public MeasuredItem Measurement { get; init; }
 
     /// <summary>Set with <see cref="AlertFacts.Write"/>.</summary>
     public JsonElement? Facts { get; init; }

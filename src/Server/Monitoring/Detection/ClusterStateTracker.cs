@@ -218,7 +218,7 @@ internal sealed class ClusterStateTracker(IReadOnlyList<Alert> active, IReadOnly
 
             var isHidden = unreachableNodes.ContainsKey(guest.Node) || context.IsShutDown(guest.Ref, guest.Node);
             var isEarlier = isHidden && detector.Problem == condition;
-            conditions.Add(isEarlier ? condition with { Measurement = Measurement.Missing } : condition);
+            conditions.Add(isEarlier ? condition with { Measurement = MeasuredItem.Missing } : condition);
         }
 
         var pendingProbes = _guests.Values.Count(g => g is { State: TrackedGuestState.Investigating, StopInfo: null });

@@ -16,7 +16,7 @@ internal sealed record ThresholdBasis(MonitorSettings Settings, IReadOnlyList<Me
     public static List<AlertCondition> AddTo(IEnumerable<AlertCondition> conditions, MonitorSettings settings) =>
         [
             .. conditions.Select(condition =>
-                condition is { Basis: null, Measurement: Measurement.Current }
+                condition is { Basis: null, Measurement: MeasuredItem.Current }
                 && MeasuresByKind.Contains(condition.Kind)
                     ? condition with
                     {

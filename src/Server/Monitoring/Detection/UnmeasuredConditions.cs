@@ -47,7 +47,7 @@ internal sealed class UnmeasuredConditions(IEnumerable<Alert> active)
                 continue;
             }
 
-            var measurement = isOn && !isOverdue ? Measurement.Pending : Measurement.Missing;
+            var measurement = isOn && !isOverdue ? MeasuredItem.Pending : MeasuredItem.Missing;
             held.Add((condition with { Measurement = measurement }, isOn ? since : null));
         }
 

@@ -93,9 +93,9 @@ internal static class ServiceCheckConditions
                 Parent = outage is null ? null : (outage.Kind, outage.Target),
                 Measurement = (isOff || (outage is not null && hasOwnCause), isMeasured) switch
                 {
-                    (true, _) => Measurement.Missing,
-                    (_, true) => Measurement.Current,
-                    _ => Measurement.Pending,
+                    (true, _) => MeasuredItem.Missing,
+                    (_, true) => MeasuredItem.Current,
+                    _ => MeasuredItem.Pending,
                 },
                 Facts = AlertFacts.Write(new ServiceCheckFacts(problems)),
             };

@@ -3,14 +3,14 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Operations.Placement;
 using GuestConfig = Jarvis.Proxmox.GuestConfig;
-using GuestType = Jarvis.Proxmox.GuestType;
+using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 
 namespace Jarvis.Server.Operations.Hardware;
 
 /// <summary>An unlocked guest and its configuration, which includes the pending changes.</summary>
 internal sealed record EditedGuest(GuestHandle Handle, GuestConfig Config, bool IsRunning)
 {
-    public bool IsVm => Handle.Type is GuestType.Qemu;
+    public bool IsVm => Handle.Type is ApiGuestType.Qemu;
 
     public bool IsUnprivileged => Config["unprivileged"] == "1";
 

@@ -131,7 +131,7 @@ internal sealed class EvacuationTools(
     }
 
     /// <summary>Declares the guests as the run's targets, and reports those that cannot move as left behind.</summary>
-    private MigrationBatch BeginBatch(NodeName node, AssignmentRequest request, Assignment assignment, ToolRun run)
+    private MigrationBatch BeginBatch(NodeName node, AssignmentRequest request, GuestAssignment assignment, ToolRun run)
     {
         var batch = new MigrationBatch(request.Cluster, node.Value, SnapshotDeletionPolicy.ForRun(snapshots, run), run)
         {
@@ -180,7 +180,7 @@ internal sealed class EvacuationTools(
     private async Task<EvacuationReport> EvacuateAsync(
         NodeName node,
         AssignmentRequest request,
-        Assignment assignment,
+        GuestAssignment assignment,
         ToolRun run,
         CancellationToken cancellationToken
     )
@@ -194,7 +194,7 @@ internal sealed class EvacuationTools(
     private async Task<EvacuationReport> ReturnAsync(
         NodeName node,
         AssignmentRequest request,
-        Assignment assignment,
+        GuestAssignment assignment,
         ToolRun run,
         CancellationToken cancellationToken
     )
@@ -205,7 +205,7 @@ internal sealed class EvacuationTools(
     }
 
     /// <exception cref="WrongStateException">No guest can be migrated.</exception>
-    private static Plan CreatePlan(Assignment assignment, string route, string refusal)
+    private static Plan CreatePlan(GuestAssignment assignment, string route, string refusal)
     {
         var (migrations, unmovable) = assignment;
         if (migrations.Count == 0)

@@ -7,7 +7,7 @@ using Jarvis.Server.Operations.Placement;
 using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
-using GuestType = Jarvis.Proxmox.GuestType;
+using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
 namespace Jarvis.Server.Operations.Migration;
@@ -90,7 +90,7 @@ internal sealed class GuestMigrator(
         MemoryHeadroom? headroom = null;
         if (isRunning)
         {
-            if (handle.Type is GuestType.Qemu)
+            if (handle.Type is ApiGuestType.Qemu)
             {
                 await MigrationRules.CheckLiveReplicationAsync(handle, target, cancellationToken);
             }

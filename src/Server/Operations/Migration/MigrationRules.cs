@@ -7,7 +7,7 @@ using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Placement;
 using GuestConfig = Jarvis.Proxmox.GuestConfig;
-using GuestType = Jarvis.Proxmox.GuestType;
+using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 using StorageStatus = Jarvis.Server.Clusters.State.StorageStatus;
 
 namespace Jarvis.Server.Operations.Migration;
@@ -29,7 +29,7 @@ internal static class MigrationRules
         GuestHandle handle,
         string target,
         StorageView? targetStorage,
-        Jarvis.Proxmox.Wire.GuestStatus status,
+        Jarvis.Proxmox.Wire.LiveGuestStatus status,
         SnapshotDeletionPolicy policy,
         NodeFactsReader nodes,
         CancellationToken cancellationToken
@@ -119,7 +119,7 @@ internal static class MigrationRules
             if (
                 volume.Storage is { } name
                 && NodeStorages.Find(handle.Cluster, handle.Guest.Node, name) is { Shared: false } storage
-                && (handle.Type is GuestType.Qemu || !CanCopySnapshots(handle, new(volume, storage)))
+                && (handle.Type is ApiGuestType.Qemu || !CanCopySnapshots(handle, new(volume, storage)))
             )
             {
                 var exception = storage.Type == "zfspool" ? ", except to a replication target" : "";
@@ -227,7 +227,7 @@ internal static class MigrationRules
         CancellationToken cancellationToken
     )
     {
-        if (handle.Type is GuestType.Qemu)
+        if (handle.Type is ApiGuestType.Qemu)
         {
             return await handle.Client.CheckMigrationAsync(handle.Guest.Node, handle.Vmid, target, cancellationToken);
         }
@@ -339,7 +339,7 @@ internal static class MigrationRules
         CancellationToken cancellationToken
     )
     {
-        var live = running && handle.Type is GuestType.Qemu;
+        var live = running && handle.Type is ApiGuestType.Qemu;
         var affected = local.FindAll(l =>
             !l.Volume.IsCloudInit && (live || !CanCopySnapshots(handle, l) || LosesSnapshots(l))
         );
@@ -518,5 +518,5 @@ internal static class MigrationRules
     private static bool CanCopySnapshots(GuestHandle handle, LocalVolume local) =>
         local.Storage.Type is "zfspool" or "btrfs"
         // qcow2 on LVM keeps each snapshot in a volume of its own, which a migration does not copy.
-        || (handle.Type is GuestType.Qemu && local.Volume.IsQcow2 && local.Storage.Type != "lvm");
+        || (handle.Type is ApiGuestType.Qemu && local.Volume.IsQcow2 && local.Storage.Type != "lvm");
 }

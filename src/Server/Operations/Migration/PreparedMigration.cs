@@ -1,7 +1,7 @@
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
-using GuestType = Jarvis.Proxmox.GuestType;
+using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 
 namespace Jarvis.Server.Operations.Migration;
 
@@ -19,7 +19,7 @@ internal sealed record PreparedMigration(
     /// <summary>
     /// A running container is stopped on the source node and started on the target. A VM keeps running.
     /// </summary>
-    public bool Interrupts => IsRunning && Handle.Type is GuestType.Lxc;
+    public bool Interrupts => IsRunning && Handle.Type is ApiGuestType.Lxc;
 
     /// <summary>The guests that HA migrates along with this one.</summary>
     public IReadOnlyList<HaDependent> Dependents { get; init; } = [];

@@ -40,7 +40,7 @@ internal sealed record AssignmentRequest(
     }
 }
 
-internal sealed record Assignment(IReadOnlyList<PreparedMigration> Migrations, IReadOnlyList<UnmovableGuest> Unmovable);
+internal sealed record GuestAssignment(IReadOnlyList<PreparedMigration> Migrations, IReadOnlyList<UnmovableGuest> Unmovable);
 
 /// <summary>Finds a node for each of several guests, so that they fit together.</summary>
 internal sealed class TargetAssigner(TargetResolver resolver)
@@ -110,7 +110,7 @@ internal sealed class TargetAssigner(TargetResolver resolver)
     /// Assigns each guest to the suitable node with the most free memory. Each pass assigns from known data, checks all
     /// assignments with Proxmox in parallel, and leaves the refused guests for the next pass.
     /// </summary>
-    public async Task<Assignment> AssignAsync(AssignmentRequest request, CancellationToken cancellationToken)
+    public async Task<GuestAssignment> AssignAsync(AssignmentRequest request, CancellationToken cancellationToken)
     {
         var (cluster, guests, _, _) = request;
         if (guests.Count == 0 || request.Targets.Count == 0)

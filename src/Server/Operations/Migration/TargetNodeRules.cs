@@ -4,7 +4,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Operations.Placement;
 using Jarvis.Server.Operations.Provisioning;
-using GuestStatus = Jarvis.Proxmox.Wire.GuestStatus;
+using LiveGuestStatus = Jarvis.Proxmox.Wire.LiveGuestStatus;
 
 namespace Jarvis.Server.Operations.Migration;
 
@@ -22,14 +22,14 @@ internal sealed class TargetNodeRules(GuestHandle handle, string target, NodeFac
     /// <param name="cancellationToken">Cancels the check.</param>
     /// <exception cref="WrongStateException">The guest is running and cannot run on the target, or a volume is unavailable there.</exception>
     public async Task<TargetNodeCheck> CheckAsync(
-        GuestStatus status,
+        LiveGuestStatus status,
         GuestConfig config,
         IEnumerable<LocalVolume> copied,
         CancellationToken cancellationToken
     )
     {
         var isRunning = status.Status == "running";
-        var guest = new GuestNeeds(handle.Type is GuestType.Qemu, config.Settings) { Home = handle.Guest.Node };
+        var guest = new GuestNeeds(handle.Type is ApiGuestType.Qemu, config.Settings) { Home = handle.Guest.Node };
         var isLive = isRunning && guest.IsVm;
         guest = guest.WithPlacedVolumes(copied.Select(local => local.Volume));
         if (isLive && status.RunningMachine is { } machine)

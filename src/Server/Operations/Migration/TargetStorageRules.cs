@@ -1,7 +1,7 @@
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.State;
-using GuestType = Jarvis.Proxmox.GuestType;
+using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 
 namespace Jarvis.Server.Operations.Migration;
 
@@ -41,7 +41,7 @@ internal static class TargetStorageRules
             );
         }
 
-        var isLive = isRunning && handle.Type is GuestType.Qemu;
+        var isLive = isRunning && handle.Type is ApiGuestType.Qemu;
         foreach (var (volume, source) in local)
         {
             // QEMU copies the disks of a running VM to any storage. All other volumes are exported and imported.
@@ -67,5 +67,5 @@ internal static class TargetStorageRules
         }
     }
 
-    private static string GetContent(GuestHandle handle) => handle.Type is GuestType.Qemu ? "images" : "rootdir";
+    private static string GetContent(GuestHandle handle) => handle.Type is ApiGuestType.Qemu ? "images" : "rootdir";
 }

@@ -281,7 +281,7 @@ internal sealed class UpgradeTools(
     private (GuestHandle Handle, SshAptHost Host) ResolveContainer(GuestRef guest, ClusterKey? cluster)
     {
         var handle = resolver.GetGuest(guest, cluster);
-        if (handle.Type is not Jarvis.Proxmox.GuestType.Lxc)
+        if (handle.Type is not Jarvis.Proxmox.ApiGuestType.Lxc)
         {
             throw new WrongStateException($"{handle.DisplayName} is not a container. Update a VM on the Updates page.");
         }

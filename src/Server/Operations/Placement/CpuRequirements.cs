@@ -17,7 +17,7 @@ internal static class CpuRequirements
         ("x86-64-v4", "avx512bw avx512cd avx512dq avx512f avx512vl"),
     ];
 
-    public static IEnumerable<UnmetRequirement> CheckCount(GuestNeeds guest, NodeFacts node, NodeFacts? home)
+    public static IEnumerable<UnmetRequirement> CheckCount(GuestNeeds guest, NodeCapabilities node, NodeCapabilities? home)
     {
         if (guest.IsVm && guest.Vcpus > node.Cpus)
         {
@@ -31,7 +31,7 @@ internal static class CpuRequirements
         }
     }
 
-    public static IEnumerable<UnmetRequirement> CheckFeatures(GuestNeeds guest, NodeFacts node, NodeFacts? home)
+    public static IEnumerable<UnmetRequirement> CheckFeatures(GuestNeeds guest, NodeCapabilities node, NodeCapabilities? home)
     {
         if (!guest.UsesKvm)
         {

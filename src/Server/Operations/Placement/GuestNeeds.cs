@@ -6,7 +6,7 @@ using Jarvis.Server.Clusters.Rules;
 namespace Jarvis.Server.Operations.Placement;
 
 /// <summary>A file that a guest reads from a storage when it starts.</summary>
-internal sealed record GuestFile(string Key, string Volume, string Content, string Noun)
+internal sealed record RequiredFile(string Key, string Volume, string Content, string Noun)
 {
     public string Storage => Volume.Split(':')[0];
 }
@@ -51,7 +51,7 @@ internal sealed record GuestNeeds(bool IsVm, IReadOnlyDictionary<string, string>
     public IReadOnlyDictionary<string, string> CloudInitFiles =>
         PropertyString.Parse(Volumes.Any(volume => volume.IsCloudInit) ? this["cicustom"] ?? "" : "", "").Parts;
 
-    public IEnumerable<GuestFile> Files
+    public IEnumerable<RequiredFile> Files
     {
         get
         {

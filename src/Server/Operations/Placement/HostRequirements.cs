@@ -26,7 +26,7 @@ internal static class HostRequirements
         ("lxc.net.", "the interfaces of its lxc.net lines"),
     ];
 
-    public static IEnumerable<UnmetRequirement> Check(GuestNeeds guest, NodeFacts node, NodeFacts? home)
+    public static IEnumerable<UnmetRequirement> Check(GuestNeeds guest, NodeCapabilities node, NodeCapabilities? home)
     {
         foreach (var volume in guest.Volumes.Where(volume => volume.IsBoundToNode))
         {

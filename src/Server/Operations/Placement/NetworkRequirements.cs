@@ -10,12 +10,12 @@ internal static class NetworkRequirements
     private const int DefaultMtu = 1500;
 
     /// <summary>False also if the node's bridges are unknown, or the API token may not see this one.</summary>
-    public static bool LacksBridge(NodeFacts node, string name) =>
+    public static bool LacksBridge(NodeCapabilities node, string name) =>
         node.Bridges is not null
         && FindBridge(node, name) is null
         && node.CanSee($"/sdn/zones/localnetwork/{name}", "SDN.Audit", "SDN.Use");
 
-    public static IEnumerable<UnmetRequirement> CheckBridges(GuestNeeds guest, NodeFacts node, NodeFacts? home)
+    public static IEnumerable<UnmetRequirement> CheckBridges(GuestNeeds guest, NodeCapabilities node, NodeCapabilities? home)
     {
         foreach (var (key, options) in guest.Networks)
         {
@@ -50,7 +50,7 @@ internal static class NetworkRequirements
         }
     }
 
-    public static IEnumerable<UnmetRequirement> CheckOptions(GuestNeeds guest, NodeFacts node, NodeFacts? home)
+    public static IEnumerable<UnmetRequirement> CheckOptions(GuestNeeds guest, NodeCapabilities node, NodeCapabilities? home)
     {
         foreach (var (key, options) in guest.Networks)
         {
@@ -90,6 +90,6 @@ internal static class NetworkRequirements
         };
     }
 
-    private static NetworkInterface? FindBridge(NodeFacts? node, string? name) =>
+    private static NetworkInterface? FindBridge(NodeCapabilities? node, string? name) =>
         node?.Bridges?.FirstOrDefault(bridge => bridge.Iface == name);
 }

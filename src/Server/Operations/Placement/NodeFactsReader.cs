@@ -35,13 +35,13 @@ internal sealed class NodeFactsReader(LiveCluster cluster, ProxmoxClient client)
     }
 
     /// <summary>Reads only what one of the guests needs.</summary>
-    public async Task<NodeFacts> ReadAsync(
+    public async Task<NodeCapabilities> ReadAsync(
         string node,
         IReadOnlyCollection<GuestNeeds> guests,
         CancellationToken cancellationToken
     )
     {
-        var facts = new NodeFacts(cluster.Current.View, node);
+        var facts = new NodeCapabilities(cluster.Current.View, node);
         if (cluster.Current.Node(node) is not { Status: NodeStatus.Online })
         {
             return facts;
@@ -158,7 +158,7 @@ internal sealed class NodeFactsReader(LiveCluster cluster, ProxmoxClient client)
     }
 
     private async Task<Dictionary<(string Storage, string Content), IReadOnlyList<StorageVolume>?>> ReadFilesAsync(
-        NodeFacts node,
+        NodeCapabilities node,
         IEnumerable<GuestNeeds> guests,
         CancellationToken cancellationToken
     )

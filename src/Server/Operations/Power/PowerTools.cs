@@ -41,7 +41,7 @@ internal sealed class PowerTools(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) => PlanStartAsync(GetGuest(guest, cluster, GuestType.Qemu), cancellationToken);
+    ) => PlanStartAsync(GetGuest(guest, cluster, ApiGuestType.Qemu), cancellationToken);
 
     [PowerTool(Tier.Yellow, Unrecorded = true, Outline = nameof(OutlineStart))]
     [Description("Starts a container.")]
@@ -63,7 +63,7 @@ internal sealed class PowerTools(
         [Target(Kind.Guest, Effect = Effect.Adds)] GuestRef guest,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) => PlanStartAsync(GetGuest(guest, cluster, GuestType.Lxc), cancellationToken);
+    ) => PlanStartAsync(GetGuest(guest, cluster, ApiGuestType.Lxc), cancellationToken);
 
     [PowerTool(Tier.Red, Unrecorded = true, Outline = nameof(OutlineShutdown))]
     [Description("Shuts down a virtual machine gracefully. Can force a stop after the timeout.")]
@@ -87,7 +87,7 @@ internal sealed class PowerTools(
         bool forceAfterTimeout = false,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) => PlanShutdownAsync(GetGuest(guest, cluster, GuestType.Qemu), timeoutS, forceAfterTimeout, cancellationToken);
+    ) => PlanShutdownAsync(GetGuest(guest, cluster, ApiGuestType.Qemu), timeoutS, forceAfterTimeout, cancellationToken);
 
     [PowerTool(Tier.Red, Unrecorded = true, Outline = nameof(OutlineShutdown))]
     [Description("Shuts down a container gracefully. Can force a stop after the timeout.")]
@@ -111,7 +111,7 @@ internal sealed class PowerTools(
         bool forceAfterTimeout = false,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) => PlanShutdownAsync(GetGuest(guest, cluster, GuestType.Lxc), timeoutS, forceAfterTimeout, cancellationToken);
+    ) => PlanShutdownAsync(GetGuest(guest, cluster, ApiGuestType.Lxc), timeoutS, forceAfterTimeout, cancellationToken);
 
     [PowerTool(Tier.Red, Unrecorded = true, Outline = nameof(OutlineStop))]
     [Description("Force stops (powers off) a virtual machine. Unsaved data is lost. Prefer shutdown_vm.")]
@@ -132,7 +132,7 @@ internal sealed class PowerTools(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) => PlanStopAsync(GetGuest(guest, cluster, GuestType.Qemu), cancellationToken);
+    ) => PlanStopAsync(GetGuest(guest, cluster, ApiGuestType.Qemu), cancellationToken);
 
     [PowerTool(Tier.Red, Unrecorded = true, Outline = nameof(OutlineStop))]
     [Description("Force stops (powers off) a container. Unsaved data is lost. Prefer shutdown_container.")]
@@ -153,7 +153,7 @@ internal sealed class PowerTools(
         [Target(Kind.Guest, Effect = Effect.Interrupts)] GuestRef guest,
         ClusterKey? cluster = null,
         CancellationToken cancellationToken = default
-    ) => PlanStopAsync(GetGuest(guest, cluster, GuestType.Lxc), cancellationToken);
+    ) => PlanStopAsync(GetGuest(guest, cluster, ApiGuestType.Lxc), cancellationToken);
 
     [PowerTool(Tier.Red, Outline = nameof(OutlineRestartVm))]
     [Description("Restarts (reboots) a virtual machine.")]
@@ -177,7 +177,7 @@ internal sealed class PowerTools(
         CancellationToken cancellationToken = default
     )
     {
-        var handle = GetGuest(guest, cluster, GuestType.Qemu);
+        var handle = GetGuest(guest, cluster, ApiGuestType.Qemu);
         var plan = await CreatePlanAsync(PowerTransition.Restart, handle, cancellationToken);
         return new(plan, (run, cancellationToken) => power.RestartAsync(handle, run, cancellationToken));
     }
@@ -204,7 +204,7 @@ internal sealed class PowerTools(
         CancellationToken cancellationToken = default
     )
     {
-        var handle = GetGuest(guest, cluster, GuestType.Lxc);
+        var handle = GetGuest(guest, cluster, ApiGuestType.Lxc);
         var transition = PowerTransition.RestartContainer(GuestPowerService.ShutdownTimeout);
         var plan = await CreatePlanAsync(transition, handle, cancellationToken);
         return new(plan, (run, cancellationToken) => power.RestartAsync(handle, run, cancellationToken));
@@ -230,7 +230,7 @@ internal sealed class PowerTools(
         CancellationToken cancellationToken = default
     )
     {
-        var handle = GetGuest(guest, cluster, GuestType.Qemu);
+        var handle = GetGuest(guest, cluster, ApiGuestType.Qemu);
         var plan = await CreatePlanAsync(PowerTransition.Suspend, handle, cancellationToken);
         return new(plan, (run, cancellationToken) => SuspendAsync(handle, run, cancellationToken));
     }
@@ -255,7 +255,7 @@ internal sealed class PowerTools(
         CancellationToken cancellationToken = default
     )
     {
-        var handle = GetGuest(guest, cluster, GuestType.Qemu);
+        var handle = GetGuest(guest, cluster, ApiGuestType.Qemu);
         var plan = await CreatePlanAsync(PowerTransition.Resume, handle, cancellationToken);
         return new(plan, (run, cancellationToken) => ResumeAsync(handle, run, cancellationToken));
     }
@@ -277,13 +277,13 @@ internal sealed class PowerTools(
     private static StepOutline OutlineResume() => PowerTransition.Resume.CreateOutline();
 
     /// <exception cref="WrongStateException">The guest is of the other type.</exception>
-    private GuestHandle GetGuest(GuestRef guest, ClusterKey? cluster, GuestType type)
+    private GuestHandle GetGuest(GuestRef guest, ClusterKey? cluster, ApiGuestType type)
     {
         var handle = resolver.GetGuest(guest, cluster);
         if (handle.Type != type)
         {
             throw new WrongStateException(
-                $"{handle.DisplayName} is not a {(type == GuestType.Qemu ? "VM" : "container")}. "
+                $"{handle.DisplayName} is not a {(type == ApiGuestType.Qemu ? "VM" : "container")}. "
                     + $"Use the tool for the other guest type."
             )
             {
@@ -345,7 +345,7 @@ internal sealed class PowerTools(
     )
     {
         var report = await power.StartAsync(handle, run, cancellationToken);
-        var shutdown = handle.Type is GuestType.Qemu ? "shutdown_vm" : "shutdown_container";
+        var shutdown = handle.Type is ApiGuestType.Qemu ? "shutdown_vm" : "shutdown_container";
         return UndoableTaskReport.From(report, UndoCall.Create(shutdown, handle));
     }
 
@@ -406,5 +406,5 @@ internal sealed class PowerTools(
     }
 
     private static UndoCall CreateStartCall(GuestHandle handle) =>
-        UndoCall.Create(handle.Type is GuestType.Qemu ? "start_vm" : "start_container", handle);
+        UndoCall.Create(handle.Type is ApiGuestType.Qemu ? "start_vm" : "start_container", handle);
 }

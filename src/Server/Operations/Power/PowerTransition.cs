@@ -4,7 +4,7 @@ using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
-using GuestStatus = Jarvis.Proxmox.Wire.GuestStatus;
+using LiveGuestStatus = Jarvis.Proxmox.Wire.LiveGuestStatus;
 
 namespace Jarvis.Server.Operations.Power;
 
@@ -89,7 +89,7 @@ internal sealed record PowerTransition(string Verb, string From, string To, Plan
     public StepOutline CreateOutline() => new() { Warnings = Warning is null ? [] : [Warning], Undo = Undo };
 
     /// <exception cref="WrongStateException">The guest's current state does not allow the transition.</exception>
-    public Plan CreatePlan(GuestHandle handle, GuestStatus status)
+    public Plan CreatePlan(GuestHandle handle, LiveGuestStatus status)
     {
         if (status.Template is true)
         {
@@ -168,7 +168,7 @@ internal sealed record PowerTransition(string Verb, string From, string To, Plan
         };
     }
 
-    public static bool IsPaused(GuestStatus status) => HaltReasons.FromStatus(status) is not null;
+    public static bool IsPaused(LiveGuestStatus status) => HaltReasons.FromStatus(status) is not null;
 
-    public static string GetState(GuestStatus status) => IsPaused(status) ? Paused : status.Status ?? "unknown";
+    public static string GetState(LiveGuestStatus status) => IsPaused(status) ? Paused : status.Status ?? "unknown";
 }

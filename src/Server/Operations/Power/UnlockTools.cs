@@ -7,7 +7,7 @@ using Jarvis.Server.Clusters.Tools;
 using Jarvis.Server.Hosts.Tools;
 using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.Tools;
-using GuestType = Jarvis.Proxmox.GuestType;
+using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 using TaskNames = Jarvis.Server.Clusters.State.TaskNames;
 using Upid = Jarvis.Proxmox.Upid;
 
@@ -190,7 +190,7 @@ internal sealed class UnlockTools(TargetResolver resolver, ProxmoxTaskRunner tas
             warning: warning
         );
 
-    private static string GetCliName(GuestHandle handle) => handle.Type is GuestType.Lxc ? "pct" : "qm";
+    private static string GetCliName(GuestHandle handle) => handle.Type is ApiGuestType.Lxc ? "pct" : "qm";
 }
 
 /// <summary>The lock that was removed.</summary>

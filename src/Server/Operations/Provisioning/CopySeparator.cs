@@ -2,12 +2,12 @@ using System.Text.Json;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Events;
-using GuestType = Jarvis.Proxmox.GuestType;
+using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 
 namespace Jarvis.Server.Operations.Provisioning;
 
 /// <summary>A copy that a run has requested, and its edits.</summary>
-internal sealed record PendingCopy(string Cluster, string Node, GuestType Type, int Vmid, CopyEdits Edits);
+internal sealed record PendingCopy(string Cluster, string Node, ApiGuestType Type, int Vmid, CopyEdits Edits);
 
 /// <summary>
 /// Separates a copy from its original. The event log records the work that is left, so that

@@ -7,7 +7,7 @@ using Jarvis.Server.Operations.Hardware;
 using Jarvis.Server.Operations.Snapshots;
 using Jarvis.Server.Platform.Tools;
 using GuestConfig = Jarvis.Proxmox.GuestConfig;
-using GuestType = Jarvis.Proxmox.GuestType;
+using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 using StorageView = Jarvis.Server.Clusters.State.StorageView;
 
 namespace Jarvis.Server.Operations.Provisioning;
@@ -50,7 +50,7 @@ internal static partial class DeviceChanges
         CancellationToken cancellationToken
     )
     {
-        var isVm = handle.Type is GuestType.Qemu;
+        var isVm = handle.Type is ApiGuestType.Qemu;
         ValidateMountPath(config, request.MountPath, isVm);
         var storage = SelectStorage(handle, config, request.Storage);
         var slot = FindFreeDiskSlot(handle, config);
@@ -109,7 +109,7 @@ internal static partial class DeviceChanges
         );
         Dictionary<string, string> settings = new(StringComparer.Ordinal);
         List<PlanWarning> warnings = [];
-        if (handle.Type is GuestType.Qemu && request.Network.IpAddress is not null)
+        if (handle.Type is ApiGuestType.Qemu && request.Network.IpAddress is not null)
         {
             RequireCloudInit(handle, config);
         }
@@ -232,7 +232,7 @@ internal static partial class DeviceChanges
     /// <exception cref="WrongStateException">Every slot is in use.</exception>
     public static string FindFreeDiskSlot(GuestHandle handle, GuestConfig config)
     {
-        var (prefix, count) = handle.Type is GuestType.Qemu ? SelectBus(config) : ("mp", MaxMountPoints);
+        var (prefix, count) = handle.Type is ApiGuestType.Qemu ? SelectBus(config) : ("mp", MaxMountPoints);
         return FindFreeSlot(handle, config, prefix, count);
     }
 
@@ -279,7 +279,7 @@ internal static partial class DeviceChanges
     // Another storage could take snapshots or migration away from the guest.
     public static StorageView SelectStorage(GuestHandle handle, GuestConfig config, StorageId? requested)
     {
-        var isVm = handle.Type is GuestType.Qemu;
+        var isVm = handle.Type is ApiGuestType.Qemu;
         var content = isVm ? "images" : "rootdir";
         var bootDisk = isVm
             ? NewGuestFinisher.FindBootDisk(config)
@@ -318,7 +318,7 @@ internal static partial class DeviceChanges
 
     private static string CreateInterface(GuestHandle handle, GuestConfig config, string? without = null)
     {
-        if (handle.Type is GuestType.Qemu)
+        if (handle.Type is ApiGuestType.Qemu)
         {
             return "virtio";
         }

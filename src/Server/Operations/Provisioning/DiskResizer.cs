@@ -3,7 +3,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Platform.Formatting;
-using GuestType = Jarvis.Proxmox.GuestType;
+using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 
 namespace Jarvis.Server.Operations.Provisioning;
 
@@ -88,7 +88,7 @@ internal sealed class DiskResizer(ProxmoxTaskRunner taskRunner)
         }
 
         // From version 8, Proxmox resizes a qcow2 image that has snapshots.
-        if (handle.Type is GuestType.Qemu && volume.IsQcow2 && await IsBeforeVersion8Async(handle, cancellationToken))
+        if (handle.Type is ApiGuestType.Qemu && volume.IsQcow2 && await IsBeforeVersion8Async(handle, cancellationToken))
         {
             var snapshots = (
                 await handle.Client.GetSnapshotsAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken)

@@ -6,7 +6,7 @@ using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Operations.Addresses;
 using Jarvis.Server.Operations.Migration;
 using Jarvis.Server.Operations.Placement;
-using GuestType = Jarvis.Proxmox.GuestType;
+using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 using StorageView = Jarvis.Server.Clusters.State.StorageView;
 
@@ -114,7 +114,7 @@ internal static class GuestCloner
             );
         }
 
-        if (isFullClone && handle.Type is GuestType.Lxc && status.Status == "running")
+        if (isFullClone && handle.Type is ApiGuestType.Lxc && status.Status == "running")
         {
             throw new WrongStateException(
                 $"Cannot create a full clone of {handle.DisplayName} while it is running. Stop the container first."
@@ -201,7 +201,7 @@ internal static class GuestCloner
             : GuestCopies.PlanBesideOriginal(
                 handle.Guest.DisplayName,
                 config,
-                isVm: handle.Type is GuestType.Qemu,
+                isVm: handle.Type is ApiGuestType.Qemu,
                 keepsMacAddresses: false
             );
         var targetStorage = GetTargetStorage(handle, options);
@@ -255,7 +255,7 @@ internal static class GuestCloner
             Storage = options.Storage?.Value,
             Pool = options.Pool,
             Format =
-                handle.Type is GuestType.Qemu && targetStorage is not null ? NewDisks.GetFormat(targetStorage) : null,
+                handle.Type is ApiGuestType.Qemu && targetStorage is not null ? NewDisks.GetFormat(targetStorage) : null,
         };
         return new(handle, request, UsesNextFreeVmid: newVmid is null, copy, plan);
     }
@@ -270,7 +270,7 @@ internal static class GuestCloner
         CancellationToken cancellationToken
     )
     {
-        var clone = new GuestNeeds(handle.Type is GuestType.Qemu, config.Settings).With(
+        var clone = new GuestNeeds(handle.Type is ApiGuestType.Qemu, config.Settings).With(
             options.Changes?.ToList() ?? []
         );
         var networks = GuestNic.From(clone.Settings).ConvertAll(network => network with { Mac = null });
@@ -302,7 +302,7 @@ internal static class GuestCloner
         }
 
         // A clone does not get the unused disks.
-        var guest = new GuestNeeds(handle.Type is GuestType.Qemu, config.Settings) { Home = handle.Guest.Node };
+        var guest = new GuestNeeds(handle.Type is ApiGuestType.Qemu, config.Settings) { Home = handle.Guest.Node };
         var unused = guest.Volumes.Where(volume => volume.IsUnused).Select(volume => volume.Slot);
         var clone = guest.Without(unused).With(options.Changes?.ToList() ?? []) with { Original = guest };
         var found = await nodes.CheckAsync(clone, node, cancellationToken);
@@ -339,7 +339,7 @@ internal static class GuestCloner
             );
         }
 
-        var content = handle.Type is GuestType.Qemu ? "images" : "rootdir";
+        var content = handle.Type is ApiGuestType.Qemu ? "images" : "rootdir";
         var storage = NodeStorages.GetRequired(handle.Cluster, handle.Guest.Node, requested, content);
         if (options.TargetNode?.Value is not { } target || target == handle.Guest.Node)
         {

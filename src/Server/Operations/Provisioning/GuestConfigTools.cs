@@ -6,7 +6,7 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Operations.Hardware;
 using Jarvis.Server.Platform.Tools;
-using GuestType = Jarvis.Proxmox.GuestType;
+using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 using ResourceRef = Jarvis.Server.Clusters.State.ResourceRef;
 
 namespace Jarvis.Server.Operations.Provisioning;
@@ -89,7 +89,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, DiskResizer resi
         var handle = resolver.GetGuest(guest, cluster);
         var edited = await EditedGuest.ReadAsync(handle, cancellationToken);
         var config = edited.Config;
-        if (balloonMib is not null && handle.Type is GuestType.Lxc)
+        if (balloonMib is not null && handle.Type is ApiGuestType.Lxc)
         {
             throw StateErrors.Permanent(
                 $"Cannot set a balloon size for {handle.DisplayName}: containers do not use ballooning.",
@@ -97,12 +97,12 @@ internal sealed class GuestConfigTools(TargetResolver resolver, DiskResizer resi
             );
         }
 
-        if (sockets is not null && handle.Type is GuestType.Lxc)
+        if (sockets is not null && handle.Type is ApiGuestType.Lxc)
         {
             throw StateErrors.Permanent("Containers have no CPU sockets. Set the cores instead.", "sockets");
         }
 
-        if (swapMib is not null && handle.Type is GuestType.Qemu)
+        if (swapMib is not null && handle.Type is ApiGuestType.Qemu)
         {
             throw StateErrors.Permanent("A VM manages its own swap space. Change it inside the guest.", "swap_mib");
         }
@@ -135,7 +135,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, DiskResizer resi
             );
         }
 
-        var change = new GuestChange
+        var change = new GuestConfigChange
         {
             Cores = cores,
             Sockets = sockets,
@@ -218,7 +218,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, DiskResizer resi
         var nextStep = (await handle.ReadConfigAsync(cancellationToken)).OsType is ['w', ..]
             ? "Afterwards, extend the volume in Windows under Disk Management."
             : "You will need to grow the partition and the file system inside the guest. Add space does both.";
-        if (handle.Type is GuestType.Qemu)
+        if (handle.Type is ApiGuestType.Qemu)
         {
             plan = plan with { WarningDetails = [plan.WarningDetails[0], nextStep, .. plan.WarningDetails.Skip(1)] };
         }
@@ -230,7 +230,7 @@ internal sealed class GuestConfigTools(TargetResolver resolver, DiskResizer resi
 
     private async Task<UpdateReport> UpdateAsync(
         GuestHandle handle,
-        GuestChange request,
+        GuestConfigChange request,
         SettingChanges settings,
         ToolRun run,
         CancellationToken cancellationToken

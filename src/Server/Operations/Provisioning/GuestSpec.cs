@@ -1,6 +1,6 @@
 using Jarvis.Safety;
 using Jarvis.Server.Operations.Provisioning.OperatingSystems;
-using GuestType = Jarvis.Proxmox.GuestType;
+using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 using StorageView = Jarvis.Server.Clusters.State.StorageView;
 
 namespace Jarvis.Server.Operations.Provisioning;
@@ -57,9 +57,9 @@ internal sealed record GuestSpec(
 
     public OperatingSystemProfile System => OperatingSystemCatalog.Select(OsType, Source.Volume.Value);
 
-    public GuestType Type => Source.Content == "vztmpl" ? GuestType.Lxc : GuestType.Qemu;
+    public ApiGuestType Type => Source.Content == "vztmpl" ? ApiGuestType.Lxc : ApiGuestType.Qemu;
 
-    public string DiskContent => Type is GuestType.Lxc ? "rootdir" : "images";
+    public string DiskContent => Type is ApiGuestType.Lxc ? "rootdir" : "images";
 
     public static bool SupportsQcow2Tpm(Version? release) => release >= new Version(9, 1);
 
@@ -84,7 +84,7 @@ internal sealed record GuestSpec(
             settings["pool"] = Pool;
         }
 
-        if (Type is GuestType.Lxc)
+        if (Type is ApiGuestType.Lxc)
         {
             AddContainerSettings(settings, storage.Name);
         }

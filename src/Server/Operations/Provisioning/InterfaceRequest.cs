@@ -32,7 +32,7 @@ internal sealed partial record InterfaceRequest(
     /// <param name="to">The state to reach.</param>
     /// <param name="isNew">Whether the request adds the interface.</param>
     public static InterfaceRequest? FindTransition(
-        GuestType type,
+        ApiGuestType type,
         string device,
         InterfaceState from,
         InterfaceState to,
@@ -66,7 +66,7 @@ internal sealed partial record InterfaceRequest(
     }
 
     /// <exception cref="WrongStateException">An argument does not fit the guest.</exception>
-    public void Validate(GuestType type)
+    public void Validate(ApiGuestType type)
     {
         if (MacAddress is not null && !UnicastMacAddress().IsMatch(MacAddress))
         {
@@ -76,17 +76,17 @@ internal sealed partial record InterfaceRequest(
             );
         }
 
-        if (type is GuestType.Qemu && Network.IpAddress is NetworkSettings.Manual)
+        if (type is ApiGuestType.Qemu && Network.IpAddress is NetworkSettings.Manual)
         {
             throw new WrongStateException("Only a container's address can be manual. Use none for a VM.", "ip_address");
         }
     }
 
-    public InterfaceState Apply(GuestType type, InterfaceState state)
+    public InterfaceState Apply(ApiGuestType type, InterfaceState state)
     {
         var value = Network.ApplyLink(ApplyMacAddress(type, state.Value));
         value = SetFlag(SetFlag(value, "firewall", Firewall), "link_down", !Connected);
-        if (type is GuestType.Lxc)
+        if (type is ApiGuestType.Lxc)
         {
             return new(Network.ApplyAddress(value), null);
         }
@@ -117,7 +117,7 @@ internal sealed partial record InterfaceRequest(
         value.Split(',').Select(option => option.Split('=')[^1]).FirstOrDefault(UnicastMacAddress().IsMatch);
 
     // A VM's address is the value of its model, as in virtio=BC:24:11:0A:1B:2C.
-    private string ApplyMacAddress(GuestType type, string value)
+    private string ApplyMacAddress(ApiGuestType type, string value)
     {
         if (MacAddress is null)
         {
@@ -129,7 +129,7 @@ internal sealed partial record InterfaceRequest(
             return value.Replace(current, MacAddress, StringComparison.Ordinal);
         }
 
-        return type is GuestType.Lxc ? NetworkSettings.SetOption(value, "hwaddr", MacAddress) : $"{value}={MacAddress}";
+        return type is ApiGuestType.Lxc ? NetworkSettings.SetOption(value, "hwaddr", MacAddress) : $"{value}={MacAddress}";
     }
 
     private static HashSet<string> GetOptions(InterfaceState state) =>

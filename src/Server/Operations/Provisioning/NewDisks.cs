@@ -2,7 +2,7 @@ using Jarvis.Proxmox;
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Operations.Snapshots;
-using GuestType = Jarvis.Proxmox.GuestType;
+using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 
 namespace Jarvis.Server.Operations.Provisioning;
 
@@ -37,15 +37,15 @@ internal static class NewDisks
     /// <summary>Whether a new disk on this storage can have snapshots.</summary>
     public static async Task<bool> SupportsSnapshotsAsync(
         ProxmoxClient client,
-        GuestType type,
+        ApiGuestType type,
         StorageView storage,
         CancellationToken cancellationToken
     )
     {
-        if (type is GuestType.Lxc || storage.Type != "lvm")
+        if (type is ApiGuestType.Lxc || storage.Type != "lvm")
         {
             return SnapshotRules.HasNativeSnapshots(storage)
-                || (type is GuestType.Qemu && GetFormat(storage) is not null);
+                || (type is ApiGuestType.Qemu && GetFormat(storage) is not null);
         }
 
         var configs = await client.GetStorageConfigAsync(cancellationToken);
@@ -55,7 +55,7 @@ internal static class NewDisks
     /// <summary>Returns a warning if a new guest on this storage cannot have snapshots.</summary>
     public static async Task<IReadOnlyList<PlanWarning>> WarnOfNoSnapshotsAsync(
         ProxmoxClient client,
-        GuestType type,
+        ApiGuestType type,
         StorageView storage,
         CancellationToken cancellationToken
     ) =>

@@ -3,13 +3,13 @@ using Jarvis.Safety;
 using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Platform.Formatting;
-using GuestType = Jarvis.Proxmox.GuestType;
+using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 using LiveCluster = Jarvis.Server.Clusters.State.LiveCluster;
 
 namespace Jarvis.Server.Operations.Provisioning;
 
 /// <summary>A guest that was just created, and the steps that remain.</summary>
-internal sealed record NewGuest(LiveCluster Cluster, ProxmoxClient Client, string Node, GuestType Type, int Vmid)
+internal sealed record NewGuest(LiveCluster Cluster, ProxmoxClient Client, string Node, ApiGuestType Type, int Vmid)
 {
     /// <summary>Returns the settings to change, given the guest's configuration.</summary>
     public Func<GuestConfig, IReadOnlyDictionary<string, string>>? GetSettings { get; init; }
@@ -19,7 +19,7 @@ internal sealed record NewGuest(LiveCluster Cluster, ProxmoxClient Client, strin
 
     public bool Start { get; init; }
 
-    public string DisplayName => $"{(Type is GuestType.Qemu ? "VM" : "container")} {PlanText.FormatNumber(Vmid)}";
+    public string DisplayName => $"{(Type is ApiGuestType.Qemu ? "VM" : "container")} {PlanText.FormatNumber(Vmid)}";
 }
 
 /// <summary>Configures, resizes and starts a guest after its creation.</summary>

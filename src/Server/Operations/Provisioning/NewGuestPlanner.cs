@@ -7,7 +7,7 @@ using Jarvis.Server.Operations.Addresses;
 using Jarvis.Server.Operations.Placement;
 using Jarvis.Server.Operations.Provisioning.OperatingSystems;
 using Jarvis.Server.Platform.Formatting;
-using GuestType = Jarvis.Proxmox.GuestType;
+using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 using NodeStatus = Jarvis.Server.Clusters.State.NodeStatus;
 
 namespace Jarvis.Server.Operations.Provisioning;
@@ -57,7 +57,7 @@ internal static class NewGuestPlanner
         warnings.AddRange(await nodes.WarnOfMaintenanceAsync(node.Value, cancellationToken));
         await RequireSourceAsync(cluster, client, node, source, cancellationToken);
         var storage = NodeStorages.Select(cluster, node.Value, size.Storage, spec.DiskContent);
-        var isVm = spec.Type is GuestType.Qemu;
+        var isVm = spec.Type is ApiGuestType.Qemu;
         var release = isVm ? await NodeRelease.GetAsync(client, node.Value, cancellationToken) : null;
         if (isVm)
         {
@@ -123,7 +123,7 @@ internal static class NewGuestPlanner
         spec switch
         {
             { Login.HasCredentials: true } => [],
-            { Type: GuestType.Lxc } => ["Without a password or SSH key, login is possible only from the node's shell."],
+            { Type: ApiGuestType.Lxc } => ["Without a password or SSH key, login is possible only from the node's shell."],
             { Source.IsCloudImage: true } => ["Without a password or SSH key, nobody can log in to the VM."],
             _ => [],
         };

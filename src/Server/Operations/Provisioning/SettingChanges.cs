@@ -8,7 +8,7 @@ using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Operations.Hardware;
 using Jarvis.Server.Platform.Formatting;
 using GuestConfig = Jarvis.Proxmox.GuestConfig;
-using GuestType = Jarvis.Proxmox.GuestType;
+using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 
 namespace Jarvis.Server.Operations.Provisioning;
 
@@ -43,19 +43,19 @@ internal sealed class SettingChanges
     private const int MaxShownLength = 120;
 
     private readonly GuestHandle _handle;
-    private readonly GuestChange _change;
+    private readonly GuestConfigChange _change;
     private readonly SystemSettings _system;
     private readonly IReadOnlyList<GuestSetting> _unset;
     private readonly List<Row> _rows;
 
-    /// <summary>The new value of each key that <see cref="GuestChange"/> has no property for. Empty removes the key.</summary>
+    /// <summary>The new value of each key that <see cref="GuestConfigChange"/> has no property for. Empty removes the key.</summary>
     private readonly Dictionary<string, string> _systemValues = new(StringComparer.Ordinal);
 
     /// <exception cref="WrongStateException">A setting cannot be unset.</exception>
     public SettingChanges(
         GuestHandle handle,
         GuestConfig config,
-        GuestChange change,
+        GuestConfigChange change,
         SystemSettings system,
         IReadOnlyList<GuestSetting> unset
     )
@@ -64,7 +64,7 @@ internal sealed class SettingChanges
         _change = change;
         _system = system;
         _unset = unset;
-        var isVm = handle.Type is GuestType.Qemu;
+        var isVm = handle.Type is ApiGuestType.Qemu;
         var memory = config.MemoryMib ?? (isVm ? null : DefaultMemoryMib);
         var tags = config.Tags.Count == 0 ? null : ToArray(config.Tags);
         var newTags = change.Tags is null

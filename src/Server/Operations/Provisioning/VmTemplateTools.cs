@@ -10,7 +10,7 @@ using Jarvis.Server.Platform.Formatting;
 using Jarvis.Server.Platform.References;
 using Jarvis.Server.Platform.Tools;
 using GuestConfig = Jarvis.Proxmox.GuestConfig;
-using GuestType = Jarvis.Proxmox.GuestType;
+using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 
 namespace Jarvis.Server.Operations.Provisioning;
 
@@ -77,7 +77,7 @@ internal sealed class VmTemplateTools(
     )
     {
         var handle = resolver.GetGuest(template, cluster);
-        if (handle is not { Type: GuestType.Qemu, Guest.Template: true })
+        if (handle is not { Type: ApiGuestType.Qemu, Guest.Template: true })
         {
             throw new WrongStateException($"{handle.DisplayName} is not a VM template. Clone it instead.", "template");
         }
@@ -147,7 +147,7 @@ internal sealed class VmTemplateTools(
     )
     {
         var report = await GuestCloner.CloneAsync(taskRunner, separator, clone, run, cancellationToken);
-        var guest = new NewGuest(clone.Source.Cluster, clone.Source.Client, clone.Node, GuestType.Qemu, report.Vmid)
+        var guest = new NewGuest(clone.Source.Cluster, clone.Source.Client, clone.Node, ApiGuestType.Qemu, report.Vmid)
         {
             // The clone has its own MAC addresses, so the settings start from its configuration.
             GetSettings = config => GetSettings(config, overrides),

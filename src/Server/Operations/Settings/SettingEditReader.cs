@@ -34,7 +34,7 @@ internal sealed class SettingEditReader(TargetResolver resolver, IServiceProvide
         if (handle is not null && call.Path["node"] is { } node)
         {
             // Proxmox itself would edit a VM's firewall through the path of a container.
-            var type = handle.Type is Proxmox.GuestType.Qemu ? "qemu" : "lxc";
+            var type = handle.Type is Proxmox.ApiGuestType.Qemu ? "qemu" : "lxc";
             if (call.Path.Template.Text.Split('/')[3] != type)
             {
                 throw StateErrors.Permanent(

@@ -43,8 +43,8 @@ internal sealed class StorageRules : ISettingRules
             RequireRemovable(edit, edit.Before!);
         }
 
-        await StorageUse.RequireUnusedAsync(edit, cancellationToken);
-        await StorageUse.WarnOfBackupsAsync(edit, cancellationToken);
+        await StorageUseRules.RequireUnusedAsync(edit, cancellationToken);
+        await StorageUseRules.WarnOfBackupsAsync(edit, cancellationToken);
     }
 
     private static void RequireValid(SettingEdit edit, RequestParameters storage)

@@ -51,7 +51,7 @@ internal static class SnapshotRules
             return null;
         }
 
-        if (handle.Type is GuestType.Lxc)
+        if (handle.Type is ApiGuestType.Lxc)
         {
             return $"{volume.Slot} is on {name} ({storage.Type}), which has no container snapshots";
         }
@@ -62,9 +62,9 @@ internal static class SnapshotRules
     }
 
     /// <summary>Whether Proxmox reserves this snapshot name for the guest type.</summary>
-    public static bool IsReservedName(GuestType type, string name) =>
+    public static bool IsReservedName(ApiGuestType type, string name) =>
         name == "current"
-        || (type is GuestType.Qemu ? name.Equals("pending", StringComparison.OrdinalIgnoreCase) : name == "vzdump");
+        || (type is ApiGuestType.Qemu ? name.Equals("pending", StringComparison.OrdinalIgnoreCase) : name == "vzdump");
 
     /// <param name="handle">The guest.</param>
     /// <param name="savesMemory">Whether the snapshot includes the RAM of a running VM.</param>

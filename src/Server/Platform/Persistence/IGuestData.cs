@@ -13,7 +13,7 @@ internal sealed record GuestKey(string Cluster, int Vmid, string Name)
 internal sealed record GuestDataItem(string Label, string Outcome = "deleted");
 
 /// <summary>A setting that names a guest by its VMID. <c>CreatedAt</c> is set for those that a revocation ends.</summary>
-internal sealed record GuestSetting(int Vmid, DateTimeOffset? CreatedAt = null);
+internal sealed record GuestMention(int Vmid, DateTimeOffset? CreatedAt = null);
 
 /// <summary>Data that is deleted with its guest, so that a later guest with the same VMID does not inherit it.</summary>
 internal interface IGuestData
@@ -23,8 +23,8 @@ internal interface IGuestData
         Task.FromResult<IReadOnlyList<GuestDataItem>>([]);
 
     /// <summary>Lists the settings that nothing but the VMID ties to a guest.</summary>
-    Task<IEnumerable<GuestSetting>> ListSettingsAsync(string cluster, CancellationToken cancellationToken) =>
-        Task.FromResult<IEnumerable<GuestSetting>>([]);
+    Task<IEnumerable<GuestMention>> ListSettingsAsync(string cluster, CancellationToken cancellationToken) =>
+        Task.FromResult<IEnumerable<GuestMention>>([]);
 
     /// <summary>Ends what would harm a guest that may be another one, such as access to it. Deletes nothing else.</summary>
     Task RevokeAsync(GuestKey guest, CancellationToken cancellationToken) => Task.CompletedTask;

@@ -60,7 +60,7 @@ internal static class HaRulesApi
 
     public static void AddRule(ApiCall call, Utf8JsonWriter json)
     {
-        var rule = new HaRule(call.GetRequired("rule"), call.GetList("resources"))
+        var rule = new VirtualHaRule(call.GetRequired("rule"), call.GetList("resources"))
         {
             Disabled = call.GetFlag("disable"),
         };

@@ -73,7 +73,7 @@ internal static class ResourcesApi
         }
     }
 
-    private static void WriteGuest(VirtualCluster cluster, in GuestRow row, Utf8JsonWriter json)
+    private static void WriteGuest(VirtualCluster cluster, in VirtualGuestRow row, Utf8JsonWriter json)
     {
         var guest = row.Guest;
         Span<char> id = stackalloc char[24];

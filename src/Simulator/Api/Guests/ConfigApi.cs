@@ -57,7 +57,7 @@ internal static class ConfigApi
             ReadSettings(call),
             call.GetList("delete"),
             call.GetOptional("digest"),
-            PowerApi.SkipLock(call),
+            SimulatedPowerApi.SkipLock(call),
             call.GetList("revert")
         );
         call.Context.ClusterLog.AddConfigUpdate(call);
@@ -73,7 +73,7 @@ internal static class ConfigApi
                 call.User,
                 call.GetList("delete"),
                 call.GetOptional("digest"),
-                PowerApi.SkipLock(call),
+                SimulatedPowerApi.SkipLock(call),
                 call.GetList("revert")
             )
         );
@@ -112,7 +112,7 @@ internal static class ConfigApi
                 call.GetRequired("size"),
                 call.User,
                 call.GetOptional("digest"),
-                PowerApi.SkipLock(call)
+                SimulatedPowerApi.SkipLock(call)
             )
         );
 
@@ -191,7 +191,7 @@ internal static class ConfigApi
             .Arguments.Where(a => !ControlParameters.Contains(a.Key))
             .ToDictionary(a => a.Key, a => a.Value[0], StringComparer.Ordinal);
         DeviceAccess.Require(call.Context.Access, call.Permissions, settings);
-        foreach (var disk in settings.Select(s => GuestDisk.Parse(s.Key, s.Value)).OfType<GuestDisk>())
+        foreach (var disk in settings.Select(s => VirtualGuestDisk.Parse(s.Key, s.Value)).OfType<VirtualGuestDisk>())
         {
             // STORAGE:SIZE allocates a volume.
             if (disk.Volume.Split(':') is [var storage, var size] && size.All(char.IsAsciiDigit))
@@ -223,7 +223,7 @@ internal static class ConfigApi
             call.GetOptional(name)
         );
         var baseName = name.TrimEnd('0', '1', '2', '3', '4', '5', '6', '7', '8', '9');
-        var drive = GuestDisk.Parse(name, call.GetOptional(name) ?? call.Guest.Config[name] ?? "");
+        var drive = VirtualGuestDisk.Parse(name, call.GetOptional(name) ?? call.Guest.Config[name] ?? "");
         var privilege = baseName switch
         {
             _ when drive is { IsCdrom: true, IsCloudInit: false } => "VM.Config.CDROM",

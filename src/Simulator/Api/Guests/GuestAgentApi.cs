@@ -155,7 +155,7 @@ internal static class GuestAgentApi
         json.WriteEndObject();
     }
 
-    private static void WriteAddresses(Utf8JsonWriter json, GuestInterface nic, bool prefixAsText) =>
+    private static void WriteAddresses(Utf8JsonWriter json, VirtualGuestInterface nic, bool prefixAsText) =>
         json.WriteObjectArray(nic.Addresses, address =>
         {
             json.WriteString("ip-address"u8, address.Address);
@@ -170,7 +170,7 @@ internal static class GuestAgentApi
             }
         });
 
-    private static string? FindCidr(GuestInterface nic, bool v6) =>
+    private static string? FindCidr(VirtualGuestInterface nic, bool v6) =>
         nic.Addresses.FirstOrDefault(a => a.V6 == v6) is { } address
             ? string.Create(null, $"{address.Address}/{address.Prefix}")
             : null;

@@ -116,7 +116,7 @@ internal static class GuestsApi
         }
     }
 
-    private static void WritePressure(VirtualGuest guest, in GuestSample sample, Utf8JsonWriter json)
+    private static void WritePressure(VirtualGuest guest, in VirtualGuestSample sample, Utf8JsonWriter json)
     {
         ReadOnlySpan<string> names =
         [

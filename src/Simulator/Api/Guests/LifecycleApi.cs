@@ -98,7 +98,7 @@ internal static class LifecycleApi
                 call.User,
                 call.GetFlag("purge"),
                 call.GetFlag("force"),
-                PowerApi.SkipLock(call)
+                SimulatedPowerApi.SkipLock(call)
             )
         );
     }
@@ -158,7 +158,7 @@ internal static class LifecycleApi
 
     private static IEnumerable<string> GetReferencedStorages(ApiCall call) =>
         call
-            .Arguments.Where(a => GuestDisk.IsSlot(a.Key) || a.Key == "storage")
+            .Arguments.Where(a => VirtualGuestDisk.IsSlot(a.Key) || a.Key == "storage")
             .Select(a => a.Key == "storage" ? a.Value[0] : a.Value[0].Split(':')[0])
             .Where(s => call.Cluster.Storages.ContainsKey(s))
             .Distinct();

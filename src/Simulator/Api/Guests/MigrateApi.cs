@@ -90,7 +90,7 @@ internal static class MigrateApi
         json.WriteEndObject();
     }
 
-    private static void WriteNodes(MigrationCheck check, ILookup<string, string> blockers, Utf8JsonWriter json)
+    private static void WriteNodes(VirtualMigrationCheck check, ILookup<string, string> blockers, Utf8JsonWriter json)
     {
         json.WriteStringArray("allowed_nodes"u8, check.AllowedNodes.Where(node => !blockers.Contains(node)));
         json.WriteStartObject("not_allowed_nodes"u8);

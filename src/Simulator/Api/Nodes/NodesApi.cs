@@ -22,7 +22,7 @@ internal static class NodesApi
             );
         });
 
-    public static void WriteRow(ApiCall call, NodeRow row, Utf8JsonWriter json, bool includeMetrics)
+    public static void WriteRow(ApiCall call, VirtualNodeRow row, Utf8JsonWriter json, bool includeMetrics)
     {
         var isReachable = call.Cluster.Quorum.CanSee(call.LocalNode, row.Node.Name);
         json.WriteString("id"u8, "node/" + row.Node.Name);

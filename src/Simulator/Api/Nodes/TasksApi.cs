@@ -117,7 +117,7 @@ internal static class TasksApi
     private static VirtualTask Find(ApiCall call, string privilege)
     {
         var text = call.Path["upid"];
-        var upid = Upid.Parse(text)
+        var upid = VirtualUpid.Parse(text)
             ?? throw PveException.InvalidParameter("upid", $"unable to parse worker upid '{text}'");
         if (upid.Node != call.Node)
         {
@@ -136,7 +136,7 @@ internal static class TasksApi
     private static bool IsVisible(ApiCall call, VirtualTask task, string node) =>
         IsOwnTask(call, task.Upid) || call.Permissions.HasAny("/nodes/" + node, Audit);
 
-    private static bool IsOwnTask(ApiCall call, in Upid upid) =>
+    private static bool IsOwnTask(ApiCall call, in VirtualUpid upid) =>
         upid.User == call.User || (!call.Permissions.Principal.IsToken && Principal.Parse(upid.User).User == call.User);
 
     private static string GetStatusCategory(VirtualTask task) =>

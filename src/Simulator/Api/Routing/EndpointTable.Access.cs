@@ -17,7 +17,7 @@ internal static partial class EndpointTable
                 AllowsTokens = false,
             },
             Get("/access/permissions", "all", "path? userid?", AccessApi.Permissions),
-            Get("/access/users", "all", "enabled?:boolean full?:boolean", UsersApi.List),
+            Get("/access/users", "all", "enabled?:boolean full?:boolean", SimulatedUsersApi.List),
             Get("/access/users/{userid}/token", "self or /access/groups User.Modify", "", TokensApi.List),
             Post(
                 "/access/users/{userid}/token/{tokenid}",
@@ -28,7 +28,7 @@ internal static partial class EndpointTable
             Get("/access/domains", "world", "", AccessApi.Domains),
             Get("/access/roles", "all", "", AccessApi.Roles),
             // Simulated users have no second factors.
-            Get("/access/tfa", "all", "", ClusterApi.EmptyList),
+            Get("/access/tfa", "all", "", SimulatedClusterApi.EmptyList),
             Get("/access/acl", "all", "", AccessApi.ListAcl),
             Get("/access/ticket", "world", "", AccessApi.Probe),
             Post("/access/vncticket", "world", "authid path privs vncticket port?:integer", AccessApi.CheckConsole),
@@ -37,21 +37,21 @@ internal static partial class EndpointTable
                 "/access/realm/pam Realm.AllocateUser and /access/groups User.Modify",
                 "userid comment? email? enable?:boolean expire?:integer(0..) firstname? groups? keys? lastname? "
                     + "password?",
-                UsersApi.Add
+                SimulatedUsersApi.Add
             ),
-            Get("/access/users/{userid}", "/access/groups User.Modify|Sys.Audit", "", UsersApi.Read),
+            Get("/access/users/{userid}", "/access/groups User.Modify|Sys.Audit", "", SimulatedUsersApi.Read),
             Put(
                 "/access/users/{userid}",
                 "/access/groups User.Modify",
                 "append?:boolean comment? email? enable?:boolean expire?:integer(0..) firstname? groups? keys? "
                     + "lastname?",
-                UsersApi.Update
+                SimulatedUsersApi.Update
             ),
             Delete(
                 "/access/users/{userid}",
                 "/access/realm/pam Realm.AllocateUser and /access/groups User.Modify",
                 "",
-                UsersApi.Remove
+                SimulatedUsersApi.Remove
             ),
             Get("/access/users/{userid}/token/{tokenid}", "self or /access/groups User.Modify", "", TokensApi.Read),
             Put(
@@ -75,9 +75,9 @@ internal static partial class EndpointTable
             {
                 AllowsTokens = false,
             },
-            Get("/access/groups", "all", "", UsersApi.Groups),
-            Post("/access/groups", "/access/groups Group.Allocate", "groupid comment?", UsersApi.AddGroup),
-            Get("/access/groups/{groupid}", "/access/groups Sys.Audit|Group.Allocate", "", UsersApi.ReadGroup),
+            Get("/access/groups", "all", "", SimulatedUsersApi.Groups),
+            Post("/access/groups", "/access/groups Group.Allocate", "groupid comment?", SimulatedUsersApi.AddGroup),
+            Get("/access/groups/{groupid}", "/access/groups Sys.Audit|Group.Allocate", "", SimulatedUsersApi.ReadGroup),
             Post("/access/roles", "/access Sys.Modify", "roleid privs?", AccessApi.AddRole),
             Get("/access/roles/{roleid}", "all", "", AccessApi.ReadRole),
             Put(

@@ -11,13 +11,13 @@ internal static partial class EndpointTable
 
     private static IEnumerable<PveEndpoint> Cluster() =>
         [
-            Get("/version", "all", "", ClusterApi.Version),
-            Get("/cluster/status", Audit, "", ClusterApi.Status),
+            Get("/version", "all", "", SimulatedClusterApi.Version),
+            Get("/cluster/status", Audit, "", SimulatedClusterApi.Status),
             Get("/cluster/resources", "all", "type?:enum(vm|storage|node|sdn)", ResourcesApi.List),
             Get("/cluster/tasks", "all", "", TasksApi.ClusterList),
-            Get("/cluster/log", "all", "max?:integer(1..)", ClusterApi.Log),
-            Get("/cluster/nextid", "all", "vmid?:vmid", ClusterApi.NextId),
-            Get("/cluster/options", Audit, "", ClusterApi.Options),
+            Get("/cluster/log", "all", "max?:integer(1..)", SimulatedClusterApi.Log),
+            Get("/cluster/nextid", "all", "vmid?:vmid", SimulatedClusterApi.NextId),
+            Get("/cluster/options", Audit, "", SimulatedClusterApi.Options),
             Put(
                 "/cluster/options",
                 "/ Sys.Modify",
@@ -27,20 +27,20 @@ internal static partial class EndpointTable
                     + "language?:enum(ar|ca|da|de|en|es|eu|fa|fr|hr|he|it|ja|ka|kr|nb|nl|nn|pl|pt_BR|ru|sl|sv|tr|ukr|zh_CN|zh_TW) "
                     + "location? mac_prefix? max_workers?:integer(1..) migration? migration_unsecure?:boolean next-id? "
                     + "notify? registered-tags? replication? tag-style? u2f? user-tag-access? webauthn?",
-                ClusterApi.UpdateOptions
+                SimulatedClusterApi.UpdateOptions
             ),
-            Get("/cluster/ha/status/current", Audit, "", HaApi.Current),
-            Get("/cluster/ha/status/manager_status", Audit, "", HaApi.ManagerStatus),
-            Post("/cluster/ha/status/disarm-ha", "/ Sys.Console", "resource-mode:enum(freeze|ignore)", HaApi.Disarm),
-            Post("/cluster/ha/status/arm-ha", "/ Sys.Console", "", HaApi.Arm),
-            Get("/cluster/ha/resources", Audit, "type?:enum(ct|vm)", HaApi.List),
+            Get("/cluster/ha/status/current", Audit, "", SimulatedHaApi.Current),
+            Get("/cluster/ha/status/manager_status", Audit, "", SimulatedHaApi.ManagerStatus),
+            Post("/cluster/ha/status/disarm-ha", "/ Sys.Console", "resource-mode:enum(freeze|ignore)", SimulatedHaApi.Disarm),
+            Post("/cluster/ha/status/arm-ha", "/ Sys.Console", "", SimulatedHaApi.Arm),
+            Get("/cluster/ha/resources", Audit, "type?:enum(ct|vm)", SimulatedHaApi.List),
             Post(
                 "/cluster/ha/resources",
                 "/ Sys.Console",
                 "sid auto-rebalance?:boolean comment? failback?:boolean group? max_relocate?:integer(0..) "
                     + "max_restart?:integer(0..) state?:enum(started|stopped|enabled|disabled|ignored) "
                     + "type?:enum(ct|vm)",
-                HaApi.Add
+                SimulatedHaApi.Add
             ),
             Put(
                 "/cluster/ha/resources/{sid}",
@@ -48,10 +48,10 @@ internal static partial class EndpointTable
                 "auto-rebalance?:boolean comment? delete? digest?:digest failback?:boolean group? "
                     + "max_relocate?:integer(0..) max_restart?:integer(0..) "
                     + "state?:enum(started|stopped|enabled|disabled|ignored)",
-                HaApi.Update
+                SimulatedHaApi.Update
             ),
-            Delete("/cluster/ha/resources/{sid}", "/ Sys.Console", "purge?:boolean", HaApi.Remove),
-            Post("/cluster/ha/resources/{sid}/migrate", "/ Sys.Console", "node:node", HaApi.Migrate),
+            Delete("/cluster/ha/resources/{sid}", "/ Sys.Console", "purge?:boolean", SimulatedHaApi.Remove),
+            Post("/cluster/ha/resources/{sid}/migrate", "/ Sys.Console", "node:node", SimulatedHaApi.Migrate),
             Get("/cluster/ha/groups", Audit, "", HaRulesApi.ListGroups),
             Post(
                 "/cluster/ha/groups",
@@ -108,13 +108,13 @@ internal static partial class EndpointTable
                 "history?:boolean local-only?:boolean node-list? start-time?:integer",
                 MetricsApi.Export
             ),
-            Get("/cluster/config/join", Audit, "node?:node", ClusterApi.Join),
+            Get("/cluster/config/join", Audit, "node?:node", SimulatedClusterApi.Join),
             Get("/pools", "all", "poolid? type?:enum(qemu|lxc|storage)", PoolsApi.List),
             Get("/pools/{poolid}", "/pool/{poolid} Pool.Audit", "type?:enum(qemu|lxc|storage)", PoolsApi.Read),
             Get("/cluster/config/qdevice", Audit, "", QDeviceApi.Status),
-            Get("/cluster/config/nodes", Audit, "", ClusterApi.ConfigNodes),
-            Get("/cluster/config/totem", Audit, "", ClusterApi.Totem),
-            Get("/cluster/ha/resources/{sid}", Audit, "", HaApi.Read),
+            Get("/cluster/config/nodes", Audit, "", SimulatedClusterApi.ConfigNodes),
+            Get("/cluster/config/totem", Audit, "", SimulatedClusterApi.Totem),
+            Get("/cluster/ha/resources/{sid}", Audit, "", SimulatedHaApi.Read),
             Get("/cluster/backup/{id}", Audit, "", BackupJobsApi.Read),
             Get("/cluster/backup/{id}/included_volumes", Audit, "", BackupJobVolumesApi.List),
             Post("/pools", PoolAllocate, "poolid:pool comment?", PoolsApi.Add),
@@ -126,7 +126,7 @@ internal static partial class EndpointTable
                 "/cluster/sdn/zones",
                 "all",
                 "pending?:boolean running?:boolean type?:enum(evpn|faucet|qinq|simple|vlan|vxlan)",
-                ClusterApi.EmptyList
+                SimulatedClusterApi.EmptyList
             ),
         ];
 }

@@ -13,23 +13,23 @@ internal static partial class EndpointTable
                 "/nodes/{node}/lxc/{vmid}/status/start",
                 GuestPower,
                 "debug?:boolean skiplock?:boolean",
-                PowerApi.Start
+                SimulatedPowerApi.Start
             ),
             Post(
                 "/nodes/{node}/lxc/{vmid}/status/stop",
                 GuestPower,
                 "overrule-shutdown?:boolean skiplock?:boolean",
-                PowerApi.Stop
+                SimulatedPowerApi.Stop
             ),
             Post(
                 "/nodes/{node}/lxc/{vmid}/status/shutdown",
                 GuestPower,
                 "forceStop?:boolean timeout?:integer(0..)",
-                PowerApi.Shutdown
+                SimulatedPowerApi.Shutdown
             ),
-            Post("/nodes/{node}/lxc/{vmid}/status/reboot", GuestPower, "timeout?:integer(0..)", PowerApi.Reboot),
-            Post("/nodes/{node}/lxc/{vmid}/status/suspend", GuestPower, "", PowerApi.Suspend),
-            Post("/nodes/{node}/lxc/{vmid}/status/resume", GuestPower, "", PowerApi.Resume),
+            Post("/nodes/{node}/lxc/{vmid}/status/reboot", GuestPower, "timeout?:integer(0..)", SimulatedPowerApi.Reboot),
+            Post("/nodes/{node}/lxc/{vmid}/status/suspend", GuestPower, "", SimulatedPowerApi.Suspend),
+            Post("/nodes/{node}/lxc/{vmid}/status/resume", GuestPower, "", SimulatedPowerApi.Resume),
             Get("/nodes/{node}/lxc/{vmid}/config", GuestAudit, "current?:boolean snapshot?", ConfigApi.Read),
             Put(
                 "/nodes/{node}/lxc/{vmid}/config",

@@ -26,7 +26,7 @@ internal static partial class EndpointTable
             {
                 ExecutionNode = ExecutionNode.Local,
             },
-            Get("/nodes/{node}/version", "all", "", ClusterApi.Version),
+            Get("/nodes/{node}/version", "all", "", SimulatedClusterApi.Version),
             Get(
                 "/nodes/{node}/tasks",
                 "all",

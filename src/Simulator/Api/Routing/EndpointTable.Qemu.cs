@@ -16,34 +16,34 @@ internal static partial class EndpointTable
                 "force-cpu? machine? migratedfrom?:node migration_network? migration_type?:enum(secure|insecure) "
                     + "nets-host-mtu? skiplock?:boolean stateuri? targetstorage? timeout?:integer(0..) "
                     + "with-conntrack-state?:boolean",
-                PowerApi.Start
+                SimulatedPowerApi.Start
             ),
             Post(
                 "/nodes/{node}/qemu/{vmid}/status/stop",
                 GuestPower,
                 "keepActive?:boolean migratedfrom?:node overrule-shutdown?:boolean skiplock?:boolean "
                     + "timeout?:integer(0..)",
-                PowerApi.Stop
+                SimulatedPowerApi.Stop
             ),
             Post(
                 "/nodes/{node}/qemu/{vmid}/status/shutdown",
                 GuestPower,
                 "forceStop?:boolean keepActive?:boolean skiplock?:boolean timeout?:integer(0..)",
-                PowerApi.Shutdown
+                SimulatedPowerApi.Shutdown
             ),
-            Post("/nodes/{node}/qemu/{vmid}/status/reboot", GuestPower, "timeout?:integer(0..)", PowerApi.Reboot),
-            Post("/nodes/{node}/qemu/{vmid}/status/reset", GuestPower, "skiplock?:boolean", PowerApi.Reset),
+            Post("/nodes/{node}/qemu/{vmid}/status/reboot", GuestPower, "timeout?:integer(0..)", SimulatedPowerApi.Reboot),
+            Post("/nodes/{node}/qemu/{vmid}/status/reset", GuestPower, "skiplock?:boolean", SimulatedPowerApi.Reset),
             Post(
                 "/nodes/{node}/qemu/{vmid}/status/suspend",
                 GuestPower,
                 "skiplock?:boolean statestorage?:storage todisk?:boolean",
-                PowerApi.Suspend
+                SimulatedPowerApi.Suspend
             ),
             Post(
                 "/nodes/{node}/qemu/{vmid}/status/resume",
                 GuestPower,
                 "nocheck?:boolean skiplock?:boolean",
-                PowerApi.Resume
+                SimulatedPowerApi.Resume
             ),
             Get("/nodes/{node}/qemu/{vmid}/config", GuestAudit, "current?:boolean snapshot?", ConfigApi.Read),
             Get("/nodes/{node}/qemu/{vmid}/pending", GuestAudit, "", ConfigApi.Pending),

@@ -36,7 +36,7 @@ internal static class BackupJobsApi
     {
         call.Cluster.Quorum.Require(call.LocalNode);
         var id = call.GetOptional("id") ?? "backup-" + Guid.NewGuid().ToString("N")[..12].Insert(8, "-");
-        var job = new BackupJob
+        var job = new VirtualBackupJob
         {
             Id = id,
             Prune = "",
@@ -103,7 +103,7 @@ internal static class BackupJobsApi
         }
     }
 
-    private static void Apply(ApiCall call, BackupJob job)
+    private static void Apply(ApiCall call, VirtualBackupJob job)
     {
         var delete = call.GetList("delete");
         job.Schedule = call.GetOptional("schedule") ?? call.GetOptional("starttime") ?? job.Schedule;
@@ -131,7 +131,7 @@ internal static class BackupJobsApi
     }
 
     /// <summary>A new selection replaces the other kinds, and an exclusion list implies all guests.</summary>
-    private static void KeepOneSelection(ApiCall call, BackupJob job)
+    private static void KeepOneSelection(ApiCall call, VirtualBackupJob job)
     {
         job.All |= job.Exclude.Count > 0 && job.Pool is null;
         if (call.Arguments.ContainsKey("vmid"))
@@ -177,7 +177,7 @@ internal static class BackupJobsApi
         }
     }
 
-    private static void Write(BackupJob job, Utf8JsonWriter json)
+    private static void Write(VirtualBackupJob job, Utf8JsonWriter json)
     {
         json.WriteString("id"u8, job.Id);
         json.WriteString("type"u8, "vzdump");

@@ -163,7 +163,7 @@ internal static class ContentApi
             }));
     }
 
-    private static IReadOnlyList<(StorageVolume Volume, string Mark)> PreviewPrune(ApiCall call) =>
+    private static IReadOnlyList<(VirtualStorageVolume Volume, string Mark)> PreviewPrune(ApiCall call) =>
         call.Cluster.Backups.PreviewPrune(
             call.Node,
             call.Path["storage"],
@@ -186,7 +186,7 @@ internal static class ContentApi
         return volume.Contains(':', StringComparison.Ordinal) ? volume : $"{call.Path["storage"]}:{volume}";
     }
 
-    private static StorageVolume Find(ApiCall call) =>
+    private static VirtualStorageVolume Find(ApiCall call) =>
         GetActiveStorage(call).Find(VolumeId(call), call.Node)
         ?? throw PveException.Failed($"volume '{VolumeId(call)}' does not exist");
 
@@ -205,7 +205,7 @@ internal static class ContentApi
             : throw PveException.InvalidParameter("filename", "wrong file extension");
     }
 
-    private static bool CanRead(ApiCall call, VirtualStorage storage, StorageVolume volume)
+    private static bool CanRead(ApiCall call, VirtualStorage storage, VirtualStorageVolume volume)
     {
         var path = "/storage/" + storage.Id;
         return call.Permissions.Has(path, Privileges.From("Datastore.Allocate"))
@@ -223,7 +223,7 @@ internal static class ContentApi
             };
     }
 
-    private static void Write(StorageVolume volume, Utf8JsonWriter json)
+    private static void Write(VirtualStorageVolume volume, Utf8JsonWriter json)
     {
         json.WriteString("format"u8, volume.Format);
         json.WriteNumber("size"u8, volume.Size);

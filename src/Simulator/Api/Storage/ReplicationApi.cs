@@ -138,9 +138,9 @@ internal static partial class ReplicationApi
     }
 
     /// <summary>Before <paramref name="filteredSince"/>, one job of a guest that the caller cannot see fails the whole list.</summary>
-    private static List<ReplicationJob> FilterVisible(ApiCall call, IEnumerable<ReplicationJob> jobs, int filteredSince)
+    private static List<VirtualReplicationJob> FilterVisible(ApiCall call, IEnumerable<VirtualReplicationJob> jobs, int filteredSince)
     {
-        List<ReplicationJob> visible = [];
+        List<VirtualReplicationJob> visible = [];
         foreach (var job in jobs)
         {
             if (call.Permissions.HasAnyOnGuest(job.VmId, Audit))
@@ -156,7 +156,7 @@ internal static partial class ReplicationApi
         return visible;
     }
 
-    private static void Write(ApiCall call, ReplicationJob job, Utf8JsonWriter json)
+    private static void Write(ApiCall call, VirtualReplicationJob job, Utf8JsonWriter json)
     {
         json.WriteString("id"u8, job.Id);
         json.WriteString("type"u8, "local");

@@ -34,7 +34,7 @@ internal static class TokensApi
         }
 
         var value = Guid.NewGuid().ToString();
-        var token = new ApiToken(id, new SecretHash(value))
+        var token = new VirtualApiToken(id, new SecretHash(value))
         {
             PrivilegeSeparated = call.GetFlag("privsep", true),
             Expire = call.GetInt("expire") ?? owner.Expire,
@@ -74,22 +74,22 @@ internal static class TokensApi
         call.Context.Access.RemoveToken(GetOwner(call), Find(call).Id);
     }
 
-    public static void Write(ApiToken token, Utf8JsonWriter json)
+    public static void Write(VirtualApiToken token, Utf8JsonWriter json)
     {
         json.WriteString("tokenid"u8, token.Id);
         WriteProperties(token, json);
     }
 
-    public static void WriteProperties(ApiToken token, Utf8JsonWriter json)
+    public static void WriteProperties(VirtualApiToken token, Utf8JsonWriter json)
     {
         json.WriteFlag("privsep"u8, token.PrivilegeSeparated);
         json.WriteNumber("expire"u8, token.Expire);
         json.WriteOptionalString("comment"u8, token.Comment);
     }
 
-    private static Account GetOwner(ApiCall call) => call.Context.Access.Require(call.Path["userid"]);
+    private static VirtualAccount GetOwner(ApiCall call) => call.Context.Access.Require(call.Path["userid"]);
 
-    private static ApiToken Find(ApiCall call) =>
+    private static VirtualApiToken Find(ApiCall call) =>
         call.Context.Access.Read(() => GetOwner(call).Tokens.GetValueOrDefault(call.Path["tokenid"]))
         ?? throw PveException.Failed($"no such token '{call.Path["tokenid"]}' for user '{call.Path["userid"]}'");
 
@@ -101,7 +101,7 @@ internal static class TokensApi
         }
     }
 
-    private static void WriteCreatedToken(Utf8JsonWriter json, Account owner, ApiToken token, string value)
+    private static void WriteCreatedToken(Utf8JsonWriter json, VirtualAccount owner, VirtualApiToken token, string value)
     {
         json.WriteStartObject();
         json.WriteString("full-tokenid"u8, $"{owner.Id}!{token.Id}");

@@ -1,16 +1,16 @@
 namespace Jarvis.Simulator.Engine.Guests;
 
-internal sealed record GuestAddress(string Address, int Prefix, bool V6);
+internal sealed record VirtualGuestAddress(string Address, int Prefix, bool V6);
 
-internal sealed record GuestInterface(
+internal sealed record VirtualGuestInterface(
     string Name,
     string Mac,
-    IReadOnlyList<GuestAddress> Addresses,
+    IReadOnlyList<VirtualGuestAddress> Addresses,
     long RxBytes,
     long TxBytes
 );
 
-internal sealed record GuestOs(
+internal sealed record VirtualGuestOs(
     string Id,
     string Name,
     string PrettyName,
@@ -20,7 +20,7 @@ internal sealed record GuestOs(
     string KernelVersion
 );
 
-internal sealed record GuestFileSystem(
+internal sealed record VirtualGuestFileSystem(
     string Name,
     string MountPoint,
     string Type,

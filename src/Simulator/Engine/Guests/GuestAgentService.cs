@@ -30,24 +30,24 @@ internal sealed class GuestAgentService(VirtualCluster cluster)
         }
     }
 
-    public IReadOnlyList<GuestInterface> GetInterfaces(VirtualGuest guest)
+    public IReadOnlyList<VirtualGuestInterface> GetInterfaces(VirtualGuest guest)
     {
         Ping(guest);
         return BuildInterfaces(guest, guest.Os == "windows" ? "Ethernet" : "ens18");
     }
 
     /// <summary>A container's interfaces; empty while it is stopped.</summary>
-    public IReadOnlyList<GuestInterface> GetContainerInterfaces(VirtualGuest guest) =>
+    public IReadOnlyList<VirtualGuestInterface> GetContainerInterfaces(VirtualGuest guest) =>
         guest.Running ? BuildInterfaces(guest, "eth0") : [];
 
-    public GuestOs GetOs(VirtualGuest guest)
+    public VirtualGuestOs GetOs(VirtualGuest guest)
     {
         Ping(guest);
         return GetGuestOs(guest);
     }
 
     /// <summary>Returns the guest's operating system. Does not need the guest agent.</summary>
-    public static GuestOs GetGuestOs(VirtualGuest guest) =>
+    public static VirtualGuestOs GetGuestOs(VirtualGuest guest) =>
         guest.Os switch
         {
             "windows" => new(
@@ -115,7 +115,7 @@ internal sealed class GuestAgentService(VirtualCluster cluster)
             ),
         };
 
-    public IReadOnlyList<GuestFileSystem> GetFileSystems(VirtualGuest guest)
+    public IReadOnlyList<VirtualGuestFileSystem> GetFileSystems(VirtualGuest guest)
     {
         Ping(guest);
         if (cluster.Faults.OfKind("guest-readonly-mount").Any(f => FaultKind.FindGuest(cluster, f.Target) == guest))
@@ -132,11 +132,11 @@ internal sealed class GuestAgentService(VirtualCluster cluster)
     }
 
     /// <summary>Returns the guest's file systems. Does not need the guest agent.</summary>
-    public IReadOnlyList<GuestFileSystem> GetGuestFileSystems(VirtualGuest guest) =>
+    public IReadOnlyList<VirtualGuestFileSystem> GetGuestFileSystems(VirtualGuest guest) =>
         new GuestDiskSpace(cluster, guest).GetFileSystems();
 
     /// <summary>Trims the guest's file systems and returns them.</summary>
-    public IReadOnlyList<GuestFileSystem> Trim(VirtualGuest guest)
+    public IReadOnlyList<VirtualGuestFileSystem> Trim(VirtualGuest guest)
     {
         Ping(guest);
         new GuestDiskSpace(cluster, guest).Trim();
@@ -198,7 +198,7 @@ internal sealed class GuestAgentService(VirtualCluster cluster)
             ?? throw PveException.Failed($"Agent error: PID {pid} does not exist");
     }
 
-    private List<GuestInterface> BuildInterfaces(VirtualGuest guest, string name)
+    private List<VirtualGuestInterface> BuildInterfaces(VirtualGuest guest, string name)
     {
         var net = guest.Config["net0"] ?? "";
         var mac = net.Split(',')
@@ -208,11 +208,11 @@ internal sealed class GuestAgentService(VirtualCluster cluster)
             .FirstOrDefault()
             ?? "bc:24:11:00:00:01";
         var sample = guest.Sample(cluster.Now);
-        var interfaces = new List<GuestInterface>
+        var interfaces = new List<VirtualGuestInterface>
         {
             new("lo", "00:00:00:00:00:00", [new("127.0.0.1", 8, false), new("::1", 128, true)], 48_000, 48_000),
         };
-        var linkLocal = new GuestAddress("fe80::be24:11ff:fe" + mac[9..11] + ":" + mac[12..14] + mac[15..17], 64, true);
+        var linkLocal = new VirtualGuestAddress("fe80::be24:11ff:fe" + mac[9..11] + ":" + mac[12..14] + mac[15..17], 64, true);
         interfaces.Add(
             new(
                 name,

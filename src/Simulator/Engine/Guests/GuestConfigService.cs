@@ -61,7 +61,7 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
             if (
                 guest.Config[key] is null
                 && guest.Config.Pending.GetValueOrDefault(key) is { } added
-                && GuestDisk.Parse(key, added) is { IsCdrom: false } disk
+                && VirtualGuestDisk.Parse(key, added) is { IsCdrom: false } disk
             )
             {
                 guest.Config.AddUnused(disk.Volume);
@@ -77,7 +77,7 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
 
         foreach (var (key, value) in set)
         {
-            if (guest.Kind == GuestKind.Lxc && GuestDisk.IsSlot(key) && guest.Config.GetFlag("protection"))
+            if (guest.Kind == GuestKind.Lxc && VirtualGuestDisk.IsSlot(key) && guest.Config.GetFlag("protection"))
             {
                 throw PveException.Failed($"can't update CT {guest.VmId} drive '{key}' - protection mode enabled");
             }
@@ -123,7 +123,7 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
     {
         cluster.Quorum.Require(guest.Node);
         guest.CheckLock(skiplock);
-        var amount = GuestDisk.ParseSize(size.TrimStart('+'))
+        var amount = VirtualGuestDisk.ParseSize(size.TrimStart('+'))
             ?? throw PveException.InvalidParameter("size", $"value does not match the regex pattern - got '{size}'");
         if (guest.Kind == GuestKind.Qemu && cluster.Release.Major == 7)
         {
@@ -394,7 +394,7 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
     /// <summary>Returns the value to store: allocates the volume of a disk, or the MAC address of a network device.</summary>
     public string ResolveOption(VirtualGuest guest, string key, string value)
     {
-        if (GuestDisk.IsSlot(key))
+        if (VirtualGuestDisk.IsSlot(key))
         {
             return cluster.Volumes.Resolve(guest, key, value);
         }
@@ -415,7 +415,7 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
         return IsNet(key) ? WithMac(guest.Kind, value) : value;
     }
 
-    public static bool IsQcow2(GuestDisk disk) =>
+    public static bool IsQcow2(VirtualGuestDisk disk) =>
         disk.Volume.EndsWith(".qcow2", StringComparison.Ordinal)
         || disk.Options.Contains("format=qcow2", StringComparison.Ordinal);
 
@@ -447,7 +447,7 @@ internal sealed class GuestConfigService(VirtualCluster cluster)
             return true;
         }
 
-        if (GuestDisk.IsSlot(key))
+        if (VirtualGuestDisk.IsSlot(key))
         {
             return CanHotPlugDisk(guest, key, value);
         }

@@ -22,7 +22,7 @@ internal sealed class GuestDiskSpace(VirtualCluster cluster, VirtualGuest guest)
         ("usr", .14),
     ];
 
-    private readonly List<GuestDisk> _disks =
+    private readonly List<VirtualGuestDisk> _disks =
     [
         .. guest
             .Config.Disks()
@@ -30,7 +30,7 @@ internal sealed class GuestDiskSpace(VirtualCluster cluster, VirtualGuest guest)
             .OrderByDescending(d => d.Slot is "rootfs"),
     ];
 
-    public List<GuestFileSystem> GetFileSystems() => [.. _disks.Select(CreateFileSystem)];
+    public List<VirtualGuestFileSystem> GetFileSystems() => [.. _disks.Select(CreateFileSystem)];
 
     /// <summary>Returns null for any other command.</summary>
     public (int Exit, string Out, string Err)? Run(IReadOnlyList<string> command, string input)
@@ -57,7 +57,7 @@ internal sealed class GuestDiskSpace(VirtualCluster cluster, VirtualGuest guest)
         };
     }
 
-    private GuestFileSystem CreateFileSystem(GuestDisk disk, int index)
+    private VirtualGuestFileSystem CreateFileSystem(VirtualGuestDisk disk, int index)
     {
         var size = disk.IsHostPath && disk.Size == 0 ? ByteSizes.GiB * 1024 : GetPartitionSize(disk);
         var rootShare = guest.DiskUsedWithoutResize(cluster.Now) / (double)Math.Max(1, guest.MaxDisk);
@@ -85,7 +85,7 @@ internal sealed class GuestDiskSpace(VirtualCluster cluster, VirtualGuest guest)
 
     private static string GetDiskName(int index) => $"sd{(char)('a' + index)}";
 
-    private long GetPartitionSize(GuestDisk disk) =>
+    private long GetPartitionSize(VirtualGuestDisk disk) =>
         Math.Min(disk.Size, guest.PartitionSizes.GetValueOrDefault(disk.Slot, disk.Size));
 
     private string ListMounts() =>

@@ -76,7 +76,7 @@ internal sealed class GuestLifecycleService(VirtualCluster cluster)
                 foreach (var (key, value) in options.Where(o => !CreateOnlyOptions.Contains(o.Key)))
                 {
                     guest.Config[key] = cluster.Configs.ResolveOption(guest, key, value);
-                    if (GuestDisk.IsSlot(key))
+                    if (VirtualGuestDisk.IsSlot(key))
                     {
                         run.Log($"{key}: successfully created disk '{guest.Config[key]}'");
                     }
@@ -283,7 +283,7 @@ internal sealed class GuestLifecycleService(VirtualCluster cluster)
             cluster.Add(copy);
             foreach (
                 var (key, value) in source.Values.Where(v =>
-                    !GuestDisk.IsSlot(v.Key) && v.Key is not ("template" or "snaptime")
+                    !VirtualGuestDisk.IsSlot(v.Key) && v.Key is not ("template" or "snaptime")
                 )
             )
             {

@@ -4,7 +4,7 @@ namespace Jarvis.Simulator.Engine.Guests;
 /// A guest's metrics at one point in time. Sizes are in bytes, CPU is a fraction of the guest's vCPUs, and counters run
 /// from its start.
 /// </summary>
-internal readonly record struct GuestSample(
+internal readonly record struct VirtualGuestSample(
     double Cpu,
     long Memory,
     long MemoryHost,

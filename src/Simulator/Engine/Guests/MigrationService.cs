@@ -7,7 +7,7 @@ namespace Jarvis.Simulator.Engine.Guests;
 /// <summary>Checks and runs guest migrations.</summary>
 internal sealed class MigrationService(VirtualCluster cluster)
 {
-    public MigrationCheck Check(VirtualGuest guest)
+    public VirtualMigrationCheck Check(VirtualGuest guest)
     {
         var disks = guest.Config.Disks().Where(d => cluster.Storages.ContainsKey(d.Storage)).ToArray();
         var missing = new SortedDictionary<string, IReadOnlyList<string>>(StringComparer.Ordinal);
@@ -26,7 +26,7 @@ internal sealed class MigrationService(VirtualCluster cluster)
             }
         }
 
-        return new MigrationCheck(
+        return new VirtualMigrationCheck(
             guest.Running,
             allowed,
             missing,
@@ -410,7 +410,7 @@ internal sealed class MigrationService(VirtualCluster cluster)
     }
 
     /// <summary>Only a running VM's disks are mirrored. Other volumes need an export format that the target can import.</summary>
-    private bool CanCopy(GuestDisk disk, string? targetStorage, bool live)
+    private bool CanCopy(VirtualGuestDisk disk, string? targetStorage, bool live)
     {
         var isMirrored = live && !disk.IsUnused && !disk.IsCloudInit && disk.Slot != "tpmstate0";
         if (isMirrored || targetStorage is null or "1")
@@ -439,7 +439,7 @@ internal sealed class MigrationService(VirtualCluster cluster)
     }
 
     /// <summary>The error for a local disk whose snapshots cannot be migrated, or null.</summary>
-    private string? FindSnapshotError(VirtualGuest guest, IEnumerable<GuestDisk> local, string target)
+    private string? FindSnapshotError(VirtualGuest guest, IEnumerable<VirtualGuestDisk> local, string target)
     {
         var hasJob = cluster.Replication.All.Values.Any(r => r.VmId == guest.VmId && r.Target == target);
         foreach (var disk in local.Where(d => !d.IsCloudInit))

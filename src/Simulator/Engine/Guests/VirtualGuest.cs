@@ -20,7 +20,7 @@ internal sealed record GuestSnapshot(
     DateTimeOffset CreatedAt,
     string Description,
     bool WithMemory,
-    GuestConfig Config
+    VirtualGuestConfig Config
 )
 {
     /// <summary>prepare or delete while the task runs.</summary>
@@ -41,7 +41,7 @@ internal sealed class VirtualGuest
     private const long Ext4BytesPerMiB = 996_780;
 
     private readonly List<GuestRun> runs = [];
-    private GuestConfig config = new();
+    private VirtualGuestConfig config = new();
     private double pausedNet;
     private double pausedDisk;
 
@@ -106,7 +106,7 @@ internal sealed class VirtualGuest
     /// <summary>The task that holds the lock on the guest's configuration file.</summary>
     public VirtualTask? LockHolder { get; set; }
 
-    public GuestConfig Config => config;
+    public VirtualGuestConfig Config => config;
     public List<GuestSnapshot> Snapshots { get; } = [];
 
     /// <summary>The snapshot the present state descends from.</summary>
@@ -162,7 +162,7 @@ internal sealed class VirtualGuest
     public bool AgentAlive =>
         Running && AgentConfigured && !AgentBlocked && HungSince is null && PausedAt is null && HaltReason is null;
 
-    public void ReplaceConfig(GuestConfig newConfig)
+    public void ReplaceConfig(VirtualGuestConfig newConfig)
     {
         config = newConfig;
         Refresh();
@@ -193,7 +193,7 @@ internal sealed class VirtualGuest
         Ip = fixedIp is null ? Ip : fixedIp[3..fixedIp.IndexOf('/', StringComparison.Ordinal)];
     }
 
-    public GuestDisk? BootDisk() =>
+    public VirtualGuestDisk? BootDisk() =>
         config
             .Disks()
             .Where(d =>
@@ -253,18 +253,18 @@ internal sealed class VirtualGuest
         }
     }
 
-    public GuestSample Sample(DateTimeOffset at)
+    public VirtualGuestSample Sample(DateTimeOffset at)
     {
         if (StartedAt is not { } started || at < started)
         {
-            return new GuestSample(0, 0, 0, Kind == GuestKind.Lxc ? DiskUsed(at) : 0, 0, 0, 0, 0, 0);
+            return new VirtualGuestSample(0, 0, 0, Kind == GuestKind.Lxc ? DiskUsed(at) : 0, 0, 0, 0, 0, 0);
         }
 
         var counterTime = ToUnixSeconds(PausedAt ?? at);
         var net = Load.NetIntegral(counterTime) - Load.NetIntegral(ToUnixSeconds(started)) - pausedNet;
         var disk = Load.DiskIntegral(counterTime) - Load.DiskIntegral(ToUnixSeconds(started)) - pausedDisk;
         var memory = MemoryAt(at, started);
-        return new GuestSample(
+        return new VirtualGuestSample(
             CpuAt(at, started),
             memory,
             MemoryHost(memory),

@@ -165,7 +165,7 @@ internal sealed class HaController(VirtualCluster cluster)
         }
     }
 
-    private void ManageResource(HaResource resource, VirtualGuest guest)
+    private void ManageResource(VirtualHaResource resource, VirtualGuest guest)
     {
         var node = cluster.Nodes[guest.Node];
         resource.Node = guest.Node;
@@ -255,7 +255,7 @@ internal sealed class HaController(VirtualCluster cluster)
         }
     }
 
-    private void KeepRunning(HaResource resource, VirtualGuest guest)
+    private void KeepRunning(VirtualHaResource resource, VirtualGuest guest)
     {
         if (guest.Running)
         {
@@ -279,7 +279,7 @@ internal sealed class HaController(VirtualCluster cluster)
         cluster.Journal.RunAndLogErrors(() => cluster.Power.StartWorker(guest, Principal.Root, false));
     }
 
-    private void HandleNodeLoss(HaResource resource, VirtualGuest guest, VirtualNode node)
+    private void HandleNodeLoss(VirtualHaResource resource, VirtualGuest guest, VirtualNode node)
     {
         var downtime = cluster.Now - (node.LeftClusterAt ?? cluster.Now);
         if (resource.RequestedState is "disabled" || resource.State is "error")

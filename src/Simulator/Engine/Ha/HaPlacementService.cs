@@ -5,12 +5,12 @@ namespace Jarvis.Simulator.Engine.Ha;
 /// <summary>The HA groups and rules, which decide where the HA manager places a resource.</summary>
 internal sealed class HaPlacementService(VirtualCluster cluster)
 {
-    private readonly SortedDictionary<string, HaGroup> groups = new(StringComparer.Ordinal);
-    private readonly List<HaRule> rules = [];
+    private readonly SortedDictionary<string, VirtualHaGroup> groups = new(StringComparer.Ordinal);
+    private readonly List<VirtualHaRule> rules = [];
 
-    public IReadOnlyCollection<HaGroup> Groups => groups.Values;
+    public IReadOnlyCollection<VirtualHaGroup> Groups => groups.Values;
 
-    public IReadOnlyList<HaRule> Rules => rules;
+    public IReadOnlyList<VirtualHaRule> Rules => rules;
 
     /// <summary>The simulated version 9 has always finished its migration from groups to rules.</summary>
     public void RequireGroupSupport(string failure)
@@ -21,7 +21,7 @@ internal sealed class HaPlacementService(VirtualCluster cluster)
         }
     }
 
-    public void AddGroup(HaGroup group)
+    public void AddGroup(VirtualHaGroup group)
     {
         RequireGroupSupport("cannot create group");
         cluster.Quorum.Require(cluster.Ha.Master);
@@ -46,7 +46,7 @@ internal sealed class HaPlacementService(VirtualCluster cluster)
         groups.Remove(id);
     }
 
-    public void AddRule(HaRule rule)
+    public void AddRule(VirtualHaRule rule)
     {
         cluster.Quorum.Require(cluster.Ha.Master);
         if (rules.Exists(r => r.Id == rule.Id))
@@ -90,9 +90,9 @@ internal sealed class HaPlacementService(VirtualCluster cluster)
     }
 
     /// <summary>The other resources that positive affinity rules keep on this resource's node.</summary>
-    public IReadOnlyList<HaResource> GetDependents(HaResource resource)
+    public IReadOnlyList<VirtualHaResource> GetDependents(VirtualHaResource resource)
     {
-        List<HaResource> together = [resource];
+        List<VirtualHaResource> together = [resource];
         for (var i = 0; i < together.Count; i++)
         {
             together.AddRange([.. GetRelated(together[i], "positive").Except(together)]);
@@ -102,7 +102,7 @@ internal sealed class HaPlacementService(VirtualCluster cluster)
     }
 
     /// <summary>The resources on a node that negative affinity rules keep apart from this one or its dependents.</summary>
-    public IReadOnlyList<HaResource> GetBlockers(HaResource resource, string node) =>
+    public IReadOnlyList<VirtualHaResource> GetBlockers(VirtualHaResource resource, string node) =>
         [
             .. GetDependents(resource)
                 .Append(resource)
@@ -112,7 +112,7 @@ internal sealed class HaPlacementService(VirtualCluster cluster)
         ];
 
     /// <summary>The node's priority for the resource, or null if a restricted group or a strict rule excludes it.</summary>
-    public int? GetPriority(HaResource resource, string node)
+    public int? GetPriority(VirtualHaResource resource, string node)
     {
         string? members;
         bool strict;
@@ -141,7 +141,7 @@ internal sealed class HaPlacementService(VirtualCluster cluster)
     }
 
     /// <summary>The node to which the manager moves a running resource by itself, or null if it stays.</summary>
-    public string? FindBetterNode(HaResource resource)
+    public string? FindBetterNode(VirtualHaResource resource)
     {
         var mustLeave = cluster.Nodes[resource.Node].MaintenanceRequested;
         if (groups.Count == 0 && rules.Count == 0 && !mustLeave && resource.MaintenanceNode is null)
@@ -169,14 +169,14 @@ internal sealed class HaPlacementService(VirtualCluster cluster)
         return best == resource.Node ? null : best;
     }
 
-    private IEnumerable<HaResource> GetRelated(HaResource resource, string affinity) =>
+    private IEnumerable<VirtualHaResource> GetRelated(VirtualHaResource resource, string affinity) =>
         rules
             .Where(r =>
                 r is { Disabled: false, Nodes: null } && r.Affinity == affinity && r.Resources.Contains(resource.Sid)
             )
             .SelectMany(r => r.Resources)
             .Select(sid => cluster.Ha.Resources.GetValueOrDefault(sid))
-            .OfType<HaResource>()
+            .OfType<VirtualHaResource>()
             .Where(r => r != resource && r.RequestedState != "ignored");
 
     private static Dictionary<string, int> ParsePriorities(string list)

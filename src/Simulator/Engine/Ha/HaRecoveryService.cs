@@ -6,10 +6,10 @@ namespace Jarvis.Simulator.Engine.Ha;
 /// <summary>Moves the resources of a fenced node to other nodes, and applies the start failure policy there.</summary>
 internal sealed class HaRecoveryService(VirtualCluster cluster)
 {
-    private readonly Dictionary<HaResource, PendingStart> pendingStarts = [];
+    private readonly Dictionary<VirtualHaResource, PendingStart> pendingStarts = [];
 
     /// <summary>Does nothing if no node is eligible. The HA manager does not check storage or memory.</summary>
-    public void Recover(HaResource resource, VirtualGuest guest)
+    public void Recover(VirtualHaResource resource, VirtualGuest guest)
     {
         if (SelectNode(resource, []) is not { } target)
         {
@@ -38,7 +38,7 @@ internal sealed class HaRecoveryService(VirtualCluster cluster)
     }
 
     /// <summary>Handles the result of a recovered guest's start. Returns false if no such start is pending.</summary>
-    public bool ContinueStart(HaResource resource, VirtualGuest guest)
+    public bool ContinueStart(VirtualHaResource resource, VirtualGuest guest)
     {
         if (!pendingStarts.TryGetValue(resource, out var start))
         {
@@ -84,15 +84,15 @@ internal sealed class HaRecoveryService(VirtualCluster cluster)
         return true;
     }
 
-    private static bool IsActive(HaResource resource) => resource.State is not ("stopped" or "disabled" or "queued");
+    private static bool IsActive(VirtualHaResource resource) => resource.State is not ("stopped" or "disabled" or "queued");
 
-    private void Start(HaResource resource, VirtualGuest guest, PendingStart start)
+    private void Start(VirtualHaResource resource, VirtualGuest guest, PendingStart start)
     {
         resource.State = "starting";
         cluster.Journal.RunAndLogErrors(() => start.Upid = cluster.Power.StartWorker(guest, Principal.Root, false));
     }
 
-    private string? SelectNode(HaResource resource, List<string> failedNodes)
+    private string? SelectNode(VirtualHaResource resource, List<string> failedNodes)
     {
         var nodes = cluster
             .Nodes.Values.Where(n =>

@@ -5,15 +5,15 @@ namespace Jarvis.Simulator.Engine.Ha;
 /// <summary>The HA resources and their requested states.</summary>
 internal sealed class HaResourceService(VirtualCluster cluster)
 {
-    private readonly SortedDictionary<string, HaResource> resources = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, VirtualHaResource> resources = new(StringComparer.Ordinal);
 
-    public IReadOnlyDictionary<string, HaResource> Resources => resources;
+    public IReadOnlyDictionary<string, VirtualHaResource> Resources => resources;
 
     /// <summary>The node whose manager is active.</summary>
     public string Master =>
         cluster.Nodes.Values.FirstOrDefault(n => n.IsMember && n.IsResponding)?.Name ?? cluster.Nodes.Keys.First();
 
-    public HaResource? FindManagedResource(VirtualGuest guest) =>
+    public VirtualHaResource? FindManagedResource(VirtualGuest guest) =>
         resources.GetValueOrDefault(guest.Sid) is { RequestedState: not "ignored" } resource
         && cluster.HaArm.ResourceMode != "ignore"
             ? resource
@@ -36,7 +36,7 @@ internal sealed class HaResourceService(VirtualCluster cluster)
             throw PveException.Failed($"resource ID '{guest.Sid}' already defined");
         }
 
-        resources[guest.Sid] = new HaResource
+        resources[guest.Sid] = new VirtualHaResource
         {
             Sid = guest.Sid,
             VmId = guest.VmId,
@@ -84,13 +84,13 @@ internal sealed class HaResourceService(VirtualCluster cluster)
         }
     }
 
-    public HaResource Get(string sid) =>
+    public VirtualHaResource Get(string sid) =>
         resources.GetValueOrDefault(sid)
         ?? resources.Values.FirstOrDefault(h => VirtualGuest.FormatVmId(h.VmId) == sid)
         ?? throw PveException.Failed($"no such resource '{sid}'");
 
     public void Seed(VirtualGuest guest, string state) =>
-        resources[guest.Sid] = new HaResource
+        resources[guest.Sid] = new VirtualHaResource
         {
             Sid = guest.Sid,
             VmId = guest.VmId,
@@ -99,7 +99,7 @@ internal sealed class HaResourceService(VirtualCluster cluster)
             Node = guest.Node,
         };
 
-    public string RequestState(VirtualGuest guest, HaResource resource, string state, string type, string user) =>
+    public string RequestState(VirtualGuest guest, VirtualHaResource resource, string state, string type, string user) =>
         cluster.Tasks.Launch(cluster.GetLiveNode(guest.Node), type, VirtualGuest.FormatVmId(guest.VmId), user, run =>
         {
             run.Log($"Requesting HA {(state == "started" ? "start" : "stop")} for {guest.TypeLabel} {guest.VmId}");

@@ -18,7 +18,7 @@ internal sealed class JournalService(VirtualCluster cluster)
     /// <summary>
     /// Returns a node's journal, oldest first: recorded events and generated routine messages from the daemons.
     /// </summary>
-    public IReadOnlyList<JournalLine> Read(
+    public IReadOnlyList<VirtualJournalLine> Read(
         VirtualNode node,
         int maxLines = 500,
         string? unit = null,
@@ -41,7 +41,7 @@ internal sealed class JournalService(VirtualCluster cluster)
     public void Write(VirtualNode node, string unit, string text, int priority = 6) =>
         node.Journal.Add(cluster.Now, unit, 900 + (int)(Noise.Key(node.NodeId, unit) % 900), text, priority);
 
-    private static IEnumerable<JournalLine> GenerateRoutineLogLines(
+    private static IEnumerable<VirtualJournalLine> GenerateRoutineLogLines(
         VirtualNode node,
         DateTimeOffset from,
         DateTimeOffset to
@@ -76,7 +76,7 @@ internal sealed class JournalService(VirtualCluster cluster)
             if (at >= from && at <= to && !node.WasOffline(at))
             {
                 var (name, text, priority) = templates[hash % (ulong)templates.Length];
-                yield return new JournalLine(
+                yield return new VirtualJournalLine(
                     at,
                     name,
                     700 + (int)(Noise.Key(node.NodeId, name) % 4000),

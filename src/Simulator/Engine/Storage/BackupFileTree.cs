@@ -12,7 +12,7 @@ internal sealed class BackupFileTree
 {
     private readonly SortedDictionary<string, BackupTreeEntry> entries = new(StringComparer.Ordinal);
 
-    public BackupFileTree(StorageVolume backup)
+    public BackupFileTree(VirtualStorageVolume backup)
     {
         var root = "root.pxar.didx";
         if (backup.Format == "pbs-vm")

@@ -6,14 +6,14 @@ namespace Jarvis.Simulator.Engine.Storage;
 /// <summary>Stores the backup jobs and runs them on schedule.</summary>
 internal sealed class BackupJobScheduler(VirtualCluster cluster)
 {
-    private readonly SortedDictionary<string, BackupJob> jobs = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, VirtualBackupJob> jobs = new(StringComparer.Ordinal);
 
-    public IReadOnlyDictionary<string, BackupJob> All => jobs;
+    public IReadOnlyDictionary<string, VirtualBackupJob> All => jobs;
 
     /// <summary>Whether a job's time passes without a run.</summary>
     public bool SkipsRuns { get; set; }
 
-    public void Seed(BackupJob job) => jobs.Add(job.Id, job);
+    public void Seed(VirtualBackupJob job) => jobs.Add(job.Id, job);
 
     /// <summary>Schedules the first run of the scenario's jobs.</summary>
     public void Start()
@@ -37,7 +37,7 @@ internal sealed class BackupJobScheduler(VirtualCluster cluster)
         }
     }
 
-    public BackupJob Add(BackupJob job)
+    public VirtualBackupJob Add(VirtualBackupJob job)
     {
         cluster.Quorum.Require(cluster.Ha.Master);
         cluster.GetStorage(job.Storage);
@@ -50,7 +50,7 @@ internal sealed class BackupJobScheduler(VirtualCluster cluster)
         return job;
     }
 
-    public BackupJob Get(string id) =>
+    public VirtualBackupJob Get(string id) =>
         jobs.GetValueOrDefault(id) ?? throw PveException.InvalidParameter("id", $"No such job '{id}'");
 
     /// <summary>Recomputes the next run after a job's properties were changed.</summary>
@@ -69,7 +69,7 @@ internal sealed class BackupJobScheduler(VirtualCluster cluster)
     public IEnumerable<VirtualGuest> GetGuestsWithoutBackupJob() =>
         cluster.Guests.Values.Where(g => !g.Template && !jobs.Values.Any(j => j.Enabled && j.Covers(g)));
 
-    private void ScheduleNextRun(BackupJob job)
+    private void ScheduleNextRun(VirtualBackupJob job)
     {
         var next = BackupJobSchedule.GetNextRun(job.Schedule, cluster.Now);
         job.NextRun = next;
@@ -87,7 +87,7 @@ internal sealed class BackupJobScheduler(VirtualCluster cluster)
         });
     }
 
-    private void Run(BackupJob job)
+    private void Run(VirtualBackupJob job)
     {
         foreach (
             var node in cluster.Nodes.Values.Where(n =>

@@ -152,7 +152,7 @@ internal sealed class BackupService(VirtualCluster cluster)
                 cluster.Add(guest);
                 guest.Unbootable = cluster.Faults.FindGuestFault("restore-unbootable", backup.VmId) is not null;
                 run.OnAbort(() => AbortRestore(guest));
-                foreach (var (key, value) in saved.Values.Where(v => !GuestDisk.IsSlot(v.Key)))
+                foreach (var (key, value) in saved.Values.Where(v => !VirtualGuestDisk.IsSlot(v.Key)))
                 {
                     guest.Config[key] = value;
                 }
@@ -211,7 +211,7 @@ internal sealed class BackupService(VirtualCluster cluster)
     }
 
     /// <summary>Returns what pruning with this retention setting would keep and remove.</summary>
-    public IReadOnlyList<(StorageVolume Volume, string Mark)> PreviewPrune(
+    public IReadOnlyList<(VirtualStorageVolume Volume, string Mark)> PreviewPrune(
         string node,
         string storageId,
         string retention,
@@ -233,7 +233,7 @@ internal sealed class BackupService(VirtualCluster cluster)
         ];
     }
 
-    public static StorageVolume CreateBackupVolume(
+    public static VirtualStorageVolume CreateBackupVolume(
         VirtualStorage storage,
         VirtualGuest guest,
         DateTimeOffset at,

@@ -16,10 +16,10 @@ internal static class PruneRules
     ];
 
     /// <summary>Marks each backup of one guest as keep, remove or protected.</summary>
-    public static Dictionary<StorageVolume, string> Mark(IEnumerable<StorageVolume> backups, string spec)
+    public static Dictionary<VirtualStorageVolume, string> Mark(IEnumerable<VirtualStorageVolume> backups, string spec)
     {
         var keepCounts = Parse(spec);
-        var marks = new Dictionary<StorageVolume, string>();
+        var marks = new Dictionary<VirtualStorageVolume, string>();
         var entries = backups.OrderByDescending(b => b.Created).ToList();
         foreach (var backup in entries.Where(b => b.Protected))
         {

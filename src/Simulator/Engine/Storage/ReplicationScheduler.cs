@@ -10,11 +10,11 @@ internal sealed class ReplicationScheduler(VirtualCluster cluster)
 
     /// <summary>Proxmox looks for due jobs once a minute.</summary>
     private static readonly TimeSpan StartDelay = TimeSpan.FromSeconds(8);
-    private readonly SortedDictionary<string, ReplicationJob> jobs = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, VirtualReplicationJob> jobs = new(StringComparer.Ordinal);
 
-    public IReadOnlyDictionary<string, ReplicationJob> All => jobs;
+    public IReadOnlyDictionary<string, VirtualReplicationJob> All => jobs;
 
-    public void Seed(ReplicationJob job) => jobs.Add(job.Id, job);
+    public void Seed(VirtualReplicationJob job) => jobs.Add(job.Id, job);
 
     /// <summary>Schedules the first run of the scenario's jobs.</summary>
     public void Start()
@@ -25,11 +25,11 @@ internal sealed class ReplicationScheduler(VirtualCluster cluster)
         }
     }
 
-    public ReplicationJob Get(string id) =>
+    public VirtualReplicationJob Get(string id) =>
         jobs.GetValueOrDefault(id) ?? throw PveException.Failed($"no such replication job '{id}'");
 
     /// <summary>Like Proxmox, this does not check the target's storages. A new job is due at once.</summary>
-    public void Add(ReplicationJob job)
+    public void Add(VirtualReplicationJob job)
     {
         var guest = cluster.FindGuest(job.VmId) ?? throw PveException.Failed($"Guest '{job.VmId}' does not exist.");
         var error = job switch
@@ -62,7 +62,7 @@ internal sealed class ReplicationScheduler(VirtualCluster cluster)
         RunSoon(job);
     }
 
-    public void RunSoon(ReplicationJob job)
+    public void RunSoon(VirtualReplicationJob job)
     {
         job.LastTry = null;
         cluster.ScheduleAfter(StartDelay, () => Replicate(job));
@@ -85,7 +85,7 @@ internal sealed class ReplicationScheduler(VirtualCluster cluster)
             ? TimeSpan.FromMinutes(minutes)
             : DefaultInterval;
 
-    private List<GuestDisk> GetLocalDisks(VirtualGuest guest) =>
+    private List<VirtualGuestDisk> GetLocalDisks(VirtualGuest guest) =>
         [
             .. guest
                 .Config.Disks()
@@ -105,7 +105,7 @@ internal sealed class ReplicationScheduler(VirtualCluster cluster)
         };
     }
 
-    private void ScheduleNextRun(ReplicationJob job)
+    private void ScheduleNextRun(VirtualReplicationJob job)
     {
         var ticks = GetInterval(job.Schedule).Ticks;
         var next = new DateTimeOffset(((cluster.Now.UtcTicks / ticks) + 1) * ticks, TimeSpan.Zero);
@@ -120,7 +120,7 @@ internal sealed class ReplicationScheduler(VirtualCluster cluster)
         });
     }
 
-    private void Replicate(ReplicationJob job)
+    private void Replicate(VirtualReplicationJob job)
     {
         if (
             jobs.GetValueOrDefault(job.Id) != job
@@ -162,7 +162,7 @@ internal sealed class ReplicationScheduler(VirtualCluster cluster)
         job.Duration = Math.Round(cluster.Random.Between(1.8, 9.0), 3);
     }
 
-    private string? FindError(ReplicationJob job)
+    private string? FindError(VirtualReplicationJob job)
     {
         var target = cluster.Nodes[job.Target];
         if (!target.IsResponding || !target.IsMember)

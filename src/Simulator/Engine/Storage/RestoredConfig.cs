@@ -6,10 +6,10 @@ namespace Jarvis.Simulator.Engine.Storage;
 /// <summary>Merges the parameters of a restore request into the configuration from a backup.</summary>
 internal static class RestoredConfig
 {
-    public static GuestConfig Merge(
+    public static VirtualGuestConfig Merge(
         VirtualCluster cluster,
         GuestKind kind,
-        GuestConfig saved,
+        VirtualGuestConfig saved,
         IReadOnlyDictionary<string, string>? parameters
     )
     {
@@ -30,7 +30,7 @@ internal static class RestoredConfig
 
         foreach (var (key, value) in parameters.Where(p => !GuestLifecycleService.CreateOnlyOptions.Contains(p.Key)))
         {
-            config[key] = GuestDisk.Parse(key, value) is { } disk ? WithRequestedSize(kind, disk) : value;
+            config[key] = VirtualGuestDisk.Parse(key, value) is { } disk ? WithRequestedSize(kind, disk) : value;
         }
 
         foreach (var (key, value) in parameters.Where(p => GuestConfigService.IsNet(p.Key)))
@@ -59,7 +59,7 @@ internal static class RestoredConfig
         return config;
     }
 
-    private static string WithRequestedSize(GuestKind kind, GuestDisk disk)
+    private static string WithRequestedSize(GuestKind kind, VirtualGuestDisk disk)
     {
         if (kind == GuestKind.Qemu)
         {

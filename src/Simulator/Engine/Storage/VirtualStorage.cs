@@ -7,7 +7,7 @@ namespace Jarvis.Simulator.Engine.Storage;
 internal sealed class VirtualStorage
 {
     private readonly Dictionary<string, long> usedByVolumes = new(StringComparer.Ordinal);
-    private readonly List<StorageVolume> volumes = [];
+    private readonly List<VirtualStorageVolume> volumes = [];
 
     public required string Id { get; init; }
 
@@ -62,7 +62,7 @@ internal sealed class VirtualStorage
     /// <summary>The API never returns it.</summary>
     public string? Password { get; set; }
 
-    public IReadOnlyList<StorageVolume> Volumes => volumes;
+    public IReadOnlyList<VirtualStorageVolume> Volumes => volumes;
     public bool IsFile => Type is "dir" or "nfs" or "cifs" or "cephfs";
 
     public bool IsConfiguredOn(string node) => Nodes.Count == 0 || Nodes.Contains(node);
@@ -95,18 +95,18 @@ internal sealed class VirtualStorage
     public double FilledAt(DateTimeOffset at) =>
         FillBytes + (FillPerSecond > 0 && at > FillSince ? FillPerSecond * (at - FillSince).TotalSeconds : 0);
 
-    public StorageVolume? Find(string volid, string node) =>
+    public VirtualStorageVolume? Find(string volid, string node) =>
         volumes.Find(v => v.VolId == volid && (v.Node is null || v.Node == node));
 
-    public IEnumerable<StorageVolume> GetVolumesOn(string node) => volumes.Where(v => v.Node is null || v.Node == node);
+    public IEnumerable<VirtualStorageVolume> GetVolumesOn(string node) => volumes.Where(v => v.Node is null || v.Node == node);
 
-    public void Add(StorageVolume volume)
+    public void Add(VirtualStorageVolume volume)
     {
         volumes.Add(volume);
         TrackUsage(volume, 1);
     }
 
-    public void Remove(StorageVolume volume)
+    public void Remove(VirtualStorageVolume volume)
     {
         if (volumes.Remove(volume))
         {
@@ -114,7 +114,7 @@ internal sealed class VirtualStorage
         }
     }
 
-    public void Resize(StorageVolume volume, long size)
+    public void Resize(VirtualStorageVolume volume, long size)
     {
         TrackUsage(volume, -1);
         volume.Used += (long)((size - volume.Size) * .02);
@@ -123,14 +123,14 @@ internal sealed class VirtualStorage
     }
 
     /// <summary>Returns a volume's space above <paramref name="needed"/> to the storage.</summary>
-    public void Trim(StorageVolume volume, long needed)
+    public void Trim(VirtualStorageVolume volume, long needed)
     {
         TrackUsage(volume, -1);
         volume.Used = Math.Min(volume.Used, needed);
         TrackUsage(volume, 1);
     }
 
-    private void TrackUsage(StorageVolume volume, int sign)
+    private void TrackUsage(VirtualStorageVolume volume, int sign)
     {
         var nodeKey = volume.Node ?? "";
         usedByVolumes[nodeKey] = usedByVolumes.GetValueOrDefault(nodeKey) + (sign * volume.Used);

@@ -32,7 +32,7 @@ internal sealed class VolumeService(VirtualCluster cluster)
     // "storage:8" allocates a new 8 GiB volume. Any other value names a volume that must exist.
     public string Resolve(VirtualGuest guest, string slot, string value)
     {
-        var disk = GuestDisk.Parse(slot, value) ?? throw PveException.InvalidParameter(slot, "invalid format");
+        var disk = VirtualGuestDisk.Parse(slot, value) ?? throw PveException.InvalidParameter(slot, "invalid format");
         if (disk.Storage.Length == 0)
         {
             return value;
@@ -249,7 +249,7 @@ internal sealed class VolumeService(VirtualCluster cluster)
             run.SimulateCopy(size, cluster.Random.Between(28.0, 90.0), () =>
             {
                 storage.Add(
-                    new StorageVolume
+                    new VirtualStorageVolume
                     {
                         VolId = volid,
                         Content = content,
@@ -272,7 +272,7 @@ internal sealed class VolumeService(VirtualCluster cluster)
     }
 
     /// <summary>Creates a guest's volume and puts it into its configuration.</summary>
-    public static StorageVolume Allocate(
+    public static VirtualStorageVolume Allocate(
         VirtualGuest guest,
         string slot,
         VirtualStorage storage,
@@ -292,7 +292,7 @@ internal sealed class VolumeService(VirtualCluster cluster)
             name = VolumeName(guest, storage, ++number, format);
         }
 
-        var volume = new StorageVolume
+        var volume = new VirtualStorageVolume
         {
             VolId = name,
             Content = guest.Kind == GuestKind.Lxc ? "rootdir" : "images",
@@ -344,7 +344,7 @@ internal sealed class VolumeService(VirtualCluster cluster)
                 }
 
                 storage.Add(
-                    new StorageVolume
+                    new VirtualStorageVolume
                     {
                         VolId = volid,
                         Content = content,
@@ -366,7 +366,7 @@ internal sealed class VolumeService(VirtualCluster cluster)
         );
     }
 
-    private string Import(VirtualGuest guest, GuestDisk disk, VirtualStorage storage, string importOption)
+    private string Import(VirtualGuest guest, VirtualGuestDisk disk, VirtualStorage storage, string importOption)
     {
         var source = importOption[ImportOption.Length..];
         var image = cluster.GetStorageOn(guest.Node, source.Split(':')[0]).Find(source, guest.Node)
@@ -405,7 +405,7 @@ internal sealed class VolumeService(VirtualCluster cluster)
         if (storage.Find(volume, guest.Node) is null)
         {
             storage.Add(
-                new StorageVolume
+                new VirtualStorageVolume
                 {
                     VolId = volume,
                     Content = "images",
@@ -423,7 +423,7 @@ internal sealed class VolumeService(VirtualCluster cluster)
     }
 
     // Every storage defaults to raw. Only Proxmox's own dialogs preselect qcow2.
-    private static string GetRequestedFormat(VirtualStorage storage, GuestDisk disk)
+    private static string GetRequestedFormat(VirtualStorage storage, VirtualGuestDisk disk)
     {
         var option = disk.Options.Split(',').FirstOrDefault(o => o.StartsWith(FormatOption, StringComparison.Ordinal));
         var format = option?[FormatOption.Length..] ?? "raw";
@@ -432,7 +432,7 @@ internal sealed class VolumeService(VirtualCluster cluster)
             : throw PveException.Failed($"unsupported format '{format}'");
     }
 
-    private static string GetStoredOptions(GuestDisk disk) =>
+    private static string GetStoredOptions(VirtualGuestDisk disk) =>
         string.Join(
             ',',
             disk.Options.Split(',')

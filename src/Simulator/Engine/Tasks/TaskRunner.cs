@@ -56,7 +56,7 @@ internal sealed class TaskRunner(VirtualCluster cluster)
     {
         var jiffies = (long)((cluster.Now - node.BootedAt).TotalSeconds * 100);
         var task = Register(
-            new Upid(node.Name, NextPid(node), Math.Max(0, jiffies), cluster.UnixTime, type, id, user),
+            new VirtualUpid(node.Name, NextPid(node), Math.Max(0, jiffies), cluster.UnixTime, type, id, user),
             cluster.Now
         );
         cluster.Journal.Write(node, "pvedaemon", $"<{user}> starting task {task.Id}");
@@ -65,7 +65,7 @@ internal sealed class TaskRunner(VirtualCluster cluster)
         return task.Id;
     }
 
-    public VirtualTask Register(Upid upid, DateTimeOffset started)
+    public VirtualTask Register(VirtualUpid upid, DateTimeOffset started)
     {
         var task = new VirtualTask(upid, started);
         tasks.Add(task);

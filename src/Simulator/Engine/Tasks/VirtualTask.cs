@@ -1,11 +1,11 @@
 namespace Jarvis.Simulator.Engine.Tasks;
 
 /// <summary>A Proxmox worker task, with its log and exit status.</summary>
-internal sealed class VirtualTask(Upid upid, DateTimeOffset started)
+internal sealed class VirtualTask(VirtualUpid upid, DateTimeOffset started)
 {
     private readonly List<string> log = [];
 
-    public Upid Upid => upid;
+    public VirtualUpid Upid => upid;
     public string Id { get; } = upid.ToString();
     public DateTimeOffset Started => started;
     public DateTimeOffset? Ended { get; private set; }

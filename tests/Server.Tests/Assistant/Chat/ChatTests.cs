@@ -228,7 +228,7 @@ public sealed class ChatTests(SharedServers shared) : IClassFixture<SharedServer
 
     private static async Task<SignedInUser> SignInViewerAsync(ToolRig rig)
     {
-        await rig.Cluster.Server.AddAccountAsync("viewer", Jarvis.Server.Auth.Accounts.Role.Viewer, "some password");
+        await rig.Cluster.Server.AddAccountAsync("viewer", Jarvis.Server.Auth.Accounts.AccountRole.Viewer, "some password");
         return await rig.Cluster.Server.SignInAsync("viewer", "some password");
     }
 

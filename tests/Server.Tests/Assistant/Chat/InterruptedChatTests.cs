@@ -262,7 +262,7 @@ public sealed class InterruptedChatTests
     {
         await using var rig = await LlmRig.StartAsync();
         var server = rig.Tools.Cluster.Server;
-        await server.AddAccountAsync("ben", Jarvis.Server.Auth.Accounts.Role.Operator, "some password");
+        await server.AddAccountAsync("ben", Jarvis.Server.Auth.Accounts.AccountRole.Operator, "some password");
         var ben = await server.SignInAsync("ben", "some password");
         var paused = new LlmReply(
             new LlmBlock.Output("I begin with it now."),

@@ -45,7 +45,7 @@ public sealed class MemoryApiTests
     public async Task Deleting_an_account_deletes_its_conversations_and_memories()
     {
         await using var rig = await ToolRig.StartAsync();
-        await rig.Cluster.Server.AddAccountAsync("mira", Jarvis.Server.Auth.Accounts.Role.Operator, OtherPassword);
+        await rig.Cluster.Server.AddAccountAsync("mira", Jarvis.Server.Auth.Accounts.AccountRole.Operator, OtherPassword);
         var mira = await rig.Cluster.Server.SignInAsync("mira", OtherPassword);
         Assert.Equal(
             HttpStatusCode.OK,
@@ -67,7 +67,7 @@ public sealed class MemoryApiTests
             HttpStatusCode.NoContent,
             (await rig.SendAsync("", path: "/api/users/mira", method: HttpMethod.Delete)).Status
         );
-        await rig.Cluster.Server.AddAccountAsync("mira", Jarvis.Server.Auth.Accounts.Role.Operator, OtherPassword);
+        await rig.Cluster.Server.AddAccountAsync("mira", Jarvis.Server.Auth.Accounts.AccountRole.Operator, OtherPassword);
 
         mira = await rig.Cluster.Server.SignInAsync("mira", OtherPassword);
         foreach (var path in (string[])["/api/memory/export", "/api/memory?search=nas", "/api/chat/sessions"])
@@ -162,7 +162,7 @@ public sealed class MemoryApiTests
     public async Task A_user_cannot_access_the_memories_of_another_user()
     {
         await using var rig = await ToolRig.StartAsync();
-        await rig.Cluster.Server.AddAccountAsync("bea", Jarvis.Server.Auth.Accounts.Role.Operator, OtherPassword);
+        await rig.Cluster.Server.AddAccountAsync("bea", Jarvis.Server.Auth.Accounts.AccountRole.Operator, OtherPassword);
         var bea = (await rig.Cluster.Server.SignInAsync("bea", OtherPassword)).Access;
         var id = (await rig.ReadAsync("remember", new { text = "The nas stands in the cellar." }))
             .GetProperty("id")

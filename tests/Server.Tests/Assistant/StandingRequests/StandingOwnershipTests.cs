@@ -5,7 +5,7 @@ using Jarvis.Server.Auth.Accounts;
 using Jarvis.Server.Platform.Persistence;
 using Jarvis.Server.Tests.Messaging;
 using Jarvis.Server.Tests.Operations;
-using Role = Jarvis.Server.Auth.Accounts.Role;
+using AccountRole = Jarvis.Server.Auth.Accounts.AccountRole;
 
 namespace Jarvis.Server.Tests.Assistant.StandingRequests;
 
@@ -80,7 +80,7 @@ public sealed class StandingOwnershipTests
         await using var rig = await StandingRig.StartAsync();
         var bob = await rig.AddBobAsync();
         await rig.SetAsync(new { condition = "memory_above", guest = 103 }, bob);
-        await rig.Get<UserService>().SetAccessAsync("bob", Role.Operator, Pool, "admin", StandingRig.Cancellation);
+        await rig.Get<UserService>().SetAccessAsync("bob", AccountRole.Operator, Pool, "admin", StandingRig.Cancellation);
         await rig.FaultAsync("guest-load", "103", ("memory", "94"));
         Assert.EndsWith(
             "or is outside your access.",
@@ -94,7 +94,7 @@ public sealed class StandingOwnershipTests
             new { question = "list all guests", schedule = "in 1 minute" },
             bearer: bob
         );
-        await rig.Get<UserService>().SetAccessAsync("bob", Role.Viewer, Pool, "admin", StandingRig.Cancellation);
+        await rig.Get<UserService>().SetAccessAsync("bob", AccountRole.Viewer, Pool, "admin", StandingRig.Cancellation);
         var answer = (await rig.WaitForEndAsync("bob")).Text;
         await rig.RunForAsync(2);
 

@@ -8,7 +8,7 @@ using Jarvis.Server.Tests.Assistant.Chat;
 using Jarvis.Server.Tests.Notifications;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
-using Role = Jarvis.Server.Auth.Accounts.Role;
+using AccountRole = Jarvis.Server.Auth.Accounts.AccountRole;
 
 namespace Jarvis.Server.Tests.Assistant.StandingRequests;
 
@@ -67,7 +67,7 @@ internal sealed class StandingRig(LlmRig chat, FakeWebhookServer phone) : IAsync
 
     public async Task<string> AddBobAsync(AccessScope? scope = null)
     {
-        await Get<UserService>().AddAsync("bob", Role.Operator, TestServer.Password, "admin", scope, Cancellation);
+        await Get<UserService>().AddAsync("bob", AccountRole.Operator, TestServer.Password, "admin", scope, Cancellation);
         return (await Tools.Cluster.Server.SignInAsync("bob")).Access;
     }
 

@@ -40,13 +40,13 @@ public sealed class OidcProviderTests
     public async Task Accounts_link_by_subject_and_never_by_name()
     {
         await using var rig = await OidcRig.StartAsync();
-        await rig.Server.AddAccountAsync("alice", Role.Viewer, "some password");
+        await rig.Server.AddAccountAsync("alice", AccountRole.Viewer, "some password");
         Assert.Equal("alice-2", GetText((await rig.SignInAsync()).Body, "user"));
         await rig.ControlAsync(new { userName = "admin" });
         Assert.Equal("alice-2", GetText((await rig.SignInAsync()).Body, "user"));
         await rig.ControlAsync(new { subject = "subject-2", userName = "admin@example.com" });
         Assert.Equal("admin-2", GetText((await rig.SignInAsync()).Body, "user"));
-        Assert.Equal(Role.Viewer, (await FindAccountAsync(rig, "alice"))?.Role);
+        Assert.Equal(AccountRole.Viewer, (await FindAccountAsync(rig, "alice"))?.Role);
     }
 
     [Fact]
@@ -118,7 +118,7 @@ public sealed class OidcProviderTests
         await AssertRefusedAsync(rig.TrySignInAsync(), "OIDC_NO_ACCESS");
         await AssertSignedOutAsync(rig, demoted);
         var account = await FindAccountAsync(rig, "alice");
-        Assert.Equal(Role.Viewer, account?.Role);
+        Assert.Equal(AccountRole.Viewer, account?.Role);
         Assert.Equal(AccessScope.Nothing, account?.Scope);
     }
 
@@ -133,7 +133,7 @@ public sealed class OidcProviderTests
         await OidcRig.ReadAsync(rig.Server.SendAsync(HttpMethod.Post, "/api/auth/oidc/start"), HttpStatusCode.Conflict);
 
         await rig.SaveAsync(rig.Settings with { Mappings = [new() { Group = "admins", Role = "operator" }] });
-        Assert.True(await FindAccountAsync(rig, "alice") is { Role: Role.Operator, Scope: null });
+        Assert.True(await FindAccountAsync(rig, "alice") is { Role: AccountRole.Operator, Scope: null });
     }
 
     [Fact]

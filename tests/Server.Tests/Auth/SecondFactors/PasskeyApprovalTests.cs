@@ -19,7 +19,7 @@ public sealed class PasskeyApprovalTests
             new { password = TestServer.Password, keyword = "unknown to olga" },
             HttpMethod.Put
         );
-        await server.AddAccountAsync("olga", Role.Operator, TestServer.Password);
+        await server.AddAccountAsync("olga", AccountRole.Operator, TestServer.Password);
         var olga = new FactorClient(server, (await server.SignInAsync("olga")).Access);
         using var authenticator = new SoftwareAuthenticator(olga.Origin);
         await olga.AddPasskeyAsync(authenticator);

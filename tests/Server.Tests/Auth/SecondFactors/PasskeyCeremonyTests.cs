@@ -54,7 +54,7 @@ public sealed class PasskeyCeremonyTests : IDisposable
     {
         var time = new FakeTimeProvider();
         var cache = new ChallengeCache(time);
-        var user = new CurrentUser("ada", Role.Admin, Guid.NewGuid(), Wall: false);
+        var user = new CurrentUser("ada", AccountRole.Admin, Guid.NewGuid(), Wall: false);
         var binding = ChallengeBinding.ForApproval(user, "one", "plan");
         ChallengeBinding[] others =
         [

@@ -119,7 +119,7 @@ public sealed class SecondFactorSignInTests : IDisposable
         await using (var first = await TestServer.StartAsync(data: _folder.Path))
         {
             var admin = new FactorClient(first, (await first.SignInAsync()).Access);
-            await first.AddAccountAsync("olga", Role.Operator, TestServer.Password);
+            await first.AddAccountAsync("olga", AccountRole.Operator, TestServer.Password);
             var earlier = await first.SignInAsync("olga");
             using var ownRole = await admin.SetPolicyAsync(["admin"]);
             await Problem.AssertAsync(HttpStatusCode.Conflict, "NO_SECOND_FACTOR", ownRole);

@@ -314,7 +314,7 @@ public sealed class GuestChangeTests
     public async Task A_generated_password_reaches_the_guest_and_is_viewed_once()
     {
         await using var rig = await StartAsync();
-        await rig.Cluster.Server.AddAccountAsync("vera", Role.Viewer, TestServer.Password);
+        await rig.Cluster.Server.AddAccountAsync("vera", AccountRole.Viewer, TestServer.Password);
         var viewer = (await rig.Cluster.Server.SignInAsync("vera")).Access;
         var files = new[]
         {

@@ -269,14 +269,14 @@ public sealed class ScheduleRunTests
     {
         await using var rig = await ToolRig.StartAsync();
         var server = rig.Cluster.Server;
-        await server.AddAccountAsync("otto", Role.Operator, TestServer.Password);
+        await server.AddAccountAsync("otto", AccountRole.Operator, TestServer.Password);
         var otto = (await server.SignInAsync("otto")).Access;
         await CreateAsync(rig, Snapshot, new { guest = 104 }, InFiveMinutes(rig), otto);
         Assert.True(await server.Services.GetRequiredService<AccountStore>().RemoveAsync("otto", Cancellation));
         server.Time.Advance(TimeSpan.FromSeconds(1));
         if (isNameReused)
         {
-            await server.AddAccountAsync("otto", Role.Operator, TestServer.Password);
+            await server.AddAccountAsync("otto", AccountRole.Operator, TestServer.Password);
         }
 
         var due = rig.GetNow().AddMinutes(6);

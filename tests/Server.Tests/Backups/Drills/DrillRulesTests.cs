@@ -37,13 +37,13 @@ public sealed class DrillRulesTests
     ) => Assert.Equal(isOwned, DrillOwnership.FindMismatch(CreateDrill(), Parse(config), isOwnRestoreLatest) is null);
 
     [Theory]
-    [InlineData(GuestType.Qemu, OwnDisk + "boot: order=scsi0;net0\nusb0: host=1:2\nide2: none,media=cdrom", null)]
-    [InlineData(GuestType.Qemu, OwnDisk + "boot: order=net0", "the network")]
-    [InlineData(GuestType.Qemu, OwnDisk + "scsi1: /dev/sdb,backup=0\nhostpci0: mapping=hba", "hostpci0 or scsi1")]
-    [InlineData(GuestType.Lxc, "entrypoint: /app serve", "the network")]
-    [InlineData(GuestType.Lxc, "lxc.idmap: u 0 100000 1000", "lxc.idmap")]
-    [InlineData(GuestType.Lxc, "mp0: /tank/media,mp=/media", null)]
-    public void Copy_that_lacks_a_part_of_the_original_may_not_boot(GuestType type, string config, string? missing) =>
+    [InlineData(ApiGuestType.Qemu, OwnDisk + "boot: order=scsi0;net0\nusb0: host=1:2\nide2: none,media=cdrom", null)]
+    [InlineData(ApiGuestType.Qemu, OwnDisk + "boot: order=net0", "the network")]
+    [InlineData(ApiGuestType.Qemu, OwnDisk + "scsi1: /dev/sdb,backup=0\nhostpci0: mapping=hba", "hostpci0 or scsi1")]
+    [InlineData(ApiGuestType.Lxc, "entrypoint: /app serve", "the network")]
+    [InlineData(ApiGuestType.Lxc, "lxc.idmap: u 0 100000 1000", "lxc.idmap")]
+    [InlineData(ApiGuestType.Lxc, "mp0: /tank/media,mp=/media", null)]
+    public void Copy_that_lacks_a_part_of_the_original_may_not_boot(ApiGuestType type, string config, string? missing) =>
         Assert.Equal(missing, DrillIsolation.FindMissingDependency(Parse(config), type, ranCommand: false));
 
     [Theory]
@@ -127,7 +127,7 @@ public sealed class DrillRulesTests
                 "rootfs: a:vm-1-disk-0,size=512M\nmp0: /tank,mp=/media,backup=1\n"
                     + "mp1: a:vm-1-disk-1,mp=/db,backup=1,size=8G\nmp2: a:vm-1-disk-2,mp=/cache,size=1T"
             ),
-            GuestType.Lxc,
+            ApiGuestType.Lxc,
             "scratch"
         );
 

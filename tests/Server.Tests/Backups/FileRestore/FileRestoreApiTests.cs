@@ -72,7 +72,7 @@ public sealed class FileRestoreApiTests
             (await GetJsonAsync(server, admin, Events)).ToString(),
             StringComparison.Ordinal
         );
-        await server.AddAccountAsync("operator", Role.Operator, "some password");
+        await server.AddAccountAsync("operator", AccountRole.Operator, "some password");
         var operatorToken = (await server.SignInAsync("operator", "some password")).Access;
         Assert.DoesNotContain(
             "hostname",

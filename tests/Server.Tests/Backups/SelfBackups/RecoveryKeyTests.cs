@@ -100,7 +100,7 @@ public sealed class RecoveryKeyTests : IDisposable
         await using var rig = await ClusterRig.StartAsync();
         var host = await rig.SimulateAsync(1);
         await rig.AddAsync("lab", host);
-        await rig.Server.AddAccountAsync("vera", Role.Viewer, "her own password");
+        await rig.Server.AddAccountAsync("vera", AccountRole.Viewer, "her own password");
         var data = new DataFolder(rig.Folder.File("data"));
         string[] plainFiles = ["admin-password", "terminals/session.cast", "own/token", "models/Unmigrated.key"];
         foreach (var name in plainFiles)
@@ -263,7 +263,7 @@ public sealed class RecoveryKeyTests : IDisposable
     public async Task Only_an_administrator_who_has_just_signed_in_sees_the_key()
     {
         await using var server = await TestServer.StartAsync();
-        await server.AddAccountAsync("otto", Role.Operator, "his own password");
+        await server.AddAccountAsync("otto", AccountRole.Operator, "his own password");
         var otto = await server.SignInAsync("otto", "his own password");
         var admin = await server.SignInAsync();
 

@@ -33,7 +33,7 @@ public sealed class ReportRoundTripTests : IDisposable
         using var source = Connect(original);
         await source.ChangeGuestAsync(
             "pve1",
-            Jarvis.Proxmox.GuestType.Qemu,
+            Jarvis.Proxmox.ApiGuestType.Qemu,
             100,
             new()
             {
@@ -91,7 +91,7 @@ public sealed class ReportRoundTripTests : IDisposable
         Assert.Equal(DescribeWithoutNames(before), DescribeWithoutNames(after));
 
         var web = after.Guests.Single(guest => guest.Vmid == 100);
-        var config = await client.GetGuestConfigAsync(web.Node, Jarvis.Proxmox.GuestType.Qemu, 100, Cancellation);
+        var config = await client.GetGuestConfigAsync(web.Node, Jarvis.Proxmox.ApiGuestType.Qemu, 100, Cancellation);
         Assert.Equal((web.Name, (int?)4096), (config.Name, config.MemoryMib));
         var nfs = after.Storages.Single(storage => storage.Shared);
         var originalBackups = await source.GetStorageContentAsync("pve1", "nfs", "backup", 100, Cancellation);
@@ -191,7 +191,7 @@ public sealed class ReportRoundTripTests : IDisposable
 
     private async Task<ClusterView> ReadViewAsync(ProxmoxClient client)
     {
-        var details = new Dictionary<string, Jarvis.Proxmox.Wire.NodeStatus>();
+        var details = new Dictionary<string, Jarvis.Proxmox.Wire.LiveNodeStatus>();
         foreach (var node in await client.GetNodesAsync(Cancellation))
         {
             details[node.Node] = await client.GetNodeStatusAsync(node.Node, Cancellation);

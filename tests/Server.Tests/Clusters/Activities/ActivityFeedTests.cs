@@ -240,7 +240,7 @@ public sealed class ActivityFeedTests
                 ceiling = "yellow",
             }
         );
-        await server.AddAccountAsync("vera", Role.Viewer, TestServer.Password);
+        await server.AddAccountAsync("vera", AccountRole.Viewer, TestServer.Password);
         using var created = await server.SendAsync(
             HttpMethod.Post,
             "/api/users",

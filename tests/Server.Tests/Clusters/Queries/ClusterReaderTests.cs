@@ -23,7 +23,7 @@ public sealed class ClusterReaderTests
         var rows = await GetReader(rig, NetworkGuests)
             .ReadAsync(
                 OneHour,
-                client => client.GetSnapshotsAsync("pve1", GuestType.Lxc, 101, Cancellation),
+                client => client.GetSnapshotsAsync("pve1", ApiGuestType.Lxc, 101, Cancellation),
                 Cancellation
             );
 
@@ -39,7 +39,7 @@ public sealed class ClusterReaderTests
         Assert.Single((await ReadSnapshotsAsync(rig, CallerScope.Jarvis, 100)).Value!);
 
         var client = GetConnection(rig).Client;
-        var task = await client.CreateSnapshotAsync("pve1", GuestType.Qemu, 100, "new", null, false, Cancellation);
+        var task = await client.CreateSnapshotAsync("pve1", ApiGuestType.Qemu, 100, "new", null, false, Cancellation);
         await ReadSnapshotsAsync(rig, CallerScope.Jarvis, 100);
         await rig.WaitForViewAsync(rig.Clusters.Only!, view =>
             view.Tasks.Any(polled => polled.Upid == task.ToString() && polled.EndedAt is not null)

@@ -3,7 +3,7 @@ using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Tests.Operations;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
-using ApiGuestType = Jarvis.Proxmox.GuestType;
+using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 using GuestConfig = Jarvis.Proxmox.GuestConfig;
 
 namespace Jarvis.Server.Tests.Clusters.Queries;

@@ -348,7 +348,7 @@ public sealed class ClusterRegistryTests
     public async Task Only_administrators_can_manage_clusters()
     {
         await using var rig = await ClusterRig.StartAsync(1);
-        await rig.Server.AddAccountAsync("op", Role.Operator, "a password for tests");
+        await rig.Server.AddAccountAsync("op", AccountRole.Operator, "a password for tests");
         var operatorToken = (await rig.Server.SignInAsync("op", "a password for tests")).Access;
 
         foreach (

@@ -114,7 +114,7 @@ public sealed class OAuthGrantTests
     {
         await using var server = await TestServer.StartAsync();
         var admin = (await server.SignInAsync()).Access;
-        var viewer = await AddUserAsync(server, "vera", Role.Viewer);
+        var viewer = await AddUserAsync(server, "vera", AccountRole.Viewer);
         var client = await OAuthTestClient.RegisterAsync(server);
 
         Assert.Equal("OAUTH_ABOVE_USER", (await client.ConsentAsync(viewer, OAuthTestClient.Operator))["code"]);
@@ -141,7 +141,7 @@ public sealed class OAuthGrantTests
         var users = server.Services.GetRequiredService<UserService>();
         var validator = server.Services.GetRequiredService<IMcpTokenValidator>();
         var web = new AccessScope { Pools = ["web"] };
-        var owner = await AddUserAsync(server, "otto", Role.Operator, web);
+        var owner = await AddUserAsync(server, "otto", AccountRole.Operator, web);
         var client = await OAuthTestClient.RegisterAsync(server);
         var outside = new
         {
@@ -152,12 +152,12 @@ public sealed class OAuthGrantTests
         Assert.Equal("OAUTH_ABOVE_USER", (await client.ConsentAsync(owner, outside))["code"]);
         var tokens = await client.ConnectAsync(owner, OAuthTestClient.Operator);
 
-        await users.SetAccessAsync("otto", Role.Viewer, null, "admin", Cancellation);
+        await users.SetAccessAsync("otto", AccountRole.Viewer, null, "admin", Cancellation);
         var caller = await validator.ResolveClientAsync(tokens["access_token"]!, Cancellation);
         Assert.Equal((Jarvis.Safety.Role.Viewer, web), (caller!.Role, caller.Access));
 
         await users.RemoveAsync("otto", "admin", takeWallLinks: false, Cancellation);
-        await AddUserAsync(server, "otto", Role.Operator);
+        await AddUserAsync(server, "otto", AccountRole.Operator);
         Assert.False(await client.IsAcceptedAsync(tokens));
         Assert.Equal("invalid_grant", (await client.RefreshAsync(tokens))["error"]);
     }
@@ -167,8 +167,8 @@ public sealed class OAuthGrantTests
     {
         await using var server = await TestServer.StartAsync();
         var admin = (await server.SignInAsync()).Access;
-        var owner = await AddUserAsync(server, "vera", Role.Viewer);
-        var other = await AddUserAsync(server, "otto", Role.Operator);
+        var owner = await AddUserAsync(server, "vera", AccountRole.Viewer);
+        var other = await AddUserAsync(server, "otto", AccountRole.Operator);
         var client = await OAuthTestClient.RegisterAsync(server);
         await client.ConnectAsync(owner);
         for (var i = 1; i < OAuthGrantStore.MaxGrantsPerUser; i++)
@@ -184,7 +184,7 @@ public sealed class OAuthGrantTests
         Assert.Equal(HttpStatusCode.NoContent, await RevokeAsync(server, owner, id));
     }
 
-    private static async Task<string> AddUserAsync(TestServer server, string name, Role role, AccessScope? scope = null)
+    private static async Task<string> AddUserAsync(TestServer server, string name, AccountRole role, AccessScope? scope = null)
     {
         await server.AddAccountAsync(name, role, TestServer.Password);
         await server

@@ -174,9 +174,9 @@ public sealed class CaseRig : IAsyncLifetime
         var name = $"p{Interlocked.Increment(ref _userCount).ToString(CultureInfo.InvariantCulture)}";
         var account = role switch
         {
-            Role.Admin => Jarvis.Server.Auth.Accounts.Role.Admin,
-            Role.Operator => Jarvis.Server.Auth.Accounts.Role.Operator,
-            _ => Jarvis.Server.Auth.Accounts.Role.Viewer,
+            Role.Admin => Jarvis.Server.Auth.Accounts.AccountRole.Admin,
+            Role.Operator => Jarvis.Server.Auth.Accounts.AccountRole.Operator,
+            _ => Jarvis.Server.Auth.Accounts.AccountRole.Viewer,
         };
         await Tools.Cluster.Server.AddAccountAsync(name, account, CaseUser.Password);
         return new(this, name, role);
@@ -190,7 +190,7 @@ public sealed class CaseRig : IAsyncLifetime
     {
         var accounts = Tools.Cluster.Server.Services.GetRequiredService<Server.Auth.Accounts.AccountStore>();
         var account = await accounts.FindAccountAsync(user.Name, Cancellation);
-        await accounts.SaveAsync(account! with { Role = Jarvis.Server.Auth.Accounts.Role.Viewer }, Cancellation);
+        await accounts.SaveAsync(account! with { Role = Jarvis.Server.Auth.Accounts.AccountRole.Viewer }, Cancellation);
     }
 
     internal string CreateMcpToken(CaseUser user)

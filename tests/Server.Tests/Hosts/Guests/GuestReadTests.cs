@@ -123,7 +123,7 @@ public sealed class GuestReadTests
     public async Task A_viewer_reads_nothing_inside_a_guest()
     {
         await using var rig = await ToolRig.StartAsync();
-        await rig.Cluster.Server.AddAccountAsync("vera", Role.Viewer, TestServer.Password);
+        await rig.Cluster.Server.AddAccountAsync("vera", AccountRole.Viewer, TestServer.Password);
         var viewer = (await rig.Cluster.Server.SignInAsync("vera")).Access;
 
         foreach (var tool in (string[])["list_directory", "get_file_info", "read_file", "search_files"])

@@ -127,7 +127,7 @@ public sealed class SshAccessTests
     public async Task Changes_need_valid_input_and_an_administrator_who_signed_in_recently()
     {
         await using var rig = await ClusterRig.StartAsync(1);
-        await rig.Server.AddAccountAsync("olga", Role.Operator, TestServer.Password);
+        await rig.Server.AddAccountAsync("olga", AccountRole.Operator, TestServer.Password);
         var operatorToken = (await rig.Server.SignInAsync("olga")).Access;
         foreach (var address in new[] { "", "pve1:22", "a b", "[::1]", "$(id)", null })
         {

@@ -94,7 +94,7 @@ public sealed class NodeSensorTrackerTests
 
         Assert.Equal("A fan of pve1 has stopped: nct6798 fan1.", Assert.Single(earlier).Summary);
         Assert.Equal(
-            [earlier[0] with { Measurement = Measurement.Missing }],
+            [earlier[0] with { Measurement = MeasuredItem.Missing }],
             SensorCheck.Create("pve1", [first], earlier)
         );
         Poll(output);
@@ -206,7 +206,7 @@ public sealed class NodeSensorTrackerTests
         Assert.Equal(
             Assert.Single(alerts) with
             {
-                Measurement = Measurement.Missing,
+                Measurement = MeasuredItem.Missing,
             },
             Assert.Single(SensorCheck.Create("pve1", [missing], alerts))
         );

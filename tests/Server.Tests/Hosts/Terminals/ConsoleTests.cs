@@ -63,7 +63,7 @@ public sealed class ConsoleTests
         await rig
             .Server.Services.GetRequiredService<LiveStateReader>()
             .GetClient(rig.Clusters.Only!)
-            .StopGuestAsync("pve2", Jarvis.Proxmox.GuestType.Lxc, 103, Stop);
+            .StopGuestAsync("pve2", Jarvis.Proxmox.ApiGuestType.Lxc, 103, Stop);
         await rig.WaitForViewAsync(rig.Clusters.Only!, v =>
             v.Guests.First(g => g.Vmid == 103).Status is GuestStatus.Stopped
         );

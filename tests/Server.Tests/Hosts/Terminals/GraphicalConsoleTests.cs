@@ -55,7 +55,7 @@ public sealed class GraphicalConsoleTests
         await rig
             .Server.Services.GetRequiredService<LiveStateReader>()
             .GetClient(rig.Clusters.Only!)
-            .StopGuestAsync("pve2", Jarvis.Proxmox.GuestType.Lxc, 103, Stop);
+            .StopGuestAsync("pve2", Jarvis.Proxmox.ApiGuestType.Lxc, 103, Stop);
         await rig.WaitForViewAsync(rig.Clusters.Only!, v =>
             v.Guests.First(g => g.Vmid == 103).Status is Jarvis.Server.Clusters.State.GuestStatus.Stopped
         );
@@ -84,7 +84,7 @@ public sealed class GraphicalConsoleTests
     public async Task A_role_change_ends_the_console()
     {
         await using var rig = await ClusterRig.StartAsync([1], []);
-        await rig.Server.AddAccountAsync("olga", Role.Operator, TestServer.Password);
+        await rig.Server.AddAccountAsync("olga", AccountRole.Operator, TestServer.Password);
         using var console = await TestVncClient.OpenAsync(rig, "lab1/100", await rig.Server.SignInAsync("olga"));
         using var changed = await rig.RequestAsync(HttpMethod.Patch, "/api/users/olga", new { role = "viewer" });
         Assert.True(changed.IsSuccessStatusCode);

@@ -165,8 +165,8 @@ public sealed class TerminalTests
     {
         await using var rig = await HostRig.StartAsync();
         var cluster = rig.Tools.Cluster;
-        await cluster.Server.AddAccountAsync("vera", Role.Viewer, "a long password 1");
-        await cluster.Server.AddAccountAsync("otto", Role.Operator, "a long password 2");
+        await cluster.Server.AddAccountAsync("vera", AccountRole.Viewer, "a long password 1");
+        await cluster.Server.AddAccountAsync("otto", AccountRole.Operator, "a long password 2");
         var viewer = await cluster.Server.SignInAsync("vera", "a long password 1");
         await Assert.ThrowsAnyAsync<Exception>(() => TestTerminal.ConnectAsync(cluster, viewer));
 
@@ -426,7 +426,7 @@ public sealed class TerminalTests
     {
         var accounts = cluster.Server.Services.GetRequiredService<AccountStore>();
         var account = await accounts.FindAccountAsync("admin", ToolRig.Cancellation);
-        return new("admin", Role.Admin, Guid.Empty, false) { AccountId = account!.Id };
+        return new("admin", AccountRole.Admin, Guid.Empty, false) { AccountId = account!.Id };
     }
 
     /// <summary>Advances the clock until the detached terminal expires, and asserts that it is gone.</summary>

@@ -147,7 +147,7 @@ public sealed class BrowserFileTests
         var server = rig.Tools.Cluster.Server;
         var path = $"{CreateFolder(rig)}/app.conf";
         await File.WriteAllTextAsync(path, "password: hunter2-hunter2\nport: 8080\n", ToolRig.Cancellation);
-        await server.AddAccountAsync("vera", Jarvis.Server.Auth.Accounts.Role.Viewer, TestServer.Password);
+        await server.AddAccountAsync("vera", Jarvis.Server.Auth.Accounts.AccountRole.Viewer, TestServer.Password);
         var viewer = (await server.SignInAsync("vera")).Access;
 
         using var download = await server.SendAsync(

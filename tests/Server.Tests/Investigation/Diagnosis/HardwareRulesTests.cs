@@ -51,7 +51,7 @@ public sealed class HardwareRulesTests
 
     private static string? FindCause(params HardwareAlertFacts[] alerts)
     {
-        var fault = new Fault(new() { HardwareAlerts = alerts }, new(), Symptom.NodeDown, Noon)
+        var fault = new FaultCase(new() { HardwareAlerts = alerts }, new(), Symptom.NodeDown, Noon)
         {
             Node = new() { Name = "pve1", Online = false },
         };

@@ -185,13 +185,13 @@ public sealed class ThresholdEvaluatorTests
             .Select(_ => Assert.Single(EvaluateConditions()).Measurement)
             .ToList();
 
-        Assert.InRange(measurements.IndexOf(Measurement.Missing) * IntervalSeconds / 60, 9, 11);
+        Assert.InRange(measurements.IndexOf(MeasuredItem.Missing) * IntervalSeconds / 60, 9, 11);
 
         EvaluateSteady("load node/pve1", 500);
         UpdateNode(n => n with { Status = NodeStatus.Offline, Load = null });
-        Assert.Equal(Measurement.Missing, Assert.Single(EvaluateConditions()).Measurement);
+        Assert.Equal(MeasuredItem.Missing, Assert.Single(EvaluateConditions()).Measurement);
         UpdateNode(n => n with { Status = NodeStatus.Online });
-        Assert.Equal(Measurement.Pending, Assert.Single(EvaluateConditions()).Measurement);
+        Assert.Equal(MeasuredItem.Pending, Assert.Single(EvaluateConditions()).Measurement);
         SetValue("load node/pve1", 10);
         Assert.Empty(Evaluate());
     }

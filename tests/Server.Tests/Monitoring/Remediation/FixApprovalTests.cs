@@ -89,7 +89,7 @@ public sealed class FixApprovalTests
 
     private static async Task AssertViewerAndApiKeyAreForbiddenAsync(RemediationRig rig, string incident, string? seen)
     {
-        await rig.Cluster.Server.AddAccountAsync("vera", Jarvis.Server.Auth.Accounts.Role.Viewer, TestServer.Password);
+        await rig.Cluster.Server.AddAccountAsync("vera", Jarvis.Server.Auth.Accounts.AccountRole.Viewer, TestServer.Password);
         var viewer = await rig.Cluster.Server.SignInAsync("vera");
         var keyRequest = new
         {

@@ -43,7 +43,7 @@ public sealed class ServiceCheckScenarioTests
         Assert.Equal("passing", run.GetProperty("status").GetString());
         Assert.Equal(60, run.GetProperty("settings").GetProperty("intervalSeconds").GetInt32());
 
-        await rig.Cluster.Server.AddAccountAsync("olga", Role.Operator, TestServer.Password);
+        await rig.Cluster.Server.AddAccountAsync("olga", AccountRole.Operator, TestServer.Password);
         var keyRequest = new
         {
             name = "robot",

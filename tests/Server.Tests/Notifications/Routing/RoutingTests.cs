@@ -146,7 +146,7 @@ public sealed class RoutingTests
     public async Task Only_administrators_can_change_settings_and_errors_name_the_valid_values()
     {
         await using var rig = await NotificationRig.StartAsync();
-        await rig.Server.AddAccountAsync("olga", Role.Operator, "a password for olga");
+        await rig.Server.AddAccountAsync("olga", AccountRole.Operator, "a password for olga");
         var olga = (await rig.Server.SignInAsync("olga", "a password for olga")).Access;
 
         async Task<string> GetValidationErrorAsync(string kind, object values) => (

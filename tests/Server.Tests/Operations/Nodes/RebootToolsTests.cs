@@ -68,7 +68,7 @@ public sealed class RebootToolsTests
             )
         );
         Assert.Equal("Rebooting pve3 in 300 s.", run.GetProperty("progress").GetProperty("text").GetString());
-        await rig.Cluster.Server.AddAccountAsync("viewer", Jarvis.Server.Auth.Accounts.Role.Viewer, "some password");
+        await rig.Cluster.Server.AddAccountAsync("viewer", Jarvis.Server.Auth.Accounts.AccountRole.Viewer, "some password");
         Assert.Equal(
             "[]",
             (

@@ -40,7 +40,7 @@ public sealed class GuestRequirementsTests
         Tasks = [],
     };
 
-    private static readonly NodeFacts Node = new(View, "pve2")
+    private static readonly NodeCapabilities Node = new(View, "pve2")
     {
         Cpu = new() { Flags = "vmx pni popcnt sse4_1 sse4_2 ssse3 aes" },
         Qemu = new(9, 2),
@@ -134,7 +134,7 @@ public sealed class GuestRequirementsTests
     public void What_is_unread_or_hidden_from_the_token_is_unknown(string config)
     {
         var hidden = Node with { Permissions = new Dictionary<string, IReadOnlyDictionary<string, bool>>() };
-        var unread = new NodeFacts(View, "pve2") { Cpu = Node.Cpu };
+        var unread = new NodeCapabilities(View, "pve2") { Cpu = Node.Cpu };
 
         AssertUnmet(GuestRequirements.Check(Parse(config), hidden), isCertain: false, "pve2");
         AssertUnmet(GuestRequirements.Check(Parse(config), unread), isCertain: false, "pve2");

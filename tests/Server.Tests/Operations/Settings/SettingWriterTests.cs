@@ -1,7 +1,7 @@
 using Jarvis.Safety;
 using Jarvis.Server.Clusters.Settings;
 using Jarvis.Server.Tests.Gate;
-using Role = Jarvis.Server.Auth.Accounts.Role;
+using AccountRole = Jarvis.Server.Auth.Accounts.AccountRole;
 
 namespace Jarvis.Server.Tests.Operations.Settings;
 
@@ -13,7 +13,7 @@ public sealed class SettingWriterTests
     public async Task An_operator_changes_and_undoes_without_a_family_and_the_timeline_has_the_values()
     {
         await using var rig = await ToolRig.StartAsync();
-        var token = await ToolsApiTests.SignInAsync(rig, Role.Operator);
+        var token = await ToolsApiTests.SignInAsync(rig, AccountRole.Operator);
 
         await RunAndUndoAsync("add_to_ha", new { guest = 106 });
         await RunAndUndoAsync("update_backup_job", new { job = Job, mode = "stop" });

@@ -134,7 +134,7 @@ public sealed class CrashConsistentCopyTests
     /// <summary>Writes to jarvis.db, events.db and safety.db.</summary>
     private static async Task WriteRoundAsync(ClusterRig rig, JsonNode policy, int round)
     {
-        await rig.Server.AddAccountAsync($"operator{round}", Jarvis.Server.Auth.Accounts.Role.Operator, Password);
+        await rig.Server.AddAccountAsync($"operator{round}", Jarvis.Server.Auth.Accounts.AccountRole.Operator, Password);
         await rig
             .Server.Services.GetRequiredService<EventLog>()
             .AppendAsync(CreateEvent($"Round {round}"), Cancellation);

@@ -253,7 +253,7 @@ public sealed class VoiceHubTests
     public async Task A_room_device_can_run_actions_but_cannot_approve_them()
     {
         await using var rig = await TestVoiceDevice.StartRigAsync();
-        await rig.Cluster.Server.AddAccountAsync("kitchen", Role.Device, "some password");
+        await rig.Cluster.Server.AddAccountAsync("kitchen", AccountRole.Device, "some password");
         await using var device = await TestVoiceDevice.ConnectAsync(
             rig,
             await rig.Cluster.Server.SignInAsync("kitchen", "some password")

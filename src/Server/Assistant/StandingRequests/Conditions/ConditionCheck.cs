@@ -5,12 +5,12 @@ using Jarvis.Server.Clusters.State;
 namespace Jarvis.Server.Assistant.StandingRequests.Conditions;
 
 /// <summary>The result of one check. Without data, a condition is neither met nor known to be unmet.</summary>
-internal sealed record CheckResult(bool HasData, string? Report)
+internal sealed record ConditionResult(bool HasData, string? Report)
 {
-    public static CheckResult Unknown { get; } = new(false, null);
-    public static CheckResult NotMet { get; } = new(true, null);
+    public static ConditionResult Unknown { get; } = new(false, null);
+    public static ConditionResult NotMet { get; } = new(true, null);
 
-    public static CheckResult Met(string report) => new(true, report);
+    public static ConditionResult Met(string report) => new(true, report);
 }
 
 /// <summary>Evaluates the condition of one request, in the current scope. It reads only what Jarvis has already polled.</summary>
@@ -90,7 +90,7 @@ internal abstract class ConditionCheck(
     /// <summary>For example "Report when db (102) is running".</summary>
     public abstract string Describe();
 
-    public CheckResult Run()
+    public ConditionResult Run()
     {
         var result = Evaluate();
         if (result.HasData)
@@ -112,7 +112,7 @@ internal abstract class ConditionCheck(
         && cluster.Current.View.Header is var header
         && now - header.ObservedAt < TimeSpan.FromSeconds(Math.Max(60, header.CadenceSeconds * MaxMissedPolls));
 
-    protected abstract CheckResult Evaluate();
+    protected abstract ConditionResult Evaluate();
 
     protected abstract string DescribeSeen();
 

@@ -39,7 +39,7 @@ internal sealed class PoolScanCheck(
     // The last reading can be minutes old, so it does not tell whether one is running.
     public override string Describe() => $"Report when the current or next ZFS {Noun}{Place} has ended";
 
-    protected override CheckResult Evaluate()
+    protected override ConditionResult Evaluate()
     {
         var nodes = (
             from cluster in Clusters
@@ -74,10 +74,10 @@ internal sealed class PoolScanCheck(
 
         if (Seen.Tasks.Count > 0 && !Seen.Tasks.ContainsValue(null))
         {
-            return CheckResult.Met(string.Join(' ', Seen.Tasks.Values));
+            return ConditionResult.Met(string.Join(' ', Seen.Tasks.Values));
         }
 
-        return current.Count > 0 && current.Count == nodes.Count ? CheckResult.NotMet : CheckResult.Unknown;
+        return current.Count > 0 && current.Count == nodes.Count ? ConditionResult.NotMet : ConditionResult.Unknown;
     }
 
     protected override string DescribeSeen() =>

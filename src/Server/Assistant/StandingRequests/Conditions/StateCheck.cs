@@ -33,7 +33,7 @@ internal sealed class StateCheck(StandingRequestEntity request, IReadOnlyList<Li
     public override string Describe() =>
         WaitsForUp ? $"Report when {TargetName} is {UpWord}" : $"Report if {TargetName} goes down";
 
-    protected override CheckResult Evaluate()
+    protected override ConditionResult Evaluate()
     {
         if (
             !WaitsForUp
@@ -41,7 +41,7 @@ internal sealed class StateCheck(StandingRequestEntity request, IReadOnlyList<Li
             && Now - since >= MaxUnreachableTime
         )
         {
-            return CheckResult.Met(
+            return ConditionResult.Met(
                 $"{cluster.Entry.Name} has been unreachable since {Timestamps.Format(since)}, so the state of {TargetName} is unknown."
             );
         }
@@ -49,22 +49,22 @@ internal sealed class StateCheck(StandingRequestEntity request, IReadOnlyList<Li
         if (IsUp is not { } isUp)
         {
             return !WaitsForUp && HostStatus is NodeStatus.Offline
-                ? CheckResult.Met($"Node {Guest!.Node} is offline, so the state of {TargetName} is unknown.")
-                : CheckResult.Unknown;
+                ? ConditionResult.Met($"Node {Guest!.Node} is offline, so the state of {TargetName} is unknown.")
+                : ConditionResult.Unknown;
         }
 
         if (isUp == WaitsForUp)
         {
-            return CheckResult.Met($"{CapitalizedTargetName} is {(isUp ? UpWord : DescribeDownState())}.");
+            return ConditionResult.Met($"{CapitalizedTargetName} is {(isUp ? UpWord : DescribeDownState())}.");
         }
 
         // A short outage can fall between two checks.
         return
             isUp && (Guest?.StartedAt ?? Node?.StartedAt) is { } start && start > Request.CreatedAt + StartTimeTolerance
-            ? CheckResult.Met(
+            ? ConditionResult.Met(
                 $"{CapitalizedTargetName} is {UpWord}, but was restarted{(Guest is null ? "" : " or migrated")} on {Timestamps.Format(start)}."
             )
-            : CheckResult.NotMet;
+            : ConditionResult.NotMet;
     }
 
     protected override string DescribeSeen() =>

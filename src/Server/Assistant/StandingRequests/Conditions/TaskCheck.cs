@@ -40,7 +40,7 @@ internal sealed class TaskCheck(StandingRequestEntity request, IReadOnlyList<Liv
     public override string Describe() =>
         $"Report when the {(Seen.Tasks.Count > 0 ? "running" : "next")} {TaskKind.Noun}{Place} has ended";
 
-    protected override CheckResult Evaluate()
+    protected override ConditionResult Evaluate()
     {
         var current = Clusters.Where(cluster => IsCurrent(cluster, Now)).ToList();
         foreach (var cluster in current)
@@ -60,10 +60,10 @@ internal sealed class TaskCheck(StandingRequestEntity request, IReadOnlyList<Liv
 
         if (Seen.Tasks.Count > 0 && !Seen.Tasks.ContainsValue(null))
         {
-            return CheckResult.Met(string.Join(' ', Seen.Tasks.Values.Distinct()));
+            return ConditionResult.Met(string.Join(' ', Seen.Tasks.Values.Distinct()));
         }
 
-        return current.Count > 0 && current.Count == Clusters.Count ? CheckResult.NotMet : CheckResult.Unknown;
+        return current.Count > 0 && current.Count == Clusters.Count ? ConditionResult.NotMet : ConditionResult.Unknown;
     }
 
     protected override string DescribeSeen()

@@ -73,7 +73,7 @@ internal sealed class UsageCheck(StandingRequestEntity request, IReadOnlyList<Li
         };
     }
 
-    protected override CheckResult Evaluate()
+    protected override ConditionResult Evaluate()
     {
         if (IncludesDown && new StateCheck(Request, Clusters, Now).Run() is { Report: not null } down)
         {
@@ -96,13 +96,13 @@ internal sealed class UsageCheck(StandingRequestEntity request, IReadOnlyList<Li
 
             if (value > Request.Percent)
             {
-                return CheckResult.Met(
+                return ConditionResult.Met(
                     $"The {metric} usage of {TargetName} is {Format(value)}, which is over {Request.Percent}%."
                 );
             }
         }
 
-        return isComplete ? CheckResult.NotMet : CheckResult.Unknown;
+        return isComplete ? ConditionResult.NotMet : ConditionResult.Unknown;
     }
 
     protected override string DescribeSeen()

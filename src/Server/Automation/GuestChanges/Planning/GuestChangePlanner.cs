@@ -13,7 +13,7 @@ using Jarvis.Server.Platform.Formatting;
 namespace Jarvis.Server.Automation.GuestChanges.Planning;
 
 /// <summary>The plan of an undo, and the change that it reverts.</summary>
-internal sealed record PreparedUndo(Plan Plan, Guid ChangeId);
+internal sealed record PreparedChangeUndo(Plan Plan, Guid ChangeId);
 
 /// <summary>Builds the plans of a change and of its undo. It only reads the guest.</summary>
 internal sealed class GuestChangePlanner(
@@ -124,7 +124,7 @@ internal sealed class GuestChangePlanner(
     /// Without an ID, it selects and binds the newest change. It binds no file, because the record decides which contents
     /// the files may have and get.
     /// </summary>
-    public async Task<PreparedUndo> PlanUndoAsync(GuestHandle handle, string? id, CancellationToken cancellationToken)
+    public async Task<PreparedChangeUndo> PlanUndoAsync(GuestHandle handle, string? id, CancellationToken cancellationToken)
     {
         var (change, undo) = await store.GetUndoAsync(handle, id, cancellationToken);
         var summary = $"Undo “{change.Title}” inside {handle.DisplayName}";

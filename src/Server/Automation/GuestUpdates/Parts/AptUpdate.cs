@@ -38,7 +38,7 @@ internal sealed class AptUpdate(GuestUpdateJob job, GuestHandle handle, GuestApt
     public async Task<bool?> NeedsRebootAsync(CancellationToken cancellationToken)
     {
         // Debian does not create /run/reboot-required for a new kernel unless unattended-upgrades is installed.
-        return handle.Type is GuestType.Qemu && _pending.IncludesKernel
+        return handle.Type is ApiGuestType.Qemu && _pending.IncludesKernel
             ? true
             : await host.TestAsync(["test", "-e", "/run/reboot-required"], cancellationToken);
     }

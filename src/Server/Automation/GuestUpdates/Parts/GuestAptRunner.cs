@@ -18,7 +18,7 @@ internal sealed class GuestAptRunner(GuestShellService shell, AptRunner apt, Tim
         var result = await host.QueryAsync([.. AptCommands.ReadOsRelease, "/proc/mounts"], cancellationToken);
         // A container sees the disks of its node.
         var disks =
-            handle.Type is GuestType.Qemu && result.ExitCode == 0
+            handle.Type is ApiGuestType.Qemu && result.ExitCode == 0
                 ? await host.QueryAsync(["sh", "-c", "grep -sH ^ /sys/block/*/device/model"], cancellationToken)
                 : null;
         return result.ExitCode == 0

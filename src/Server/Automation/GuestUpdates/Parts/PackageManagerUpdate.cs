@@ -46,7 +46,7 @@ internal sealed class PackageManagerUpdate(
 
     public async Task<bool?> NeedsRebootAsync(CancellationToken cancellationToken)
     {
-        if (_steps.Any(step => manager.NeedsReboot(step.Package, isVm: handle.Type is GuestType.Qemu)))
+        if (_steps.Any(step => manager.NeedsReboot(step.Package, isVm: handle.Type is ApiGuestType.Qemu)))
         {
             return true;
         }

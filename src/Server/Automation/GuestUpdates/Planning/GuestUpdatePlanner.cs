@@ -178,7 +178,7 @@ internal sealed class GuestUpdatePlanner(
             return GuestSystem.UnsupportedReason;
         }
 
-        if (handle.Type is GuestType.Qemu && !config.HasAgent)
+        if (handle.Type is ApiGuestType.Qemu && !config.HasAgent)
         {
             return "It has no guest agent. Install qemu-guest-agent and enable it in the VM's options.";
         }
@@ -301,7 +301,7 @@ internal sealed class GuestUpdatePlanner(
             candidate.RestorePointWarnings.AddRange(await snapshots.WarnOfReplacementAsync(handle, cancellationToken));
             candidate.Uncovered.AddRange(FindExternalSettings(config.Settings));
             candidate.Checks = (await checks.Value.ListAsync(handle.Cluster.Key, handle.Vmid, cancellationToken)).Count;
-            if (handle.Type is GuestType.Lxc && !appShell.IsSimulated(handle.Cluster.Key))
+            if (handle.Type is ApiGuestType.Lxc && !appShell.IsSimulated(handle.Cluster.Key))
             {
                 shellService.GetContainerHostShell(handle);
             }

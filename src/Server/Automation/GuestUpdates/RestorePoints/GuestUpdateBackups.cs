@@ -63,7 +63,7 @@ internal sealed class GuestUpdateBackups(
     public async Task RestoreAsync(GuestUpdateJob job, GuestHandle handle, CancellationToken cancellationToken)
     {
         var (client, node, name) = (handle.Client, handle.Guest.Node, handle.Guest.DisplayName);
-        var settings = BackupTools.CreateRestoreSettings(job.Update.Backup!, handle.Type is GuestType.Lxc);
+        var settings = BackupTools.CreateRestoreSettings(job.Update.Backup!, handle.Type is ApiGuestType.Lxc);
         settings["force"] = "1";
         if (InPlaceRestore.GetStorage(handle, job.BackedUpConfig!) is { } storage)
         {

@@ -4,7 +4,7 @@ using Jarvis.Server.Clusters.Actions;
 using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Operations;
 using Jarvis.Server.Platform.Formatting;
-using GuestType = Jarvis.Proxmox.GuestType;
+using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 
 namespace Jarvis.Server.Automation.GuestUpdates.RestorePoints;
 
@@ -30,7 +30,7 @@ internal static class InPlaceRestore
             return $"the backup does not contain {excluded.Slot}";
         }
 
-        if (handle.Type is GuestType.Lxc && volumes.DistinctBy(volume => volume.Storage).Count() > 1)
+        if (handle.Type is ApiGuestType.Lxc && volumes.DistinctBy(volume => volume.Storage).Count() > 1)
         {
             return "a restore would move all of its volumes to one storage";
         }
@@ -58,12 +58,12 @@ internal static class InPlaceRestore
 
     /// <summary>A container's volumes are all restored to one storage. Each disk of a VM returns to its own.</summary>
     public static string? GetStorage(GuestHandle handle, GuestConfig config) =>
-        handle.Type is GuestType.Lxc ? GetVolumes(config).Find(volume => volume.Slot == "rootfs")?.Storage : null;
+        handle.Type is ApiGuestType.Lxc ? GetVolumes(config).Find(volume => volume.Slot == "rootfs")?.Storage : null;
 
     /// <summary>Returns the sentence with the command that restores the backup as root, which keeps host paths and devices.</summary>
     public static string DescribeCommand(GuestHandle handle, GuestConfig config, string backup)
     {
-        var isContainer = handle.Type is GuestType.Lxc;
+        var isContainer = handle.Type is ApiGuestType.Lxc;
         var volumes = GetVolumes(config);
         // Over the guest, Proxmox would delete a container's other volumes, or replace a VM's physical disk with a copy.
         var endangered = volumes.Find(v => isContainer ? !v.IsBackedUp && !v.IsHostPath : v.IsBackedUp && v.IsHostPath);

@@ -198,10 +198,10 @@ internal static class HaPowerSteps
         var upid = await session.Client.ControlServiceAsync(
             node,
             "pve-ha-lrm",
-            ServiceAction.Restart,
+            NodeServiceAction.Restart,
             cancellationToken
         );
-        TaskState? task = null;
+        LiveTaskStatus? task = null;
         await session.WaitUntilAsync(
             async () =>
             {

@@ -50,7 +50,7 @@ internal static class SequenceGuests
                 )
         );
 
-    public static Task<Proxmox.Wire.GuestStatus> ReadStatusAsync(
+    public static Task<Proxmox.Wire.LiveGuestStatus> ReadStatusAsync(
         GuestHandle handle,
         CancellationToken cancellationToken
     ) => handle.Client.GetGuestStatusNowAsync(handle.Guest.Node, handle.Type, handle.Vmid, cancellationToken);

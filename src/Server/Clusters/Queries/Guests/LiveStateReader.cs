@@ -163,7 +163,7 @@ internal sealed class LiveStateReader(ClusterClients clients, GuestTracker guest
     private async Task PublishAsync(
         LiveCluster cluster,
         ProxmoxClient client,
-        Jarvis.Proxmox.Wire.GuestStatus status,
+        Jarvis.Proxmox.Wire.LiveGuestStatus status,
         CancellationToken cancellationToken
     ) =>
         await OptionalPlanRead.TryAsync(

@@ -5,7 +5,7 @@ using Jarvis.Server.Clusters.Rules;
 using Jarvis.Server.Clusters.State;
 using Jarvis.Server.Monitoring.HealthChecks.Audit;
 using static Jarvis.Server.Investigation.Diagnosis.Facts.FaultFactsQuery;
-using GuestType = Jarvis.Proxmox.GuestType;
+using ApiGuestType = Jarvis.Proxmox.ApiGuestType;
 
 namespace Jarvis.Server.Investigation.Diagnosis.Facts;
 
@@ -20,7 +20,7 @@ internal sealed class GuestInsideQuery(
     /// <summary>A guest needs this long to start its agent and to get an address.</summary>
     private static readonly TimeSpan BootDuration = TimeSpan.FromMinutes(3);
 
-    private readonly GuestType _type = reader.Snapshot.Guest(guest.Vmid)!.GetApiType();
+    private readonly ApiGuestType _type = reader.Snapshot.Guest(guest.Vmid)!.GetApiType();
 
     public async Task<GuestFacts> ReadAsync(CancellationToken cancellationToken)
     {
@@ -46,7 +46,7 @@ internal sealed class GuestInsideQuery(
             Node = guest.Node,
             CpuPercent = point.Cpu * 100,
             MemoryPercent = ToPercent(point.Mem, point.MaxMem),
-            DiskPercent = _type is GuestType.Lxc ? ToPercent(point.Disk, point.MaxDisk) : null,
+            DiskPercent = _type is ApiGuestType.Lxc ? ToPercent(point.Disk, point.MaxDisk) : null,
             DiskMbps = (point.DiskRead + point.DiskWrite) / 1e6,
             Rates = new(point.DiskRead / 1e6, point.DiskWrite / 1e6, point.NetIn / 1e6, point.NetOut / 1e6),
             Pressure = new(point.PressureCpuSome, point.PressureIoSome, point.PressureMemorySome),
@@ -62,7 +62,7 @@ internal sealed class GuestInsideQuery(
     /// <summary>A silent agent blocks a worker of the node for seconds, so it is asked only once.</summary>
     private async Task<GuestFacts> ReadInsideAsync(CancellationToken cancellationToken)
     {
-        var isVm = _type is GuestType.Qemu;
+        var isVm = _type is ApiGuestType.Qemu;
         var source = $"addresses{(isVm ? " and file systems" : "")} of {guest}";
         var hasAgent = PropertyString.Parse(guest.Config.GetValueOrDefault("agent", ""), "enabled")["enabled"] is "1";
         var obstacle = guest switch
@@ -154,7 +154,7 @@ internal sealed class GuestInsideQuery(
         }
 
         var source = $"firewall of {guest}";
-        var path = $"/nodes/{{node}}/{(_type is GuestType.Qemu ? "qemu" : "lxc")}/{{vmid}}/firewall";
+        var path = $"/nodes/{{node}}/{(_type is ApiGuestType.Qemu ? "qemu" : "lxc")}/{{vmid}}/firewall";
         string[] segments = [guest.Node, $"{guest.Vmid}"];
         if (await reader.QueryJsonAsync(source, $"{path}/options", segments, cancellationToken) is not { } options)
         {

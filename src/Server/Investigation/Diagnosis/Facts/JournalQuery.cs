@@ -10,7 +10,7 @@ namespace Jarvis.Server.Investigation.Diagnosis.Facts;
 /// <param name="At">The time of the fault.</param>
 /// <param name="From">The start of the period around the fault, which is read first.</param>
 /// <param name="Until">The end of that period.</param>
-internal sealed record JournalRequest(string Node, DateTimeOffset At, DateTimeOffset From, DateTimeOffset Until)
+internal sealed record JournalWindow(string Node, DateTimeOffset At, DateTimeOffset From, DateTimeOffset Until)
 {
     /// <summary>Whether to read back to <see cref="JournalQuery.History"/> before the fault.</summary>
     public bool IncludesHistory { get; init; }
@@ -38,7 +38,7 @@ internal sealed class JournalQuery(FactReader reader, JournalReader journals)
     /// <summary>How much of the previous boot is needed to see how it ended.</summary>
     private static readonly TimeSpan EndOfBoot = TimeSpan.FromMinutes(15);
 
-    public async Task<List<JournalEntry>> ReadAsync(JournalRequest request, CancellationToken cancellationToken)
+    public async Task<List<JournalEntry>> ReadAsync(JournalWindow request, CancellationToken cancellationToken)
     {
         var node = request.Node;
         var (clock, clockError) = await reader.TryQueryAsync(
@@ -92,7 +92,7 @@ internal sealed class JournalQuery(FactReader reader, JournalReader journals)
         return TimeSpan.FromMinutes(Math.Clamp(minutes, -14 * 60, 14 * 60));
     }
 
-    private static bool NeedsOlderLines(JournalRequest request, List<JournalEntry> entries, DateTimeOffset readFrom)
+    private static bool NeedsOlderLines(JournalWindow request, List<JournalEntry> entries, DateTimeOffset readFrom)
     {
         if (request.IncludesHistory && readFrom > request.At - History)
         {
@@ -109,7 +109,7 @@ internal sealed class JournalQuery(FactReader reader, JournalReader journals)
     }
 
     private Task<Result<JournalPart, string>> ReadPartAsync(
-        JournalRequest request,
+        JournalWindow request,
         DateTimeOffset from,
         DateTimeOffset until,
         DateTimeOffset reference,

@@ -61,7 +61,7 @@ internal sealed class NodeFactsQuery(
             return node;
         }
 
-        var request = new JournalRequest(node.Name, focus.At, focus.From, focus.Until)
+        var request = new JournalWindow(node.Name, focus.At, focus.From, focus.Until)
         {
             IncludesHistory = isFocus && focus.NeedsHistory,
             BootedAt = isFocus ? node.BootedAt : null,

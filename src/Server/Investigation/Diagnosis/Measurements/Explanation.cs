@@ -46,7 +46,7 @@ internal sealed partial record Explanation(
     ];
 
     /// <summary>Returns the causes that the measurements support, each with its weight as its strength.</summary>
-    public static IEnumerable<RuleMatch> Match(Fault fault)
+    public static IEnumerable<RuleMatch> Match(FaultCase fault)
     {
         var symptom = fault switch
         {
@@ -69,7 +69,7 @@ internal sealed partial record Explanation(
     }
 
     /// <summary>A row for another symptom can only be an uncertain cause, and needs a measurement at its limit.</summary>
-    private RuleMatch? Test(Fault fault, bool isListed)
+    private RuleMatch? Test(FaultCase fault, bool isListed)
     {
         var support = Needs.Select(fault.Measurements.FindMatch).OfType<Measurement>().ToList();
         if (support.Count < Needs.Count || Unless.Any(condition => fault.Measurements.FindMatch(condition) is not null))

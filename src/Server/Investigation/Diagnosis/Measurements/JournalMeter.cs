@@ -17,7 +17,7 @@ internal static class JournalMeter
     /// <summary>A guest's ports change their state several times while it starts.</summary>
     private static readonly TimeSpan StartDuration = TimeSpan.FromMinutes(1);
 
-    public static IEnumerable<Measurement?> Measure(Fault fault, NodeFacts node)
+    public static IEnumerable<Measurement?> Measure(FaultCase fault, NodeFacts node)
     {
         if (node.Journal.Count == 0)
         {
@@ -67,7 +67,7 @@ internal static class JournalMeter
         };
 
     /// <summary>A hard NFS mount logs its recovery. A soft mount and SMB do not, and repeat their error instead.</summary>
-    private static Measurement MeasureShares(Fault fault, NodeFacts node, List<JournalEntry> lines)
+    private static Measurement MeasureShares(FaultCase fault, NodeFacts node, List<JournalEntry> lines)
     {
         var states = FindLatest(
             lines,
@@ -128,7 +128,7 @@ internal static class JournalMeter
     }
 
     /// <summary>An error is a fault while it lasts or keeps recurring. An older or rare one is only worth a mention.</summary>
-    private static IEnumerable<Measurement> MeasureErrors(Fault fault, NodeFacts node, List<JournalEntry> lines)
+    private static IEnumerable<Measurement> MeasureErrors(FaultCase fault, NodeFacts node, List<JournalEntry> lines)
     {
         var errors = JournalError.Find(fault, lines.Where(line => !line.NamesAnyGuest)).ToList();
         var settings = FactLines.Create(fault);

@@ -48,7 +48,7 @@ internal static class LoadMeter
         ("guest.traffic", guest => guest.Rates?.In + guest.Rates?.Out),
     ];
 
-    public static IEnumerable<Measurement?> Measure(Fault fault, NodeFacts node)
+    public static IEnumerable<Measurement?> Measure(FaultCase fault, NodeFacts node)
     {
         var running = fault.Facts.Guests.Where(g => g.Node == node.Name && g.Status is "running").ToList();
         var otherNodes = fault.Facts.Nodes.Where(other => other.Online && other.Name != node.Name);
@@ -138,7 +138,7 @@ internal static class LoadMeter
         ).FirstOrDefault();
 
     /// <summary>Finds the guests that take the largest part of a busy node's CPU and disk throughput.</summary>
-    private static IEnumerable<Measurement?> MeasureShares(Fault fault, NodeFacts node, List<GuestFacts> running)
+    private static IEnumerable<Measurement?> MeasureShares(FaultCase fault, NodeFacts node, List<GuestFacts> running)
     {
         if (
             node.CpuPercent >= MeasurementKind.All["node.cpu"].High
@@ -168,7 +168,7 @@ internal static class LoadMeter
     }
 
     /// <summary>I/O delay without a load that explains it points to a slow disk or share, or to a process of the node.</summary>
-    private static IEnumerable<Measurement> MeasureThroughput(Fault fault, NodeFacts node, List<GuestFacts> running)
+    private static IEnumerable<Measurement> MeasureThroughput(FaultCase fault, NodeFacts node, List<GuestFacts> running)
     {
         if (running.TrueForAll(guest => guest.DiskMbps is null))
         {

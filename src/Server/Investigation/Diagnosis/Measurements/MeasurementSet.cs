@@ -7,7 +7,7 @@ internal sealed class MeasurementSet(IReadOnlyList<Measurement> all)
 
     public IReadOnlyList<Measurement> All => all;
 
-    public static MeasurementSet Take(Fault fault)
+    public static MeasurementSet Take(FaultCase fault)
     {
         if (fault.Node is not { Online: true } node)
         {

@@ -6,7 +6,7 @@ using static Jarvis.Server.Investigation.Diagnosis.Measurements.Measurement;
 namespace Jarvis.Server.Investigation.Diagnosis.Measurements;
 
 /// <summary>Follows the path from a guest or node to its gateway and DNS servers, and compares it with its neighbors'.</summary>
-internal sealed class NetworkMeter(Fault fault, NodeFacts node)
+internal sealed class NetworkMeter(FaultCase fault, NodeFacts node)
 {
     private const int DefaultMtu = 1500;
 

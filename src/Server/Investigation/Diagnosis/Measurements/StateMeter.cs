@@ -14,7 +14,7 @@ internal static class StateMeter
     /// <summary>A busy CPU that stays at its idle frequency is throttled.</summary>
     private const double IdleMhz = 900;
 
-    public static IEnumerable<Measurement?> Measure(Fault fault, NodeFacts node)
+    public static IEnumerable<Measurement?> Measure(FaultCase fault, NodeFacts node)
     {
         var name = node.Name;
         foreach (var measurement in fault.Guest is { } guest ? MeasureGuest(fault, guest) : [])
@@ -75,7 +75,7 @@ internal static class StateMeter
         }
     }
 
-    public static IEnumerable<TaskFacts> ListHeavyTasks(Fault fault) =>
+    public static IEnumerable<TaskFacts> ListHeavyTasks(FaultCase fault) =>
         fault.Facts.Tasks.Where(task =>
             task.Node == fault.Node?.Name
             && task != fault.Failure?.Task
@@ -94,7 +94,7 @@ internal static class StateMeter
             select match.Groups.Values.Last(part => part.Success).Value,
         ];
 
-    private static IEnumerable<Measurement> MeasureGuest(Fault fault, GuestFacts guest)
+    private static IEnumerable<Measurement> MeasureGuest(FaultCase fault, GuestFacts guest)
     {
         var name = guest.ToString();
         foreach (var kind in MeasurementKind.All.Values.Where(kind => kind is { Setting: not null, Errors.Count: 0 }))

@@ -25,7 +25,7 @@ internal sealed class RebootReader(
     )
     {
         var reader = new FactReader(cluster, readers, time);
-        var request = new JournalRequest(node, bootedAt, bootedAt - Before, bootedAt + After) { BootedAt = bootedAt };
+        var request = new JournalWindow(node, bootedAt, bootedAt - Before, bootedAt + After) { BootedAt = bootedAt };
         var journal = await new JournalQuery(reader, journals).ReadAsync(request, cancellationToken);
         var requests = await ownRecords.ReadRebootRequestsAsync(reader, node, request.Until, cancellationToken);
         return (

@@ -14,7 +14,7 @@ internal static class AppRule
     private const int MaxQuoteLength = 200;
 
     /// <summary>Finds a known error or an OOM kill.</summary>
-    public static RuleMatch? MatchRootCause(Fault fault)
+    public static RuleMatch? MatchRootCause(FaultCase fault)
     {
         foreach (var app in GetApps(fault))
         {
@@ -43,7 +43,7 @@ internal static class AppRule
         return null;
     }
 
-    public static RuleMatch? Match(Fault fault)
+    public static RuleMatch? Match(FaultCase fault)
     {
         if (GetApps(fault) is not [var app, ..])
         {
@@ -65,11 +65,11 @@ internal static class AppRule
     }
 
     /// <summary>Returns the state of the first broken app as a sentence, or null if there is none.</summary>
-    public static string? Describe(Fault fault) =>
+    public static string? Describe(FaultCase fault) =>
         GetApps(fault) is [var app, ..] ? $"{fault.Guest} is running, but {DescribeState(app)}." : null;
 
     /// <summary>Returns the state and the log lines of each broken app: its last error, and then the newest.</summary>
-    public static IEnumerable<DiagnosisEvidence> Quote(Fault fault) =>
+    public static IEnumerable<DiagnosisEvidence> Quote(FaultCase fault) =>
         GetApps(fault)
             .SelectMany(app =>
                 app.Log.Reverse()
@@ -81,7 +81,7 @@ internal static class AppRule
                     .Prepend(RuleMatch.State(DescribeState(app)))
             );
 
-    private static IReadOnlyList<AppFacts> GetApps(Fault fault) =>
+    private static IReadOnlyList<AppFacts> GetApps(FaultCase fault) =>
         fault.Symptom is Symptom.ServiceDown ? fault.Facts.Apps : [];
 
     private static string DescribeState(AppFacts app)

@@ -5,7 +5,7 @@ namespace Jarvis.Server.Investigation.Diagnosis.Rules;
 /// <summary>Finds a node that sends no statistics, and a cluster without quorum.</summary>
 internal static class ClusterStateRules
 {
-    public static RuleMatch? MatchStatusDaemon(Fault fault)
+    public static RuleMatch? MatchStatusDaemon(FaultCase fault)
     {
         if (
             fault.Node is not { Online: true, IsReporting: false } node
@@ -47,7 +47,7 @@ internal static class ClusterStateRules
     }
 
     /// <summary>Proxmox refuses many requests without quorum before it creates a task.</summary>
-    public static RuleMatch? MatchQuorum(Fault fault)
+    public static RuleMatch? MatchQuorum(FaultCase fault)
     {
         var isAffected = fault.Symptom.IsTaskFailure() || fault.Symptom is Symptom.Unspecified || fault.IsLeftStopped;
         if (!isAffected || fault is not { Facts.Quorate: false, Failure: null })

@@ -6,7 +6,7 @@ namespace Jarvis.Server.Investigation.Diagnosis.Rules;
 /// <summary>The physical disks that a fault's guest or storage cannot depend on. Where the layout is unknown, there are none.</summary>
 internal sealed class DiskScope(IReadOnlyCollection<string> relatedNames, IReadOnlyCollection<string> unrelatedNames)
 {
-    public static DiskScope For(Fault fault)
+    public static DiskScope For(FaultCase fault)
     {
         var local = fault
             .RelatedStorages.Where(storage => storage.Node is not null || storage.Type is "rbd" or "cephfs")

@@ -13,7 +13,7 @@ internal static class FailingDiskRule
     private const double MinIoWaitPercent = 10;
     private static readonly TimeSpan SameEvent = TimeSpan.FromSeconds(5);
 
-    public static RuleMatch? Match(Fault fault)
+    public static RuleMatch? Match(FaultCase fault)
     {
         var storages = fault.RelatedStorages.ToList();
         var isWholeNode =
@@ -89,7 +89,7 @@ internal static class FailingDiskRule
     private static bool IsAbout(JournalEntry entry, ComponentHealth pool) =>
         DiskNames.IsNamed(entry.Message, pool.Devices) || LogSubjects.FindZfsPool(entry.Message) == pool.Name;
 
-    private static RuleMatch DescribePool(Fault fault, ComponentHealth pool) =>
+    private static RuleMatch DescribePool(FaultCase fault, ComponentHealth pool) =>
         new(
             Causes.FailingDisk,
             pool.Cause ?? $"ZFS pool {pool.Name} is {pool.State}.",
@@ -101,7 +101,7 @@ internal static class FailingDiskRule
         );
 
     private static RuleMatch DescribeDisks(
-        Fault fault,
+        FaultCase fault,
         List<JournalEntry> errors,
         List<DiskFacts> failed,
         List<JournalEntry> warnings,
@@ -143,7 +143,7 @@ internal static class FailingDiskRule
     private static bool IsDiskError(JournalEntry entry) =>
         entry.Program is "kernel" or "zed" && entry.Has(LogTag.DiskError);
 
-    private static List<JournalEntry> FindErrors(Fault fault, DiskScope scope, Func<string, bool> isRelatedPool)
+    private static List<JournalEntry> FindErrors(FaultCase fault, DiskScope scope, Func<string, bool> isRelatedPool)
     {
         var journal = fault.Journal.Where(entry => entry.Program is "kernel" or "zed").ToList();
         var errors = journal.FindAll(IsDiskError);

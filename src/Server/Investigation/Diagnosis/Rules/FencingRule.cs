@@ -9,7 +9,7 @@ namespace Jarvis.Server.Investigation.Diagnosis.Rules;
 /// </summary>
 internal static class FencingRule
 {
-    public static RuleMatch? Match(Fault fault)
+    public static RuleMatch? Match(FaultCase fault)
     {
         if (!fault.IsFencingPossible)
         {
@@ -38,13 +38,13 @@ internal static class FencingRule
     }
 
     /// <summary>Returns the fenced node from which HA has recovered the guest.</summary>
-    public static string? FindFormerNode(Fault fault) =>
+    public static string? FindFormerNode(FaultCase fault) =>
         fault.AllJournals.LastOrDefault(entry => IsRecovery(fault, entry))?.Tags.Node;
 
     public static string GetNextStep(string node) =>
         $"Check the power and the corosync links of {node} (corosync-cfgtool -s), and read the end of its "
         + "previous boot (journalctl -b -1 -e). A second corosync link protects against one failed network.";
 
-    private static bool IsRecovery(Fault fault, JournalEntry entry) =>
+    private static bool IsRecovery(FaultCase fault, JournalEntry entry) =>
         fault.Guest is { } guest && entry.Has(LogTag.NodeFenced) && entry.Tags.Vmid == guest.Vmid;
 }

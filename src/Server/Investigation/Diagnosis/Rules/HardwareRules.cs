@@ -16,7 +16,7 @@ internal static class HardwareRules
     private static readonly TimeSpan MaxUpsSilence = TimeSpan.FromHours(2);
 
     /// <summary>Finds the reason for a journal that ends without a shutdown.</summary>
-    public static RuleMatch? MatchAbruptEnd(Fault fault, NodeReboot reboot)
+    public static RuleMatch? MatchAbruptEnd(FaultCase fault, NodeReboot reboot)
     {
         if (reboot.Kind is not RebootKind.AbruptEnd)
         {
@@ -41,7 +41,7 @@ internal static class HardwareRules
     }
 
     /// <summary>Explains a node that is still offline, so that its journal cannot be read.</summary>
-    public static RuleMatch? MatchOfflineNode(Fault fault)
+    public static RuleMatch? MatchOfflineNode(FaultCase fault)
     {
         if (fault.Node is not { Online: false })
         {
@@ -55,7 +55,7 @@ internal static class HardwareRules
     }
 
     /// <summary>CPUs and SSDs slow down at their limits, and a disk beyond its critical limit can drop out.</summary>
-    public static RuleMatch? MatchHeat(Fault fault)
+    public static RuleMatch? MatchHeat(FaultCase fault)
     {
         var isAboutNode = fault is { Symptom: Symptom.Unspecified, Guest: null, StorageName: null, Failure: null };
         var isSlow = fault.Symptom is Symptom.Slow || isAboutNode;
@@ -73,7 +73,7 @@ internal static class HardwareRules
             : null;
     }
 
-    private static List<HardwareAlertFacts> FindAlerts(Fault fault, DateTimeOffset from, DateTimeOffset until)
+    private static List<HardwareAlertFacts> FindAlerts(FaultCase fault, DateTimeOffset from, DateTimeOffset until)
     {
         if (fault.Node is null)
         {
@@ -91,7 +91,7 @@ internal static class HardwareRules
 
     private static bool IsLowBattery(HardwareAlertFacts alert) => alert.Kind is UpsAlertKinds.LowBattery;
 
-    private static RuleMatch DescribePowerCut(Fault fault, List<HardwareAlertFacts> alerts)
+    private static RuleMatch DescribePowerCut(FaultCase fault, List<HardwareAlertFacts> alerts)
     {
         var node = fault.Node!.Name;
         var battery = alerts.Exists(IsLowBattery) ? ", and its battery ran low" : "";
@@ -107,7 +107,7 @@ internal static class HardwareRules
     }
 
     /// <summary>A CPU above the warning threshold is still far from throttling.</summary>
-    private static RuleMatch? MatchHotCpu(Fault fault, List<HardwareAlertFacts> alerts, string consequence)
+    private static RuleMatch? MatchHotCpu(FaultCase fault, List<HardwareAlertFacts> alerts, string consequence)
     {
         var hot = alerts.Find(alert =>
             alert.Kind is AlertKinds.CpuTemperatureLimit || (alert.Kind is AlertKinds.Temperature && alert.IsCritical)
@@ -118,7 +118,7 @@ internal static class HardwareRules
     }
 
     private static RuleMatch DescribeHeat(
-        Fault fault,
+        FaultCase fault,
         List<HardwareAlertFacts> alerts,
         HardwareAlertFacts heat,
         string summary

@@ -21,7 +21,7 @@ internal sealed record JournalError(ErrorExplanation Explanation, JournalEntry E
     public bool IsEffect => MeasurementKind.All["node.effects"].Errors.Contains(Explanation.Id);
 
     /// <summary>Returns the errors in the entries, the most specific first, without those that a measurement contradicts.</summary>
-    public static IEnumerable<JournalError> Find(Fault fault, IEnumerable<JournalEntry> entries)
+    public static IEnumerable<JournalError> Find(FaultCase fault, IEnumerable<JournalEntry> entries)
     {
         var trusted = entries.Where(entry => !entry.HasRemoteText).ToList();
         return fault
@@ -31,7 +31,7 @@ internal sealed record JournalError(ErrorExplanation Explanation, JournalEntry E
     }
 
     /// <summary>Proxmox's daemons also log the errors of their tasks, even of those that end well.</summary>
-    public static JournalError? FindTaskError(Fault fault, IEnumerable<JournalEntry> entries)
+    public static JournalError? FindTaskError(FaultCase fault, IEnumerable<JournalEntry> entries)
     {
         var lines = entries
             .Where(entry =>

@@ -10,10 +10,10 @@ internal static class JournalRule
     private static readonly TimeSpan TaskMargin = TimeSpan.FromSeconds(5);
 
     /// <summary>Overload fills the journal with errors, so the load rules come first for the symptoms that it causes.</summary>
-    public static RuleMatch? MatchUnlessLoadIsLikely(Fault fault) =>
+    public static RuleMatch? MatchUnlessLoadIsLikely(FaultCase fault) =>
         fault is { Failure: null, Symptom: not (Symptom.Slow or Symptom.Frozen) } ? Match(fault) : null;
 
-    public static RuleMatch? Match(Fault fault)
+    public static RuleMatch? Match(FaultCase fault)
     {
         if (fault.Failure is { } failure)
         {
@@ -41,7 +41,7 @@ internal static class JournalRule
         error.Explanation.Severity is ErrorSeverity.Critical || IsAboutNetwork(error.Entry);
 
     /// <summary>The log of a failed start often says only that it failed, and the kernel or LXC says why.</summary>
-    private static JournalError? FindDuringTask(Fault fault, TaskFailure failure)
+    private static JournalError? FindDuringTask(FaultCase fault, TaskFailure failure)
     {
         var entries = fault.Journal.Where(entry =>
             entry.At >= failure.Task.StartedAt - TaskMargin
@@ -54,7 +54,7 @@ internal static class JournalRule
         return JournalError.Find(fault, entries).FirstOrDefault(error => error.IsRootCause);
     }
 
-    private static JournalError? FindForGuest(Fault fault, GuestFacts guest)
+    private static JournalError? FindForGuest(FaultCase fault, GuestFacts guest)
     {
         var own = fault.PossibleCauses.Where(entry => fault.Names(entry, guest.Vmid)).ToList();
         var ofNode = fault.Journal.Where(entry =>
@@ -74,7 +74,7 @@ internal static class JournalRule
         && LogSubjects.NamesBlockDevice(entry.Text);
 
     /// <summary>Returns a root cause: a recent one before an older one, and a serious one before another.</summary>
-    private static JournalError? FindForNode(Fault fault)
+    private static JournalError? FindForNode(FaultCase fault)
     {
         var recent = FindRootCauses(fault.Journal);
         if (fault.Symptom is Symptom.Slow or Symptom.StorageError or Symptom.Rebooted)
@@ -97,7 +97,7 @@ internal static class JournalRule
     }
 
     /// <summary>Returns a recent error that is less specific than a root cause or, for a guest, a serious one of its node.</summary>
-    private static JournalError? FindHint(Fault fault)
+    private static JournalError? FindHint(FaultCase fault)
     {
         if (fault.Guest is not { } guest)
         {
@@ -119,7 +119,7 @@ internal static class JournalRule
             JournalError.Find(fault, entries).Where(error => error is { IsFrequent: true, IsEffect: false });
     }
 
-    private static bool CanExplainNode(Fault fault, JournalEntry entry) =>
+    private static bool CanExplainNode(FaultCase fault, JournalEntry entry) =>
         fault.Symptom switch
         {
             Symptom.Unspecified => true,

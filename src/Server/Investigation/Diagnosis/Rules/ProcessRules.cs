@@ -27,7 +27,7 @@ internal static class ProcessRules
         "lzop",
     ];
 
-    public static RuleMatch? MatchOutOfMemory(Fault fault)
+    public static RuleMatch? MatchOutOfMemory(FaultCase fault)
     {
         var isUnrelatedTask =
             fault.Symptom.IsTaskFailure() && fault.Symptom is not (Symptom.BackupFailed or Symptom.StartFailed);
@@ -70,7 +70,7 @@ internal static class ProcessRules
         };
     }
 
-    public static RuleMatch? MatchCrash(Fault fault)
+    public static RuleMatch? MatchCrash(FaultCase fault)
     {
         var isPossible =
             fault.Symptom is Symptom.Stopped or Symptom.Frozen or Symptom.Unspecified or Symptom.BackupFailed;
@@ -103,14 +103,14 @@ internal static class ProcessRules
     }
 
     /// <summary>Other programs, such as sshd, log text that a remote client controls.</summary>
-    private static List<JournalEntry> GetSystemEntries(Fault fault) =>
+    private static List<JournalEntry> GetSystemEntries(FaultCase fault) =>
         [
             .. fault.PossibleCauses.Where(entry =>
                 entry.Program is "kernel" or "systemd" or "QEMU" or "kvm" or "qmeventd" or "systemd-coredump"
             ),
         ];
 
-    private static bool IsRelevantKill(Fault fault, JournalEntry kill, List<JournalEntry> journal)
+    private static bool IsRelevantKill(FaultCase fault, JournalEntry kill, List<JournalEntry> journal)
     {
         if (fault.Symptom is Symptom.BackupFailed)
         {

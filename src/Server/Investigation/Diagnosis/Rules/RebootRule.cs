@@ -9,7 +9,7 @@ internal static class RebootRule
 {
     private static readonly TimeSpan LastMinutes = TimeSpan.FromMinutes(5);
 
-    public static RuleMatch? MatchNode(Fault fault)
+    public static RuleMatch? MatchNode(FaultCase fault)
     {
         if (
             fault is not { Guest: null, Node.Online: true }
@@ -27,7 +27,7 @@ internal static class RebootRule
         return isOver && match?.IsOrdinary is true ? null : match;
     }
 
-    public static RuleMatch? MatchGuest(Fault fault)
+    public static RuleMatch? MatchGuest(FaultCase fault)
     {
         if (
             fault is not { Symptom: Symptom.Stopped, Guest: { } guest }
@@ -57,7 +57,7 @@ internal static class RebootRule
     }
 
     /// <summary>Whether the guest ran until the node went down, and has not been stopped since.</summary>
-    private static bool WasStoppedBy(Fault fault, GuestFacts guest, NodeReboot reboot)
+    private static bool WasStoppedBy(FaultCase fault, GuestFacts guest, NodeReboot reboot)
     {
         var shutdownFrom = (reboot.EndedAt ?? reboot.BootedAt) - TimeSpan.FromMinutes(1);
         var tasks = fault.Facts.Tasks.Where(task => task.Vmid == guest.Vmid && !task.HasFailed).ToList();
@@ -82,7 +82,7 @@ internal static class RebootRule
         return lastStop <= reboot.BootedAt && (lastStop >= shutdownFrom || lastStart > lastStop);
     }
 
-    private static RuleMatch Describe(Fault fault, NodeReboot reboot)
+    private static RuleMatch Describe(FaultCase fault, NodeReboot reboot)
     {
         if (HardwareRules.MatchAbruptEnd(fault, reboot) is { } hardware)
         {
@@ -144,7 +144,7 @@ internal static class RebootRule
         };
 
     /// <summary>Only the kernel's errors count: the cluster's services report the consequences of an outage.</summary>
-    private static JournalError? FindErrorBefore(Fault fault, NodeReboot reboot)
+    private static JournalError? FindErrorBefore(FaultCase fault, NodeReboot reboot)
     {
         var entries = fault.History.Where(entry =>
             entry.At <= reboot.EndedAt
@@ -163,7 +163,7 @@ internal static class RebootRule
     }
 
     /// <summary>A node stays unreachable if its network fails at the boot. The firmware reports a hardware error then.</summary>
-    private static JournalError? FindErrorAfter(Fault fault, NodeReboot reboot)
+    private static JournalError? FindErrorAfter(FaultCase fault, NodeReboot reboot)
     {
         var entries = fault.History.Where(entry =>
             entry.At >= reboot.BootedAt

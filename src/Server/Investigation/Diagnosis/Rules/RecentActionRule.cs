@@ -28,7 +28,7 @@ internal static class RecentActionRule
         ["execute_in_guest"] = ("the shell command", "Review the command in the audit log, and undo its effect."),
     }.ToFrozenDictionary(StringComparer.Ordinal);
 
-    public static RuleMatch? Match(Fault fault)
+    public static RuleMatch? Match(FaultCase fault)
     {
         if (fault is not { Symptom: Symptom.ServiceDown, Guest: { } guest })
         {

@@ -27,7 +27,7 @@ internal static partial class RecentChangeRule
 
     /// <param name="fault">The fault.</param>
     /// <param name="direct">The direct cause that another rule found, which a change may have triggered.</param>
-    public static RuleMatch? Match(Fault fault, RuleMatch? direct)
+    public static RuleMatch? Match(FaultCase fault, RuleMatch? direct)
     {
         var change = fault.Changes.FirstOrDefault(candidate =>
             direct?.Cause switch
@@ -79,7 +79,7 @@ internal static partial class RecentChangeRule
                 .Select(setting => $"{setting.Key}: {setting.Before ?? "(none)"} → {setting.After ?? "(none)"}"),
         ];
 
-    private static bool ExplainsSymptom(Fault fault, ChangeEntry change) =>
+    private static bool ExplainsSymptom(FaultCase fault, ChangeEntry change) =>
         fault.Symptom switch
         {
             Symptom.Unreachable or Symptom.ServiceDown => GetGuestSettings(fault, change, DelayedEffect)
@@ -98,7 +98,7 @@ internal static partial class RecentChangeRule
             _ => false,
         };
 
-    private static bool ExplainsTaskError(Fault fault, ChangeEntry change)
+    private static bool ExplainsTaskError(FaultCase fault, ChangeEntry change)
     {
         if (fault.Failure is not { } failure || !IsUntested(fault, change))
         {
@@ -140,7 +140,7 @@ internal static partial class RecentChangeRule
     }
 
     /// <summary>A lower limit explains a kill inside a container, and more memory explains a shortage on the node.</summary>
-    private static bool ExplainsOutOfMemory(Fault fault, ChangeEntry change, RuleMatch direct)
+    private static bool ExplainsOutOfMemory(FaultCase fault, ChangeEntry change, RuleMatch direct)
     {
         var period = fault.Failure is not null && IsUntested(fault, change) ? TimeSpan.MaxValue : DelayedEffect;
         return GetGuestSettings(fault, change, period)
@@ -151,7 +151,7 @@ internal static partial class RecentChangeRule
     }
 
     /// <summary>Whether no task of the failed kind has succeeded since the change.</summary>
-    private static bool IsUntested(Fault fault, ChangeEntry change) =>
+    private static bool IsUntested(FaultCase fault, ChangeEntry change) =>
         fault.Failure is { Task: var failed }
             ? !fault.Facts.Tasks.Any(task =>
                 (task.Type, task.Node, task.Vmid) == (failed.Type, failed.Node, failed.Vmid)
@@ -161,21 +161,21 @@ internal static partial class RecentChangeRule
             )
             : IsWithin(fault, change, DelayedEffect);
 
-    private static bool IsWithin(Fault fault, ChangeEntry change, TimeSpan period) => fault.At - change.At <= period;
+    private static bool IsWithin(FaultCase fault, ChangeEntry change, TimeSpan period) => fault.At - change.At <= period;
 
-    private static IEnumerable<ChangedSetting> GetGuestSettings(Fault fault, ChangeEntry change, TimeSpan period) =>
+    private static IEnumerable<ChangedSetting> GetGuestSettings(FaultCase fault, ChangeEntry change, TimeSpan period) =>
         change.Kind is ChangeEntryKind.GuestConfig
         && change.Vmid == fault.Guest?.Vmid
         && IsWithin(fault, change, period)
             ? change.Settings
             : [];
 
-    private static bool IsMigration(Fault fault, ChangeEntry change) =>
+    private static bool IsMigration(FaultCase fault, ChangeEntry change) =>
         change is { Kind: ChangeEntryKind.Migration, Error: null }
         && change.Vmid == fault.Guest?.Vmid
         && IsWithin(fault, change, ImmediateEffect);
 
-    private static bool IsNetworkChange(Fault fault, ChangeEntry change, string? node, TimeSpan period) =>
+    private static bool IsNetworkChange(FaultCase fault, ChangeEntry change, string? node, TimeSpan period) =>
         change.Kind is ChangeEntryKind.NetworkConfig
         && change.Node == node
         && IsWithin(fault, change, period)
@@ -187,7 +187,7 @@ internal static partial class RecentChangeRule
         && change.Settings.Any(setting => ConnectionKey().IsMatch(setting.Key));
 
     /// <summary>A new kernel has no effect until the node reboots.</summary>
-    private static bool IsNewlyBootedKernel(Fault fault, ChangeEntry change) =>
+    private static bool IsNewlyBootedKernel(FaultCase fault, ChangeEntry change) =>
         change.Kind is ChangeEntryKind.PackageUpgrade
         && change.Node == fault.Node?.Name
         && change.Settings.Any(setting => setting.Key.Contains("-kernel-", StringComparison.Ordinal))
@@ -214,7 +214,7 @@ internal static partial class RecentChangeRule
         };
 
     /// <summary>A lower limit explains nothing if the guest is measured to stay well below it.</summary>
-    private static bool IsWithinLimit(Fault fault, ChangedSetting setting) =>
+    private static bool IsWithinLimit(FaultCase fault, ChangedSetting setting) =>
         setting.Key switch
         {
             "cores" or "sockets" or "vcpus" => fault.Measurements.FindMatch("guest.cpu:normal"),

@@ -7,7 +7,7 @@ namespace Jarvis.Server.Investigation.Diagnosis.Rules;
 /// <summary>Finds a network storage that cannot be reached or mounted.</summary>
 internal static class ShareRules
 {
-    public static RuleMatch? MatchTaskError(Fault fault)
+    public static RuleMatch? MatchTaskError(FaultCase fault)
     {
         if (
             fault.Failure is not { } failure
@@ -31,7 +31,7 @@ internal static class ShareRules
             : null;
     }
 
-    public static RuleMatch? MatchOutage(Fault fault)
+    public static RuleMatch? MatchOutage(FaultCase fault)
     {
         if (!fault.IsStorageFaultPossible && fault is not { Symptom: Symptom.Unreachable, Guest: not null })
         {
@@ -58,7 +58,7 @@ internal static class ShareRules
     public static bool IsServerDown(LogTags tags) => tags.HasAny(LogTag.ServerDown, LogTag.IscsiError);
 
     /// <summary>Returns the share's error lines, unless the share had recovered before the fault.</summary>
-    private static List<JournalEntry> FindOutage(Fault fault, StorageFacts share)
+    private static List<JournalEntry> FindOutage(FaultCase fault, StorageFacts share)
     {
         // The kernel reports a hanging share only once, so its line counts for as long as the share is inactive.
         var ofNode = share.Available is false ? fault.SinceBoot.Union(fault.Journal) : fault.Journal;
@@ -83,7 +83,7 @@ internal static class ShareRules
             // One NAS often provides several kinds of share.
             && !text.StartsWith(share.Type is "cifs" ? "nfs:" : "CIFS", StringComparison.Ordinal);
 
-    private static RuleMatch Describe(Fault fault, StorageFacts share, List<DiagnosisEvidence> evidence)
+    private static RuleMatch Describe(FaultCase fault, StorageFacts share, List<DiagnosisEvidence> evidence)
     {
         if (share.Available is false)
         {
@@ -101,7 +101,7 @@ internal static class ShareRules
         };
     }
 
-    private static string DescribeNextStep(Fault fault, StorageFacts share)
+    private static string DescribeNextStep(FaultCase fault, StorageFacts share)
     {
         const string Checks = "can be reached from the node and still provides the share";
         var server = share.Server is null ? "the storage server" : $"the server {share.Server}";

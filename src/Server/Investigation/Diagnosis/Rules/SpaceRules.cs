@@ -22,7 +22,7 @@ internal static class SpaceRules
     private const string LocalPath = "/var/lib/vz";
 
     /// <summary>Names the storage that a backup or start lacked space on. Other tasks may write to any storage.</summary>
-    public static RuleMatch? MatchTaskError(Fault fault)
+    public static RuleMatch? MatchTaskError(FaultCase fault)
     {
         if (
             fault is not { Symptom: Symptom.BackupFailed or Symptom.StartFailed, Failure: { } failure }
@@ -82,10 +82,10 @@ internal static class SpaceRules
         return storage is null ? null : Describe(fault, storage, [failure.Quote(line)], storage.Type is "lvmthin");
     }
 
-    public static bool IsFull(Fault fault, StorageFacts storage) => GetUsage(fault, storage) >= FullPercent;
+    public static bool IsFull(FaultCase fault, StorageFacts storage) => GetUsage(fault, storage) >= FullPercent;
 
     /// <summary>Matches a related storage that is full now or, according to the journal, was full at the time.</summary>
-    public static RuleMatch? MatchFull(Fault fault)
+    public static RuleMatch? MatchFull(FaultCase fault)
     {
         if (!fault.IsStorageFaultPossible && fault.Symptom is not (Symptom.Stopped or Symptom.Unreachable))
         {
@@ -119,7 +119,7 @@ internal static class SpaceRules
     }
 
     /// <summary>Matches a storage whose alert has no other explanation than its usage.</summary>
-    public static RuleMatch? MatchNearlyFull(Fault fault)
+    public static RuleMatch? MatchNearlyFull(FaultCase fault)
     {
         if (
             fault is not { Symptom: Symptom.StorageError, StorageName: not null }
@@ -151,11 +151,11 @@ internal static class SpaceRules
         };
     }
 
-    private static List<JournalEntry> ListThinLines(Fault fault) =>
+    private static List<JournalEntry> ListThinLines(FaultCase fault) =>
         [.. fault.Journal.Where(e => e.Program is "kernel" or "dmeventd" or "lvm" && e.Has(LogTag.ThinPoolFull))];
 
     /// <summary>dmeventd names the pool. The kernel names only a device number, which is certain only if no other pool can be meant.</summary>
-    private static List<JournalEntry> FindThinLines(Fault fault, StorageFacts storage)
+    private static List<JournalEntry> FindThinLines(FaultCase fault, StorageFacts storage)
     {
         if (storage.Type is not "lvmthin")
         {
@@ -178,7 +178,7 @@ internal static class SpaceRules
         device.Length == 0 || message.Split(' ').Any(word => word == device || word == $"{device}-tpool");
 
     /// <summary>vzdump removes its partial archive, so the storage's usage afterwards says nothing about the failure.</summary>
-    private static RuleMatch DescribeLargeBackup(Fault fault, StorageFacts storage, long free, DiagnosisEvidence line)
+    private static RuleMatch DescribeLargeBackup(FaultCase fault, StorageFacts storage, long free, DiagnosisEvidence line)
     {
         var size = fault.Guest?.DiskBytes is { } bytes ? $", and {fault.Guest} holds up to {Sizes.Format(bytes)}" : "";
         return new(
@@ -192,7 +192,7 @@ internal static class SpaceRules
     }
 
     /// <summary>Returns a sentence with a leading space if much of a ZFS storage is reserved, and otherwise nothing.</summary>
-    private static string DescribeReservation(Fault fault, StorageFacts? storage)
+    private static string DescribeReservation(FaultCase fault, StorageFacts? storage)
     {
         var reserved = storage?.UsedBytes - storage?.FindPool(fault.Node?.Layout)?.WrittenBytes;
         return storage?.Type is "zfspool" && StorageAdvice.IsMostlyReserved(reserved, storage.UsedBytes)
@@ -200,7 +200,7 @@ internal static class SpaceRules
             : "";
     }
 
-    private static RuleMatch? MatchRoot(Fault fault)
+    private static RuleMatch? MatchRoot(FaultCase fault)
     {
         var isAffected = fault.Failure?.IsIoError
             ?? fault is { Guest: null, StorageName: null, Symptom: not Symptom.Rebooted }
@@ -213,15 +213,15 @@ internal static class SpaceRules
         return DescribeRoot(fault, [.. RuleMatch.Quote(fault.Journal.Where(entry => entry.Tags.IsOutOfSpace))]);
     }
 
-    private static ThinPoolFacts? FindPool(Fault fault, StorageFacts? storage) =>
+    private static ThinPoolFacts? FindPool(FaultCase fault, StorageFacts? storage) =>
         fault.Node?.ThinPools.FirstOrDefault(pool => pool.Name == storage?.Pool);
 
     private static double GetUsage(ThinPoolFacts pool) => Math.Max(pool.DataPercent ?? 0, pool.MetadataPercent ?? 0);
 
-    public static double GetUsage(Fault fault, StorageFacts storage) =>
+    public static double GetUsage(FaultCase fault, StorageFacts storage) =>
         Math.Max(storage.UsedPercent ?? 0, FindPool(fault, storage) is { } pool ? GetUsage(pool) : 0);
 
-    private static RuleMatch Describe(Fault fault, StorageFacts? storage, List<DiagnosisEvidence> evidence, bool isThin)
+    private static RuleMatch Describe(FaultCase fault, StorageFacts? storage, List<DiagnosisEvidence> evidence, bool isThin)
     {
         var pool = FindPool(fault, storage);
         if (pool is not null)
@@ -290,7 +290,7 @@ internal static class SpaceRules
             );
     }
 
-    private static RuleMatch DescribeRoot(Fault fault, List<DiagnosisEvidence> evidence)
+    private static RuleMatch DescribeRoot(FaultCase fault, List<DiagnosisEvidence> evidence)
     {
         if (fault.Node?.RootPercent is { } used)
         {

@@ -8,7 +8,7 @@ namespace Jarvis.Server.Investigation.Diagnosis.Rules;
 /// <summary>Finds a guest's lock that no running task holds.</summary>
 internal static class StaleLockRule
 {
-    public static RuleMatch? Match(Fault fault)
+    public static RuleMatch? Match(FaultCase fault)
     {
         // A hibernated VM keeps its lock on purpose.
         if (fault.Guest is not { Lock: not (null or "suspended") } guest || !fault.Facts.HasAllTasks)
@@ -68,7 +68,7 @@ internal static class StaleLockRule
         );
     }
 
-    public static TaskFacts? FindHolder(Fault fault) =>
+    public static TaskFacts? FindHolder(FaultCase fault) =>
         fault.Guest is { Lock: not null } guest
             ? fault.Facts.Tasks.FirstOrDefault(task => task.IsRunning && MayHoldLock(task, guest))
             : null;

@@ -21,7 +21,7 @@ internal static class StorageErrorRule
     }.ToFrozenDictionary(StringComparer.Ordinal);
 
     /// <summary>A server that does not respond is left to <see cref="ShareRules"/>, which names the server.</summary>
-    public static RuleMatch? MatchRootCause(Fault fault) =>
+    public static RuleMatch? MatchRootCause(FaultCase fault) =>
         (
             from storage in GetInactive(fault)
             let error = FindError(fault, storage)
@@ -31,7 +31,7 @@ internal static class StorageErrorRule
             select Describe(fault, storage, error)
         ).FirstOrDefault();
 
-    public static RuleMatch? Match(Fault fault)
+    public static RuleMatch? Match(FaultCase fault)
     {
         foreach (var storage in GetInactive(fault))
         {
@@ -50,13 +50,13 @@ internal static class StorageErrorRule
     }
 
     /// <summary>A backup target that is switched off does not slow a node down.</summary>
-    private static IEnumerable<StorageFacts> GetInactive(Fault fault) =>
+    private static IEnumerable<StorageFacts> GetInactive(FaultCase fault) =>
         fault.IsStorageFaultPossible && fault is not { Guest: null, Symptom: Symptom.Slow }
             ? fault.RelatedStorages.Where(storage => storage.Available is false)
             : [];
 
     /// <summary>The root cause may be older than the repeated error, as with a pool that was not imported at boot.</summary>
-    private static JournalError? FindError(Fault fault, StorageFacts storage)
+    private static JournalError? FindError(FaultCase fault, StorageFacts storage)
     {
         var isSharedTarget = storage.Node is null && fault.StorageName is not null;
         var recent = Explain(fault, storage, isSharedTarget ? fault.AllJournals : fault.Journal);
@@ -69,7 +69,7 @@ internal static class StorageErrorRule
         return older is { IsRootCause: true } && !storage.IsNetworkShare() ? older : recent;
     }
 
-    private static JournalError? Explain(Fault fault, StorageFacts storage, IEnumerable<JournalEntry> journal)
+    private static JournalError? Explain(FaultCase fault, StorageFacts storage, IEnumerable<JournalEntry> journal)
     {
         var typeWords = TypeWords.GetValueOrDefault(storage.Type) ?? [];
         var entries = journal
@@ -96,7 +96,7 @@ internal static class StorageErrorRule
         return ShareRules.Names(message, storage) || names.OfType<string>().Any(words.Contains);
     }
 
-    private static RuleMatch? MatchMissingPool(Fault fault, StorageFacts storage)
+    private static RuleMatch? MatchMissingPool(FaultCase fault, StorageFacts storage)
     {
         if (
             storage.Type is not "zfspool"
@@ -116,7 +116,7 @@ internal static class StorageErrorRule
         );
     }
 
-    private static RuleMatch Describe(Fault fault, StorageFacts storage, JournalError error) =>
+    private static RuleMatch Describe(FaultCase fault, StorageFacts storage, JournalError error) =>
         new(
             Causes.StorageError,
             $"Storage {storage.Name} is not active on {fault.Node?.Name}. "

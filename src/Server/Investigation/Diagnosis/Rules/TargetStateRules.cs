@@ -5,7 +5,7 @@ namespace Jarvis.Server.Investigation.Diagnosis.Rules;
 /// <summary>Finds an open problem or a recommendation of the target that explains the symptom.</summary>
 internal static class TargetStateRules
 {
-    public static RuleMatch? MatchWriteErrors(Fault fault) =>
+    public static RuleMatch? MatchWriteErrors(FaultCase fault) =>
         fault
             is { Guest.Status: "running", IsStorageFaultPossible: true }
                 or { Guest.Status: "running", Symptom: Symptom.Unreachable }
@@ -16,7 +16,7 @@ internal static class TargetStateRules
             }
             : null;
 
-    public static RuleMatch? MatchRecommendation(Fault fault) =>
+    public static RuleMatch? MatchRecommendation(FaultCase fault) =>
         fault.Failure is null
         && fault.Facts.Recommendations.FirstOrDefault(recommendation => recommendation.Symptoms.Contains(fault.Symptom))
             is { } recommendation

@@ -7,10 +7,10 @@ internal static partial class TaskErrorRule
 {
     private const int MaxOtherLines = 3;
 
-    public static RuleMatch? MatchRootCause(Fault fault) =>
+    public static RuleMatch? MatchRootCause(FaultCase fault) =>
         fault.Failure?.Explanation.IsRootCause() is true ? Match(fault) : null;
 
-    public static RuleMatch? Match(Fault fault)
+    public static RuleMatch? Match(FaultCase fault)
     {
         if (fault.Failure is not { Explanation: { } explanation } failure)
         {
@@ -34,7 +34,7 @@ internal static partial class TaskErrorRule
         );
     }
 
-    public static string GetCause(Fault fault) =>
+    public static string GetCause(FaultCase fault) =>
         fault.Symptom switch
         {
             Symptom.BackupFailed => Causes.BackupError,

@@ -6,7 +6,7 @@ namespace Jarvis.Server.Investigation.Diagnosis.Rules;
 /// <summary>Finds a known error in the log of a task that ended well, such as a backup whose freeze timed out.</summary>
 internal static class TaskLogRule
 {
-    public static RuleMatch? Match(Fault fault) =>
+    public static RuleMatch? Match(FaultCase fault) =>
         (
             from log in ListLogs(fault)
             let error = fault.Catalog.ExplainTask(log.Task.Type, log.Lines)
@@ -27,7 +27,7 @@ internal static class TaskLogRule
         ).FirstOrDefault();
 
     /// <summary>Such a backup stops and starts its guest without tasks of their own.</summary>
-    public static RuleMatch? MatchStopModeBackup(Fault fault) =>
+    public static RuleMatch? MatchStopModeBackup(FaultCase fault) =>
         (
             from task in fault.Facts.Tasks
             where fault is { Symptom: Symptom.Stopped or Symptom.Rebooted, Guest.Status: "running" }
@@ -49,7 +49,7 @@ internal static class TaskLogRule
             }
         ).FirstOrDefault();
 
-    public static IEnumerable<DiagnosisEvidence> QuoteWarnings(Fault fault) =>
+    public static IEnumerable<DiagnosisEvidence> QuoteWarnings(FaultCase fault) =>
         from log in ListLogs(fault)
         from line in log.Lines.Distinct()
         where
@@ -64,7 +64,7 @@ internal static class TaskLogRule
         new($"task log on {task.Node}", line, task.EndedAt);
 
     /// <summary>Returns the logs that can explain the symptom, newest first.</summary>
-    private static IEnumerable<(TaskFacts Task, List<string> Lines)> ListLogs(Fault fault) =>
+    private static IEnumerable<(TaskFacts Task, List<string> Lines)> ListLogs(FaultCase fault) =>
         from task in fault.Facts.Tasks
         where
             fault is { Failure: null, StorageName: null }
@@ -73,7 +73,7 @@ internal static class TaskLogRule
         orderby task.StartedAt descending
         select (task, SelectLines(task, fault.Guest?.Vmid));
 
-    private static bool CanExplain(Fault fault, TaskFacts task)
+    private static bool CanExplain(FaultCase fault, TaskFacts task)
     {
         if (fault.Symptom.IsTaskFailure())
         {

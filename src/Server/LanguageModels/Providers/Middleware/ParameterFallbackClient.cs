@@ -44,12 +44,12 @@ internal enum ReasoningReplay
 }
 
 /// <summary>The parameters of one attempt that differ between servers and models.</summary>
-internal sealed record RequestParameters(ThinkingControl Thinking, bool UsesMaxCompletionTokens)
+internal sealed record AttemptParameters(ThinkingControl Thinking, bool UsesMaxCompletionTokens)
 {
     public ReasoningReplay Replay { get; init; }
 
-    public static RequestParameters From(ChatOptions? options) =>
-        options?.AdditionalProperties?.GetValueOrDefault(nameof(RequestParameters)) as RequestParameters
+    public static AttemptParameters From(ChatOptions? options) =>
+        options?.AdditionalProperties?.GetValueOrDefault(nameof(AttemptParameters)) as AttemptParameters
         ?? new(ThinkingControl.ModelDefault, false);
 
     /// <summary>The output limit and the thinking control, for an SDK that maps the standard options correctly.</summary>
@@ -68,7 +68,7 @@ internal sealed record RequestParameters(ThinkingControl Thinking, bool UsesMaxC
     public ChatOptions AddTo(ChatOptions? options)
     {
         var copy = options?.Clone() ?? new();
-        (copy.AdditionalProperties ??= [])[nameof(RequestParameters)] = this;
+        (copy.AdditionalProperties ??= [])[nameof(AttemptParameters)] = this;
         return copy;
     }
 }
@@ -125,7 +125,7 @@ internal sealed partial class ParameterFallbackClient(IChatClient inner, ModelCa
         ProviderException? plainError = null;
         while (true)
         {
-            var parameters = new RequestParameters(controls.Candidates[index], usesMaxCompletionTokens)
+            var parameters = new AttemptParameters(controls.Candidates[index], usesMaxCompletionTokens)
             {
                 Replay = replay,
             };

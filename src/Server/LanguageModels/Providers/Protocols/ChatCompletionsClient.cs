@@ -8,7 +8,7 @@ using Jarvis.Server.LanguageModels.Providers.Middleware;
 using Microsoft.Extensions.AI;
 using OpenAI;
 using OpenAI.Chat;
-using static Jarvis.Server.LanguageModels.Providers.JsonFields;
+using static Jarvis.Server.LanguageModels.Providers.ProviderJson;
 using ChatMessage = Microsoft.Extensions.AI.ChatMessage;
 
 namespace Jarvis.Server.LanguageModels.Providers.Protocols;
@@ -36,7 +36,7 @@ internal sealed class ChatCompletionsClient(HttpClient http, Uri endpoint, strin
     {
         var details = new ReasoningDetails();
         var sdkOptions = new ChatOptions { RawRepresentationFactory = _ => CreateRequest(options) };
-        var prepared = Prepare([.. messages], RequestParameters.From(options).Replay);
+        var prepared = Prepare([.. messages], AttemptParameters.From(options).Replay);
         await foreach (var update in base.GetStreamingResponseAsync(prepared, sdkOptions, cancellationToken))
         {
             // The last update repeats the tool calls in parsed form.
@@ -103,7 +103,7 @@ internal sealed class ChatCompletionsClient(HttpClient http, Uri endpoint, strin
                     : ChatToolChoice.CreateAutoChoice();
         }
 
-        var (thinking, usesMaxCompletionTokens) = RequestParameters.From(options);
+        var (thinking, usesMaxCompletionTokens) = AttemptParameters.From(options);
         if (usesMaxCompletionTokens)
         {
             request.MaxOutputTokenCount = options?.MaxOutputTokens;

@@ -7,7 +7,7 @@ using Anthropic.Models.Models;
 using Jarvis.Server.LanguageModels.Providers.Middleware;
 using Jarvis.Server.LanguageModels.Registry;
 using Microsoft.Extensions.AI;
-using static Jarvis.Server.LanguageModels.Providers.JsonFields;
+using static Jarvis.Server.LanguageModels.Providers.ProviderJson;
 
 namespace Jarvis.Server.LanguageModels.Providers.Protocols;
 
@@ -93,7 +93,7 @@ internal sealed class ClaudeMessagesClient(HttpClient http, Uri root, ModelCard 
             };
         }
 
-        return RequestParameters.From(options).Thinking switch
+        return AttemptParameters.From(options).Thinking switch
         {
             ThinkingControl.Disabled => request with { Thinking = new ThinkingConfigDisabled() },
             ThinkingControl.BetweenTools => request with { Thinking = new ThinkingConfigBetweenTools() },

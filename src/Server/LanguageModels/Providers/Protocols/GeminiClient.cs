@@ -22,7 +22,7 @@ internal sealed class GeminiClient(HttpClient http, Uri address, string model)
         [EnumeratorCancellation] CancellationToken cancellationToken = default
     )
     {
-        var sdkOptions = RequestParameters.ToStandardOptions(options);
+        var sdkOptions = AttemptParameters.ToStandardOptions(options);
         sdkOptions.Tools = options?.Tools;
         sdkOptions.ToolMode = options?.ToolMode;
         var signed = messages

@@ -4,7 +4,7 @@ using System.Runtime.CompilerServices;
 using Jarvis.Server.LanguageModels.Providers.Middleware;
 using Microsoft.Extensions.AI;
 using OpenAI.Responses;
-using static Jarvis.Server.LanguageModels.Providers.JsonFields;
+using static Jarvis.Server.LanguageModels.Providers.ProviderJson;
 
 namespace Jarvis.Server.LanguageModels.Providers.Protocols;
 
@@ -18,7 +18,7 @@ internal sealed class ResponsesApiClient(HttpClient http, Uri endpoint, string m
         [EnumeratorCancellation] CancellationToken cancellationToken = default
     )
     {
-        var sdkOptions = RequestParameters.ToStandardOptions(options);
+        var sdkOptions = AttemptParameters.ToStandardOptions(options);
         sdkOptions.RawRepresentationFactory = _ => CreateRequest(options);
         await foreach (var update in base.GetStreamingResponseAsync(messages, sdkOptions, cancellationToken))
         {
@@ -56,7 +56,7 @@ internal sealed class ResponsesApiClient(HttpClient http, Uri endpoint, string m
     {
         // OpenAI stores responses by default. Without that, reasoning can only be sent back in encrypted form.
         var request = new CreateResponseOptions { StoredOutputEnabled = false };
-        if (RequestParameters.From(options).Replay is not ReasoningReplay.Omitted)
+        if (AttemptParameters.From(options).Replay is not ReasoningReplay.Omitted)
         {
             request.IncludedProperties.Add(IncludedResponseProperty.ReasoningEncryptedContent);
         }

@@ -49,7 +49,7 @@ internal sealed record AuditCheck(string Kind, Func<AuditFacts, IEnumerable<Audi
     public static AuditCheck ForGuests(
         string kind,
         GuestType? type,
-        Func<AuditContext, GuestSettings, IEnumerable<Evidence>> find
+        Func<AuditContext, AuditedGuest, IEnumerable<Evidence>> find
     ) =>
         new(kind, facts =>
             facts.Guests.SelectMany(guest =>

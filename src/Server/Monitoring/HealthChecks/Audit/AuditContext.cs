@@ -23,7 +23,7 @@ internal sealed class AuditContext(AuditFacts facts, string node = "")
 
     public ApiValue ReadFromNode(AuditSource source, NodeView other) => Read(source.GetKey(other.Name));
 
-    public GuestSettings ReadSettings(GuestView guest) => new(guest, Read(AuditFacts.GetTarget(guest)));
+    public AuditedGuest ReadSettings(GuestView guest) => new(guest, Read(AuditFacts.GetTarget(guest)));
 
     /// <summary>Returns a storage's configuration, which is empty if the storage does not exist.</summary>
     public ApiValue FindStorage(string name) =>

@@ -54,13 +54,13 @@ internal sealed class GuestChecks : IAuditCheckSet
         && (!storage["nodes"].Exists || storage["nodes"].Words.Contains(node));
 
     /// <summary>Checks only names like <c>vmbr0</c>, because the node's list leaves out SDN VNets.</summary>
-    private static IEnumerable<Evidence> FindMissingBridges(AuditContext context, GuestSettings guest) =>
+    private static IEnumerable<Evidence> FindMissingBridges(AuditContext context, AuditedGuest guest) =>
         from network in guest.Networks
         let bridge = network.Value.GetOption("bridge")
         where bridge.Length > 0 && NetworkRequirements.LacksBridge(ReadBridges(context), bridge)
         select new Evidence(network.Key, bridge);
 
-    private static NodeFacts ReadBridges(AuditContext context) =>
+    private static NodeCapabilities ReadBridges(AuditContext context) =>
         new(context.Facts.View, context.Node)
         {
             Bridges =
@@ -72,7 +72,7 @@ internal sealed class GuestChecks : IAuditCheckSet
         };
 
     /// <summary>A restored copy has its original's name, and a clone its static address.</summary>
-    private static IEnumerable<Evidence> FindOriginals(AuditContext context, GuestSettings copy)
+    private static IEnumerable<Evidence> FindOriginals(AuditContext context, AuditedGuest copy)
     {
         var addresses = ListStaticAddresses(copy).ToList();
         foreach (var other in context.Facts.Guests.Where(other => other.Status is GuestStatus.Running))
@@ -89,7 +89,7 @@ internal sealed class GuestChecks : IAuditCheckSet
     }
 
     /// <summary>As text, because a diagnostic report has pseudonyms in place of addresses.</summary>
-    private static IEnumerable<(string Bridge, string Vlan, string Address)> ListStaticAddresses(GuestSettings guest) =>
+    private static IEnumerable<(string Bridge, string Vlan, string Address)> ListStaticAddresses(AuditedGuest guest) =>
         from network in guest.Networks
         where network.Value.GetOption("link_down") is not "1"
         let cloudInit = guest[$"ipconfig{network.Key["net".Length..]}"]
@@ -102,13 +102,13 @@ internal sealed class GuestChecks : IAuditCheckSet
         guest.Status is GuestStatus.Running
         && (guest.StartedAt is null || context.Facts.Now - guest.StartedAt >= MinPermanentUptime);
 
-    private static bool IsHaManaged(AuditContext context, GuestSettings guest)
+    private static bool IsHaManaged(AuditContext context, AuditedGuest guest)
     {
         var sid = FormattableString.Invariant($"{(guest.Guest.Type is GuestType.Vm ? "vm" : "ct")}:{guest.Guest.Vmid}");
         return context.List(AuditSource.HaResources).Any(r => r["sid"].Text == sid && r["state"].Text is not "ignored");
     }
 
-    private static bool IsOnlyOnItsNode(AuditContext context, GuestSettings guest, GuestVolume disk)
+    private static bool IsOnlyOnItsNode(AuditContext context, AuditedGuest guest, GuestVolume disk)
     {
         var storage = context.Facts.View.Storages.FirstOrDefault(s => s.Name == disk.Storage && !s.Shared);
         if (storage is null)
@@ -122,7 +122,7 @@ internal sealed class GuestChecks : IAuditCheckSet
                 .Any(job => (int?)job["guest"].Number == guest.Guest.Vmid && !job["disable"].IsOn);
     }
 
-    private static IEnumerable<Evidence> FindHostDevices(GuestSettings guest) =>
+    private static IEnumerable<Evidence> FindHostDevices(AuditedGuest guest) =>
         from device in guest.Devices
         where device.Address is not null
         select new Evidence(device.Key, device.Address!);

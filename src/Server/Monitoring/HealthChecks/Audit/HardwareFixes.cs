@@ -10,7 +10,7 @@ namespace Jarvis.Server.Monitoring.HealthChecks.Audit;
 internal static class HardwareFixes
 {
     /// <summary>Returns the fix for one piece of a recommendation's evidence, or null if no setting fixes it.</summary>
-    public static ProposedCall? Find(string kind, AuditContext context, GuestSettings settings, Evidence evidence)
+    public static ProposedCall? Find(string kind, AuditContext context, AuditedGuest settings, Evidence evidence)
     {
         var guest = settings.Guest;
         return kind switch

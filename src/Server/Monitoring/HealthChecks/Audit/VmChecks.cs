@@ -73,25 +73,25 @@ internal sealed class VmChecks : IAuditCheckSet
                 .Merged(),
         ];
 
-    private static AuditCheck ForVms(string kind, Func<GuestSettings, IEnumerable<Evidence>> find) =>
+    private static AuditCheck ForVms(string kind, Func<AuditedGuest, IEnumerable<Evidence>> find) =>
         ForGuests(kind, GuestType.Vm, (_, vm) => find(vm));
 
-    private static bool SupportsVirtio(GuestSettings vm) => vm["ostype"].Text is "l26" or "win10" or "win11";
+    private static bool SupportsVirtio(AuditedGuest vm) => vm["ostype"].Text is "l26" or "win10" or "win11";
 
-    private static bool IsNew(AuditContext context, GuestSettings vm) =>
+    private static bool IsNew(AuditContext context, AuditedGuest vm) =>
         long.TryParse(vm["meta"].GetOption("ctime"), CultureInfo.InvariantCulture, out var createdAt)
         && createdAt > (context.Facts.Now - InstallationPeriod).ToUnixTimeSeconds();
 
     private static bool IsOnBus(GuestVolume disk, string bus) => disk.Slot.StartsWith(bus, StringComparison.Ordinal);
 
     /// <summary>The default SCSI controller is an emulated LSI 53C895A.</summary>
-    private static bool IsEmulated(GuestSettings vm, GuestVolume disk) =>
+    private static bool IsEmulated(AuditedGuest vm, GuestVolume disk) =>
         IsOnBus(disk, "scsi")
             ? !vm["scsihw"].Text.StartsWith("virtio", StringComparison.Ordinal)
             : !IsOnBus(disk, "virtio");
 
     /// <summary>A VM without a CPU type gets <c>kvm64</c>, although from version 8 the web UI's wizard chooses a newer type.</summary>
-    private static IEnumerable<Evidence> FindLegacyCpu(AuditContext context, GuestSettings vm)
+    private static IEnumerable<Evidence> FindLegacyCpu(AuditContext context, AuditedGuest vm)
     {
         if (context.Facts.Nodes.Any(node => node.Name == context.Node && node.Version is ['7', '.', ..]))
         {
@@ -102,7 +102,7 @@ internal sealed class VmChecks : IAuditCheckSet
         return When(type is "kvm64" or "qemu64" && vm["arch"].Text is not "aarch64", "CPU type", type);
     }
 
-    private static IEnumerable<Evidence> FindExcessCpus(AuditContext context, GuestSettings vm)
+    private static IEnumerable<Evidence> FindExcessCpus(AuditContext context, AuditedGuest vm)
     {
         var assigned = (vm["sockets"].Number ?? 1) * (vm["cores"].Number ?? 1);
         var available = context.Read(AuditSource.Status)["cpuinfo"]["cpus"].Number;

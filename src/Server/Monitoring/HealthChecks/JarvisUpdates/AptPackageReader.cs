@@ -11,7 +11,7 @@ namespace Jarvis.Server.Monitoring.HealthChecks.JarvisUpdates;
 /// <param name="Installed">The installed version.</param>
 /// <param name="Update">The newer version that apt would install, if there is one.</param>
 /// <param name="RefreshedAt">When apt last reached the repository. Null if it never has.</param>
-internal sealed record AptPackage(string Installed, string? Update, DateTimeOffset? RefreshedAt)
+internal sealed record OwnPackage(string Installed, string? Update, DateTimeOffset? RefreshedAt)
 {
     [Limit("Age of apt's lists from which Jarvis reports that it cannot check for its own updates")]
     private static readonly TimeSpan MaxListAge = TimeSpan.FromDays(7);
@@ -55,7 +55,7 @@ internal sealed partial class AptPackageReader(string root, string programFolder
 
     /// <summary>Returns null if this program is not the package, or its repository is not configured or is disabled.</summary>
     /// <exception cref="IOException">apt's data cannot be read.</exception>
-    public async Task<AptPackage?> ReadAsync(CancellationToken cancellationToken)
+    public async Task<OwnPackage?> ReadAsync(CancellationToken cancellationToken)
     {
         if (!HasRepository)
         {

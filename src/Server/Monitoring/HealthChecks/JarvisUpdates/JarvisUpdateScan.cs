@@ -11,7 +11,7 @@ internal sealed class JarvisUpdateScan(AptPackageReader apt, LiveClusters cluste
     public async Task RunAsync(HealthScan scan, CancellationToken cancellationToken)
     {
         scan.Checked.Add((UnknownKind, ResourceRef.Cluster));
-        AptPackage? package;
+        OwnPackage? package;
         try
         {
             package = scan.Cluster == clusters.Primary ? await apt.ReadAsync(cancellationToken) : null;

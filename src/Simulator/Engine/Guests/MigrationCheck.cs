@@ -1,9 +1,0 @@
-namespace Jarvis.Simulator.Engine.Guests;
-
-/// <summary><c>MissingStorages</c> has an entry for every other node; the entry is empty for a node that is allowed.</summary>
-internal sealed record MigrationCheck(
-    bool Running,
-    IReadOnlyList<string> AllowedNodes,
-    IReadOnlyDictionary<string, IReadOnlyList<string>> MissingStorages,
-    IReadOnlyList<GuestDisk> LocalDisks
-);
