@@ -40,7 +40,7 @@ install_npm_folder() {
 
 # The build also reads the version and the catalog of apps.
 needs_web_build() {
-  [[ ! -f $web/dist/index.html || -n $(find "$web" "$root/Directory.Build.props" "$root/src/Server/Apps/Catalog/known-apps.tsv" \
+  [[ ! -f $web/dist/index.html || -n $(find "$web" "$root/Directory.Build.props" "$root/src/Maintenance/Apps/Catalog/known-apps.tsv" \
     \( -path "$web/node_modules" -o -path "$web/dist" -o -path "$web/tests" -o -path "$web/test-results" \) -prune \
     -o -type f -newer "$web/dist/index.html" -print -quit) ]]
 }

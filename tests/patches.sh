@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Mutation test of the safety gate: removes one check at a time from a copy of src/Safety and verifies that a test fails.
+# Mutation test of the safety gate: removes one check at a time from a copy of src/Gate/Safety and verifies that a test fails.
 # The first line of each file in tests/Safety.Tests/Patches names the removed check, the safety cases that this breaks
 # and the test classes that must catch it. The last line of the output is "N caught, N not caught".
 set -euo pipefail
@@ -71,8 +71,8 @@ export GIT_CEILING_DIRECTORIES=$work
 
 # copy_gate FOLDER
 copy_gate() {
-  mkdir -p "$1/src"
-  cp -r "$root/src/Safety" "$1/src"
+  mkdir -p "$1/src/Gate"
+  cp -r "$root/src/Gate/Safety" "$1/src/Gate"
 }
 
 copy_gate "$work/baseline"

@@ -15,7 +15,7 @@ msbuild_options=("-p:ArtifactsPath=$gate_artifacts" -p:RunAnalyzers=false -p:Enf
 # Saves the compiler arguments that MSBuild uses for the gate, without its source files and its outputs.
 read_compiler_arguments() {
   # NonExistentFile makes MSBuild treat the compiler's output as out of date.
-  dotnet msbuild src/Safety -t:Compile "${msbuild_options[@]}" -p:SkipCompilerExecution=true -p:ProvideCommandLineArgs=true \
+  dotnet msbuild src/Gate/Safety -t:Compile "${msbuild_options[@]}" -p:SkipCompilerExecution=true -p:ProvideCommandLineArgs=true \
     -p:NonExistentFile=none/none -getItem:CscCommandLineArgs -getProperty:RoslynTargetsPath >"$work/compile.json" ||
     { cat "$work/compile.json" && return 1; }
   compiler=$(node -p 'require(process.argv[1]).Properties.RoslynTargetsPath' "$work/compile.json")/bincore/csc.dll
@@ -46,7 +46,7 @@ get_gate_file() {
 compile_gate() (
   file=$(get_gate_file "$2")
   if [[ -e $file ]]; then exit 0; fi
-  cd "$1/src/Safety" || exit 1
+  cd "$1/src/Gate/Safety" || exit 1
   # Warnings are off, because a patch may leave code unused. This run's compiler server exits when it is idle.
   dotnet "$compiler" /noconfig /nologo "/shared:jarvis-gate-$$" /keepalive:10 "@$work/gate.rsp" /warn:0 \
     /features:run-nullable-analysis=never "/out:$1/Jarvis.Safety.dll" '/recurse:*.cs' </dev/null >"$1/compile.log" 2>&1 &&

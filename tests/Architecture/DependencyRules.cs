@@ -29,17 +29,17 @@ internal static class DependencyRules
     public static readonly Dictionary<string, string[]> UpwardToolNames = new()
     {
         // A hint for models in a description. No code depends on it.
-        ["src/Server/Cameras/CameraTools.cs"] = ["analyze_camera_snapshot"],
+        ["src/Connections/Cameras/CameraTools.cs"] = ["analyze_camera_snapshot"],
         // The tables of that tool are here, because Activity and the search of the schema read them.
-        ["src/Server/Clusters/Settings/SettingCall.cs"] = ["proxmox_change"],
-        ["src/Server/Clusters/ProxmoxApi/ApiSearch.cs"] = ["proxmox_change"],
-        ["src/Server/Clusters/ProxmoxApi/ProxmoxReadTools.cs"] = ["proxmox_change"],
+        ["src/Connections/Clusters/Settings/SettingCall.cs"] = ["proxmox_change"],
+        ["src/Connections/Clusters/ProxmoxApi/ApiSearch.cs"] = ["proxmox_change"],
+        ["src/Connections/Clusters/ProxmoxApi/ProxmoxReadTools.cs"] = ["proxmox_change"],
         // The fix of a recommendation about an excluded disk. The tool refreshes the backup coverage.
-        ["src/Server/Monitoring/HealthChecks/Audit/HardwareFixes.cs"] = ["include_disk_in_backup"],
+        ["src/Monitoring/Problems/Checks/Audit/HardwareFixes.cs"] = ["include_disk_in_backup"],
         // The button of a mass crash. The gate plans the call like any other.
-        ["src/Server/Monitoring/Problems/MassCrashOffer.cs"] = ["bulk_guests", "run_job"],
+        ["src/Monitoring/Problems/MassCrashOffer.cs"] = ["bulk_guests", "run_job"],
         // The undo of a new guest. The deletion is above the provisioning because it takes a final backup.
-        ["src/Server/Operations/UndoCall.cs"] = ["delete_guest"],
+        ["src/Operations/Planning/UndoCall.cs"] = ["delete_guest"],
     };
 
     /// <summary>
@@ -182,7 +182,7 @@ internal static class DependencyRules
     {
         ["src/Proxmox"] = "Jarvis.Proxmox",
         ["src/Proxmox/Wire"] = "Jarvis.Proxmox.Wire",
-        ["src/Safety"] = "Jarvis.Safety",
+        ["src/Gate/Safety"] = "Jarvis.Safety",
     };
 
     /// <summary>Vendor library => the only type that may use it. MQTT has one publisher and one subscriber.</summary>

@@ -115,7 +115,7 @@ public sealed partial class DependencyTests
         Expect.None(
             from file in Repository.CSharp("src/Server")
             where Repository.Text(file).Contains("vents.SubscribeAsync", StringComparison.Ordinal)
-            where file != "src/Server/Events/EventConsumer.cs"
+            where file != "src/Platform/Events/EventConsumer.cs"
             select file
         );
 
@@ -183,7 +183,7 @@ public sealed partial class DependencyTests
 
     [Theory]
     [InlineData("src/Proxmox/Proxmox.csproj")]
-    [InlineData("src/Safety/Safety.csproj")]
+    [InlineData("src/Gate/Safety/Safety.csproj")]
     [InlineData("src/Simulator/Simulator.csproj")]
     public void Library_projects_have_no_project_references(string project) =>
         Assert.DoesNotMatch(ProjectReference, Repository.Text(project));

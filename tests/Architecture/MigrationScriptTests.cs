@@ -24,7 +24,7 @@ public sealed class MigrationScriptTests
 
         foreach (var (previous, id) in ids.Prepend(Migration.InitialDatabase).Zip(ids))
         {
-            Golden.Matches($"../../src/Server/Migrations/{id}.sql", GenerateScript(previous, id));
+            Golden.Matches($"../../src/Platform/Core/Persistence/Migrations/{id}.sql", GenerateScript(previous, id));
         }
 
         Assert.Equal(ids, AppDbMigrator.Migrations.Select(m => m.Id).TakeLast(ids.Count));

@@ -13,7 +13,7 @@ namespace Jarvis.Architecture;
 /// </summary>
 public sealed partial class SafetyCaseTests
 {
-    private const string Harness = "tests/Server.Tests/Gate/SafetyCases";
+    private const string Harness = "tests/Server.Tests/Gate/Hosting/SafetyCases";
 
     private sealed record Case(string Id, string Place, string Description, string Reason);
 

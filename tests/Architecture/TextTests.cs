@@ -13,11 +13,11 @@ public sealed partial class TextTests
     public void Every_lexicon_section_that_the_code_names_exists()
     {
         var headers = Repository
-            .Lines("src/Server/Assistant/Intents/Coverage/lexicon.txt")
+            .Lines("src/Assistant/Chat/Intents/Coverage/lexicon.txt")
             .Where(line => line.StartsWith('['));
         var sections = headers.SelectMany(line => line.Trim('[', ']').Split(' ')).ToHashSet(StringComparer.Ordinal);
         Expect.None(
-            from file in Repository.CSharp("src/Server/Assistant")
+            from file in Repository.CSharp("src/Assistant/Chat")
             from call in LexiconCall.Matches(Repository.Text(file))
             from section in call.Groups["section"].Captures
             where !sections.Contains(section.Value)

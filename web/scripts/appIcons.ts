@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import type { Plugin } from 'vite'
 
 const MODULE_ID = 'virtual:app-icons'
-const CATALOG = join(import.meta.dirname, '../../src/Server/Apps/Catalog/known-apps.tsv')
+const CATALOG = join(import.meta.dirname, '../../src/Maintenance/Apps/Catalog/known-apps.tsv')
 
 interface IconData {
   readonly slug: string

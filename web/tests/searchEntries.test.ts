@@ -53,7 +53,7 @@ const entries = [
 
 it('the server has the current pages and settings (run make gen)', async () => {
   const json = `[\n${entries.map((entry) => `  ${JSON.stringify(entry)}`).join(',\n')}\n]\n`
-  await expect(json).toMatchFileSnapshot('../../src/Server/Search/pages.gen.json')
+  await expect(json).toMatchFileSnapshot('../../src/Platform/Search/pages.gen.json')
 })
 
 it.each(entries)('$title has examples and opens a page', ({ link, examples }) => {

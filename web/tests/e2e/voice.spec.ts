@@ -27,7 +27,7 @@ const QUICK_COMMANDS = [
 ]
 /** The utterance, expected transcript and expected tool calls. Speech not addressed to Jarvis has no transcript. */
 const allCommands = readFileSync(
-  resolve(import.meta.dirname, '../../../tests/Server.Tests/Voice/commands.tsv'),
+  resolve(import.meta.dirname, '../../../tests/Server.Tests/Server/Voice/commands.tsv'),
   'utf8',
 )
   .split('\n')

@@ -4,7 +4,7 @@ import { Checkout } from './checkout.ts'
 /** The gate's "assembly" is a copy of its only source file. */
 const DOTNET = `
 case $1 in
-  build) cp src/Safety/Gate.cs artifacts/patches/bin/Safety.Tests/debug/Jarvis.Safety.dll ;;
+  build) cp src/Gate/Safety/Gate.cs artifacts/patches/bin/Safety.Tests/debug/Jarvis.Safety.dll ;;
   msbuild) echo '{"Properties":{"RoslynTargetsPath":"/sdk"},"Items":{"CscCommandLineArgs":[{"Identity":"/target:library"}]}}' ;;
   *)
     echo "compile $(head -1 Gate.cs)" >>"$CALLS"
@@ -23,9 +23,9 @@ function createCheckout(...patches: string[]): Checkout {
   const checkout = new Checkout('tests/patches.sh', 'eng/test/gate-build.sh')
   checkout.writeProgram('bin/dotnet', DOTNET)
   checkout.writeProgram('artifacts/patches/bin/Safety.Tests/debug/Jarvis.Safety.Tests', GATE_TESTS)
-  checkout.write('src/Safety/Gate.cs', 'check\nend\n')
+  checkout.write('src/Gate/Safety/Gate.cs', 'check\nend\n')
   for (const name of patches) {
-    const diff = `--- a/src/Safety/Gate.cs\n+++ b/src/Safety/Gate.cs\n@@ -1,2 +1,2 @@\n-check\n+${name}\n end\n`
+    const diff = `--- a/src/Gate/Safety/Gate.cs\n+++ b/src/Gate/Safety/Gate.cs\n@@ -1,2 +1,2 @@\n-check\n+${name}\n end\n`
     checkout.write(
       `tests/Safety.Tests/Patches/${name}.patch`,
       `Removes a check. Caught by GateTests.\n\n${diff}`,
@@ -49,7 +49,7 @@ it('compiles a patched gate again only after the gate has changed', () => {
   expect(checkout.run('tests/patches.sh')).toMatchObject(compiled)
   expect(checkout.run('tests/patches.sh')).toMatchObject({ calls: [], lastLine: '1 caught, 0 not caught' })
 
-  checkout.write('src/Safety/Gate.cs', 'more\n', 'a')
+  checkout.write('src/Gate/Safety/Gate.cs', 'more\n', 'a')
 
   expect(checkout.run('tests/patches.sh')).toMatchObject(compiled)
 })
